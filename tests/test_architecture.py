@@ -1,8 +1,10 @@
 """Tests that imports follow the architecture; pyproject.toml defines the layers."""
 
 import ast
+import re
 import subprocess
 import sys
+from collections import defaultdict
 from collections.abc import Iterator
 from graphlib import TopologicalSorter
 from pathlib import Path
@@ -67,6 +69,16 @@ def test_no_module_imports_from_a_test_module(clone: Path) -> None:
     ]
 
     assert found == [], "Move what tests share into a helper module."
+
+
+@pytest.mark.slow
+def test_no_two_modules_have_a_class_with_the_same_name(clone: Path) -> None:
+    modules = defaultdict(set)
+    for file in (clone / "raftviz").rglob("*.py"):
+        for name in re.findall(r"^ *class (\w+)[(:\[]", file.read_text("utf-8"), re.MULTILINE):
+            modules[name].add(file)
+
+    assert {name: files for name, files in modules.items() if len(files) > 1} == {}
 
 
 def test_the_check_finds_local_imports_and_dynamic_imports(tmp_path: Path) -> None:

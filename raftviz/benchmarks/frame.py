@@ -159,7 +159,7 @@ def _close(*widgets: QWidget) -> None:
 # The whole window
 
 
-class _Clock:
+class _SettableClock:
     """A clock that the benchmark can set, so that playback does not have to wait for real time."""
 
     now_s = 0.0
@@ -173,7 +173,7 @@ def _whole_window() -> Figures:
 
     Also measure the memory per event. The memory that Qt uses is not included.
     """
-    clock = _Clock()
+    clock = _SettableClock()
     controller = SessionController(Session.of_settings(REFERENCE), clock=clock)
     window = MainWindow(controller)
     window.resize(_SIZE)
@@ -186,7 +186,7 @@ def _whole_window() -> Figures:
     return {"at_first": at_first, "after_10_minutes": later, "bytes_per_event": held}
 
 
-def _ticks(controller: SessionController, clock: _Clock, speed: Fraction) -> Figures:
+def _ticks(controller: SessionController, clock: _SettableClock, speed: Fraction) -> Figures:
     controller.play()
     controller.set_speed(speed)
     took = [seconds(partial(_tick, controller, clock)) for _ in range(_FRAMES)]
@@ -194,13 +194,13 @@ def _ticks(controller: SessionController, clock: _Clock, speed: Fraction) -> Fig
     return percentiles(took)
 
 
-def _tick(controller: SessionController, clock: _Clock) -> None:
+def _tick(controller: SessionController, clock: _SettableClock) -> None:
     clock.now_s += _FRAME_S
     controller.tick()
     QApplication.processEvents()
 
 
-def _left_alone(controller: SessionController, clock: _Clock) -> Figures:
+def _left_alone(controller: SessionController, clock: _SettableClock) -> Figures:
     """Play ten simulated minutes. After one minute and at the end, measure the bytes per event."""
     session = controller.session
     held = {}
@@ -217,7 +217,7 @@ def _left_alone(controller: SessionController, clock: _Clock) -> Figures:
     return held
 
 
-def _play_until(controller: SessionController, clock: _Clock, until_s: int) -> None:
+def _play_until(controller: SessionController, clock: _SettableClock, until_s: int) -> None:
     controller.play()
     controller.set_speed(Fraction(100))
     while controller.session.time_us < until_s * US_PER_S:
@@ -230,7 +230,7 @@ def measure_presses(rounds: int = 10) -> Figures:
 
     In each round, the leader of nine servers receives a command, crashes and restarts.
     """
-    controller = SessionController(Session.of_settings(_STEPPED), clock=_Clock())
+    controller = SessionController(Session.of_settings(_STEPPED), clock=_SettableClock())
     window = MainWindow(controller)
     window.resize(_SIZE)
     window.show()

@@ -104,7 +104,7 @@ def _round() -> dict[str, float]:
 # Measure a cluster of raftviz
 
 
-class _Clients(BufferedConnection):
+class _BusyClients(BufferedConnection):
     """Clients that send their next request as soon as they have the result of the last one.
 
     ``committed`` is the number of results.
@@ -166,7 +166,7 @@ def _raftviz_per_second(*, durable: bool) -> float:
 
 
 async def _committed_per_second(folder: Folder, leader: int) -> float:
-    requests = _Clients(folder.new_client_addresses(_OUTSTANDING))
+    requests = _BusyClients(folder.new_client_addresses(_OUTSTANDING))
     await connect(folder, leader, requests)
     await asyncio.sleep(_WARM_UP_S)
     first, begins_s = requests.committed, time.perf_counter()

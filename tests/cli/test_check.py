@@ -10,7 +10,7 @@ import attrs
 import pytest
 
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import CheckProgress, Problem, Report, Verdict
+from raftviz.extras.check.report import CheckProgress, CheckVerdict, Problem, Report
 from raftviz.extras.check.report_text import rule_text
 from raftviz.extras.check.transcript import Transcript
 from raftviz.files.trace_files import open_recording
@@ -26,7 +26,7 @@ MAPPING = '[vote_request]\ntype = "ask"\n'
 class FakeCheck:
     """Stands for the check, and remembers its arguments."""
 
-    report: Report = attrs.Factory(lambda: Report(Verdict.CLEAN, mapping=MAPPING))
+    report: Report = attrs.Factory(lambda: Report(CheckVerdict.CLEAN, mapping=MAPPING))
     arguments: tuple = ()
     options: dict = attrs.Factory(dict)
 
@@ -53,7 +53,7 @@ def fake(monkeypatch):
 
 
 def faults(*names):
-    return Report(Verdict.FAULTS, tuple(map(finding_in, names)))
+    return Report(CheckVerdict.FAULTS, tuple(map(finding_in, names)))
 
 
 @pytest.mark.parametrize(
@@ -102,7 +102,7 @@ def test_wrong_words_get_advice_and_run_nothing(fake, words, advice):
 
 @pytest.mark.parametrize(("verdict", "code"), [("clean", 0), ("faults", 1), ("not_understood", 2)])
 def test_the_verdict_gives_the_exit_code(fake, verdict, code):
-    fake.report = Report(Verdict(verdict))
+    fake.report = Report(CheckVerdict(verdict))
     result = raftviz("check", "lab", "--json")
     assert (json.loads(result.stdout)["verdict"], result.exit_code) == (verdict, code)
     assert result.stderr == ""
@@ -133,7 +133,7 @@ def test_race_turns_the_detector_on(fake):
 
 def test_a_finding_without_messages_has_no_rule_and_no_recording(fake):
     finding = attrs.evolve(finding_in("gap"), transcript=Transcript(3, 1, 0, ()))
-    fake.report = Report(Verdict.FAULTS, (finding,))
+    fake.report = Report(CheckVerdict.FAULTS, (finding,))
     result = raftviz("check", "lab", "--save", "runs")
     assert finding.sentence in result.stdout
     assert rule_text(finding) not in result.stdout
@@ -199,7 +199,7 @@ def test_the_mapping_is_printed_on_request(fake):
 
 def test_the_draft_is_printed_if_the_messages_are_not_understood(fake):
     problem = Problem(Trouble.NOT_UNDERSTOOD, "Which field is the term?")
-    fake.report = Report(Verdict.NOT_UNDERSTOOD, problems=(problem,), mapping=MAPPING)
+    fake.report = Report(CheckVerdict.NOT_UNDERSTOOD, problems=(problem,), mapping=MAPPING)
     text = raftviz("check", "lab").stdout
     assert MAPPING in text
     assert "--mapping" in text

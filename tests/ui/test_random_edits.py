@@ -26,7 +26,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, BranchLabel
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 from tests.random_runs import runs
 from tests.ui.panels.history.listed import rows
 from tests.ui.user import Person, SharedWindow
@@ -179,7 +179,7 @@ class RandomWindowActions(RuleBasedStateMachine):
     @invariant()
     def history_shows_all_visible_branches(self) -> None:
         session = self.session
-        forks = {row.target for row in rows(self.person, Kind.FORK)}
+        forks = {row.target for row in rows(self.person, HistoryRowKind.FORK)}
         assert forks == set(session.history.visible) - {session.branch}
 
     @invariant()

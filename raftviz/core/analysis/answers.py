@@ -14,7 +14,7 @@ from raftviz.core.analysis.clusters import (
 )
 from raftviz.core.analysis.defeats import may_win_anyway
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.analysis.fates import Circumstances, FateFinder
+from raftviz.core.analysis.fates import ClusterCircumstances, FateFinder
 from raftviz.core.analysis.ignored_text import limited_origin
 from raftviz.core.analysis.leader_steps import LeaderSteps, leader_steps
 from raftviz.core.analysis.objections import broken_shapes, wrong_leaders
@@ -221,7 +221,7 @@ def answers_about(
         assumption = WHOLE_CLUSTER.format(count=len(position.logs))
         origin = attrs.evolve(origin, reason=paragraph(origin.reason, assumption))
     fates = yield from _fates(
-        position, Circumstances(), origin, lambda entry: len(entry) > position.assumed
+        position, ClusterCircumstances(), origin, lambda entry: len(entry) > position.assumed
     )
     origin = yield from limited_origin(origin, position, max_term)
     settings = settings_of(position)
@@ -508,7 +508,7 @@ def _candidacies(
 
 def _fates(
     position: Position,
-    around: Circumstances,
+    around: ClusterCircumstances,
     origin: Possibility,
     is_asked: Callable[[Terms], bool] = bool,
 ) -> Generator[None, None, tuple[EntryFate, ...]]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 import attrs
 
-from raftviz.core.analysis.fates import Circumstances
+from raftviz.core.analysis.fates import ClusterCircumstances
 from raftviz.core.analysis.position import (
     MOST_ENTRIES,
     MOST_SERVERS,
@@ -81,7 +81,7 @@ def members_can_change(moment: Moment) -> bool:
 
 def position_at(
     moment: Moment, *, needs_fixed_members: bool = True
-) -> tuple[Position, Circumstances]:
+) -> tuple[Position, ClusterCircumstances]:
     """Return the position of a cluster. Raises NoPositionError.
 
     Long logs, and those with snapshots, begin at the last committed entry. A log without it counts as empty.
@@ -120,7 +120,7 @@ def position_at(
     if first:  # A leader without the last committed entry can never win again.
         behind = {server for server, log in position.logs.items() if not log}
         position, late = attrs.evolve(position, leaders=position.leaders - behind), late - behind
-    return position, Circumstances(
+    return position, ClusterCircumstances(
         late,
         others,
         moment.history.settings.options.no_op,

@@ -44,7 +44,7 @@ _Wanted = Callable[[Terms], bool]
 
 
 @attrs.frozen
-class Circumstances:
+class ClusterCircumstances:
     """What a running cluster has besides its position.
 
     The ``late_winners`` are candidates that may still win an old term. A message in flight or a crash can give
@@ -80,7 +80,9 @@ class _Prelude:
                 yield attrs.evolve(reign, copies=copies)
 
 
-def _preludes(position: Position, around: Circumstances, limit: StepLimit) -> Iterator[_Prelude]:
+def _preludes(
+    position: Position, around: ClusterCircumstances, limit: StepLimit
+) -> Iterator[_Prelude]:
     """Yield what the current leaders can still do. Even a stale one can write, and reach servers in old terms.
 
     One more entry is as good as many, because the leader's log is already the longest of its term.
@@ -116,8 +118,8 @@ class FateFinder:
     The last reign of a “yes” names only the winner. What it does then is obvious.
     """
 
-    def __init__(self, position: Position, around: Circumstances | None = None) -> None:
-        self._position, self._around = position, around or Circumstances()
+    def __init__(self, position: Position, around: ClusterCircumstances | None = None) -> None:
+        self._position, self._around = position, around or ClusterCircumstances()
         self._limit = StepLimit()
         try:
             self._preludes = [*_preludes(position, self._around, self._limit)]

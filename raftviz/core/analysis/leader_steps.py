@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 
-from raftviz.core.analysis.fates import Circumstances
+from raftviz.core.analysis.fates import ClusterCircumstances
 from raftviz.core.analysis.position import Position, Terms, has, voters_for
 from raftviz.core.analysis.reigns import Reign
 
@@ -24,7 +24,7 @@ class LeaderSteps:
 
 
 def leader_steps(
-    position: Position, around: Circumstances, reigns: Sequence[Reign], lost: Terms = ()
+    position: Position, around: ClusterCircumstances, reigns: Sequence[Reign], lost: Terms = ()
 ) -> Iterator[LeaderSteps]:
     """Yield the steps of each reign. The last leader replaces the ``lost`` entry, or else commits its log."""
     logs, down, leaders = position.logs, {*position.down}, position.leaders - position.down

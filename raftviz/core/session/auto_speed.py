@@ -18,8 +18,8 @@ import msgspec
 
 from raftviz.core.session.holds import (
     SILENT_HOLD_S,
-    Hold,
     HoldFinder,
+    HoldPosition,
     Importance,
     hold_s,
     is_left_to_notes,
@@ -265,15 +265,15 @@ class SpeedLimits:
         return self._with_holds and self._cursor.can_hold
 
     @property
-    def holds(self) -> list[Hold]:
+    def holds(self) -> list[HoldPosition]:
         """The holds among the events that ``around`` has read."""
         return [*self._finder.holds, *self._cursor.extra_holds] if self._finder else []
 
-    def hold_after(self, position: Hold) -> Hold | None:
+    def hold_after(self, position: HoldPosition) -> HoldPosition | None:
         """Return the next hold among the events that ``around`` has read."""
         return min((hold for hold in self.holds if hold > position), default=None)
 
-    def length_s(self, hold: Hold, words: int) -> float:
+    def length_s(self, hold: HoldPosition, words: int) -> float:
         """Return how many real seconds a hold lasts if its headline has this number of words."""
         limits, following = self.around(hold.time_us), self.hold_after(hold)
         end_us = following.time_us if following else NEVER
@@ -489,7 +489,7 @@ def silent_playback_s(
 
 
 def speed_changes(
-    stretches: "Sequence[Stretch]", holds: set[Hold] | None = None
+    stretches: "Sequence[Stretch]", holds: set[HoldPosition] | None = None
 ) -> Iterator[tuple[float, float]]:
     """Yield each time at which *Auto* speed changes while stretches play together, and the new speed.
 

@@ -14,7 +14,7 @@ import attrs
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimulator
-from raftviz.core.session.holds import Hold
+from raftviz.core.session.holds import HoldPosition
 from raftviz.core.session.lesson_hooks import NO_LESSON, LessonHooks
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
@@ -161,10 +161,10 @@ class HistoryCursor(BranchSimulator):
         return not self.spoilers.is_slide or self.tells_waves
 
     @property
-    def extra_holds(self) -> Sequence[Hold]:
+    def extra_holds(self) -> Sequence[HoldPosition]:
         """The positions on this branch at which playback holds even without an important wave."""
         notes = self.narration.notes(self.moment)
-        return [Hold(note.mark.time_us, note.mark.count) for note in notes]
+        return [HoldPosition(note.mark.time_us, note.mark.count) for note in notes]
 
     def wave_of(self, moment: Moment) -> Wave | None:
         """Return the wave of the last event before a moment, as far as it is displayed, or None."""

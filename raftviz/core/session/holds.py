@@ -36,7 +36,7 @@ _RESULTS = (
 
 
 @attrs.frozen(order=True)
-class Hold:
+class HoldPosition:
     """The position of a hold: its time, and the number of events before it."""
 
     time_us: float
@@ -132,7 +132,7 @@ class HoldFinder:
     """Finds the ends of the important waves among events that it reads in order."""
 
     def __init__(self) -> None:
-        self.holds: list[Hold] = []
+        self.holds: list[HoldPosition] = []
         self.is_in_wave = False
         """Whether further news can still move the last hold. Otherwise, only important events matter."""
 
@@ -147,7 +147,7 @@ class HoldFinder:
             self.holds.pop()
         belongs = continues or is_important or is_violation
         if belongs:
-            self.holds.append(Hold(moment.time_us, moment.count))
+            self.holds.append(HoldPosition(moment.time_us, moment.count))
         self.is_in_wave = belongs and not is_violation
         return belongs
 

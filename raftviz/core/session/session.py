@@ -14,7 +14,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import SpeedLimits, average_speed
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
-from raftviz.core.session.holds import Hold
+from raftviz.core.session.holds import HoldPosition
 from raftviz.core.session.lesson_hooks import LessonHooks
 from raftviz.core.session.moves import rests
 from raftviz.core.session.narration import Narration, caption_note
@@ -235,7 +235,7 @@ class Session(HistoryCursor):
                 return True
             playback.auto_speed = average_speed(self.speed_limits, self._time_us, wall_s)
         time_us = self._time_us + playback.elapsed_us(wall_s)
-        hold = self.speed_limits[0].hold_after(Hold(self._time_us, self.count))
+        hold = self.speed_limits[0].hold_after(HoldPosition(self._time_us, self.count))
         if hold and hold.time_us >= (self.narration.end_after(self.moment) or NEVER):
             hold = None  # Playback pauses there instead.
         if hold and hold.time_us <= time_us and self.plays_with_holds:
@@ -248,14 +248,14 @@ class Session(HistoryCursor):
         if not self.is_holding:
             return False
         if self._hold_left_s is None:
-            hold, words = Hold(self._time_us, self.count), self.playback.words_to_read
+            hold, words = HoldPosition(self._time_us, self.count), self.playback.words_to_read
             self._hold_left_s = self.speed_limits[0].length_s(hold, words)
         self._hold_left_s -= wall_s
         if self._hold_left_s < 0:
             self._held_at = None
         return self._held_at is not None
 
-    def _play_to_hold(self, hold: Hold) -> None:
+    def _play_to_hold(self, hold: HoldPosition) -> None:
         """Go where a step to the wave would go. Later events of the same instant do not happen yet."""
         if not self.tells_waves:
             self.play_to(hold.time_us)

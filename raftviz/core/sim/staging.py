@@ -35,7 +35,7 @@ ONLY_WATCHING = Permissions("this story can only be watched")
 IN_RECORDING = Permissions("a recording cannot be changed")
 
 
-class StoredEntry(NamedTuple):
+class StagedEntry(NamedTuple):
     """An entry in the log of one server."""
 
     server: int
@@ -47,7 +47,7 @@ class VerdictMarks(NamedTuple):
     """The verdict on a decision stands after this number of ``events``, and its rule has compared ``entries``."""
 
     events: int
-    entries: frozenset[StoredEntry]
+    entries: frozenset[StagedEntry]
 
 
 @attrs.frozen
@@ -73,7 +73,7 @@ class Staging:
         """Whether the audience only watches: a lesson waits, or the stage shows what a decision causes."""
         return bool(self.permissions.refusal)
 
-    def compared_at(self, count: int) -> frozenset[StoredEntry]:
+    def compared_at(self, count: int) -> frozenset[StagedEntry]:
         """Return the entries that the latest verdict after ``count`` events marks."""
         return dict(self.verdicts).get(count, frozenset())
 

@@ -21,7 +21,7 @@ from raftviz.extras.check.maelstrom import maelstrom_program
 from raftviz.extras.check.maelstrom.clients import client_cases
 from raftviz.extras.check.program import Ability, Program, ProgramError, Trouble
 from raftviz.extras.check.redundant_failures import relevant
-from raftviz.extras.check.report import CheckProgress, LabPart, Problem, Report, Verdict
+from raftviz.extras.check.report import CheckProgress, CheckVerdict, LabPart, Problem, Report
 from raftviz.extras.check.situations.catalog import Situation, all_situations, situation_named
 from raftviz.extras.check.situations.outcome import Result, SituationOutcome
 from raftviz.extras.check.situations.runner import run_situation
@@ -181,7 +181,7 @@ def judge(
 def _refusal(*errors: ProgramError) -> Report:
     problems = {str(error): Problem(error.trouble, str(error), error.lines) for error in errors}
     mapping = errors[0].mapping if isinstance(errors[0], DialectError) else ""
-    return Report(Verdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
+    return Report(CheckVerdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
 
 
 def _with_copies(

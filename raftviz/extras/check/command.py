@@ -152,10 +152,10 @@ def check(
 def _refuse(sentence: str, *, json_wanted: bool) -> NoReturn:
     if json_wanted:
         from raftviz.extras.check.program import Trouble
-        from raftviz.extras.check.report import Problem, Report, Verdict
+        from raftviz.extras.check.report import CheckVerdict, Problem, Report
 
         problem = Problem(Trouble.INPUT, sentence)
-        _print_json(Report(Verdict.NOT_UNDERSTOOD, problems=(problem,)), {})
+        _print_json(Report(CheckVerdict.NOT_UNDERSTOOD, problems=(problem,)), {})
     output.exit_with_error(sentence)
 
 

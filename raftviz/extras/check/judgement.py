@@ -13,6 +13,7 @@ from raftviz.extras.check.case import CheckCase
 from raftviz.extras.check.parts import PartEvidence, state_of
 from raftviz.extras.check.program import Ability, ProgramError, Trouble
 from raftviz.extras.check.report import (
+    CheckVerdict,
     Finding,
     LabPart,
     Omission,
@@ -20,7 +21,6 @@ from raftviz.extras.check.report import (
     Problem,
     Report,
     Severity,
-    Verdict,
 )
 from raftviz.extras.check.situations.outcome import Result, SituationOutcome, Trait
 from raftviz.extras.check.transcript import Transcript
@@ -186,13 +186,13 @@ class Judgement:
         """End the judgement, and return the report."""
         findings = tuple(sorted((finding for finding, _ in self._findings.values()), key=_rank))
         problems = [*self._problems.values()]
-        verdict = Verdict.CLEAN
+        verdict = CheckVerdict.CLEAN
         if self.has_faults:
-            verdict = Verdict.FAULTS
+            verdict = CheckVerdict.FAULTS
         elif any(problem.trouble in _STOPS_A_VERDICT for problem in problems):
-            verdict = Verdict.NOT_UNDERSTOOD
+            verdict = CheckVerdict.NOT_UNDERSTOOD
         elif len(self._passed) <= 2 * self._unjudged:
-            verdict = Verdict.NOT_UNDERSTOOD
+            verdict = CheckVerdict.NOT_UNDERSTOOD
             problems.append(Problem(Trouble.NOT_UNDERSTOOD, _TOO_FEW))
         faulty = {
             part

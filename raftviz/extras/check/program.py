@@ -115,7 +115,7 @@ class CheckCancelledError(Exception):
     """The user has cancelled the check."""
 
 
-class ServerGroup(Protocol):
+class ProgramGroup(Protocol):
     """Copies of a program that share a clock. Their messages arrive only if raftviz passes them on.
 
     One thread uses a group. Each method can raise ProgramError and CheckCancelledError.
@@ -169,7 +169,7 @@ class Program(Protocol):
     def address(self, server: int) -> int | str:
         """Return what the program calls a server, such as 0 or ``n0`` for the first server."""
 
-    def open(self, size: int) -> ServerGroup:
+    def open(self, size: int) -> ProgramGroup:
         """Return a group for a cluster with this number of servers. No server runs yet."""
 
     def remarks(self) -> list[ProgramError]:

@@ -9,7 +9,7 @@ from raftviz.extras.check.program import Trouble
 from raftviz.extras.check.transcript import Transcript
 
 
-class Verdict(StrEnum):
+class CheckVerdict(StrEnum):
     """The result in one word. Notes alone are ``CLEAN``."""
 
     CLEAN = "clean"
@@ -98,7 +98,7 @@ class Omission:
 class Report:
     """What a check has found. The findings are sorted, the worst first."""
 
-    verdict: Verdict
+    verdict: CheckVerdict
     findings: tuple[Finding, ...] = ()
     problems: tuple[Problem, ...] = ()
     passed: tuple[str, ...] = ()

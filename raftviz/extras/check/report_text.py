@@ -11,13 +11,13 @@ from raftviz.extras.check.excerpt import excerpt_of
 from raftviz.extras.check.message_text import action_text, message_text
 from raftviz.extras.check.program import Trouble
 from raftviz.extras.check.report import (
+    CheckVerdict,
     Finding,
     Omission,
     PartState,
     Problem,
     Report,
     Severity,
-    Verdict,
 )
 from raftviz.extras.check.transcript import Event, EventKind, SentMessage
 from raftviz.raft.addresses import standard_name
@@ -72,7 +72,7 @@ def summary(report: Report) -> str:
     """Return the result in one or two sentences."""
     notes = sum(finding.severity is Severity.NOTE for finding in report.findings)
     faults = len(report.findings) - notes
-    if report.verdict is Verdict.NOT_UNDERSTOOD:
+    if report.verdict is CheckVerdict.NOT_UNDERSTOOD:
         result = "raftviz could not judge the program."
     else:
         found = counted(faults, "fault") if faults else "no fault"
@@ -232,7 +232,7 @@ def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lamb
     end = [summary(report)]
     if was_judged(report):
         end += (f"  {part.title():<13}{state_text(state)}" for part, state in report.parts.items())
-        end += [LIMITS] if report.verdict is Verdict.CLEAN else []
+        end += [LIMITS] if report.verdict is CheckVerdict.CLEAN else []
     return "\n\n".join([*parts, "\n".join(end)])
 
 

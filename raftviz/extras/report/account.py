@@ -11,7 +11,7 @@ import attrs
 from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.attribution.log_parts import STEP
 from raftviz.extras.report.cluster_log import ClusterLog
-from raftviz.extras.report.conclusions.circumstances import Circumstances
+from raftviz.extras.report.conclusions.circumstances import CircumstanceCollector
 from raftviz.extras.report.conclusions.elections import Election, ElectionFinder
 from raftviz.extras.report.conclusions.end_state import EndState, end_state
 from raftviz.extras.report.conclusions.evidence import CitedLine, line_at
@@ -72,7 +72,7 @@ class ClusterAccount:
         """If groups are mixed, the lines in which a server wins, each with the term."""
         self.members: Sequence[int] = ()
         """The voting members at the end, if a line lists them."""
-        self.circumstances = Circumstances()
+        self.circumstances = CircumstanceCollector()
         self.silences = Silences()
         self.causes = LikelyCauses(log.precision_us)
         self.newer_terms: list[tuple[CitedLine, int]] = []

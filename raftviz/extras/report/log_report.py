@@ -27,7 +27,7 @@ from raftviz.extras.report.sentences.quotations import (
     quotations,
 )
 from raftviz.extras.report.sentences.wording import (
-    Wording,
+    ReportWording,
     lines_text,
     moment,
     span_text,
@@ -86,7 +86,7 @@ class LogReport:
             finding for report in (self, *earlier) for finding in report.account.violations
         ]
         """The violations that the lines prove, in all clusters."""
-        self._words = Wording(account)
+        self._words = ReportWording(account)
         self._leaders = LeaderSentences(self._words)
         self._proofs = ProofSentences(account)
         self._lines = LineSentences(self._words)

@@ -11,7 +11,7 @@ from raftviz.extras.report.conclusions.evidence import CitedLine, Statement, bas
 from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.server_events import ServerEvent
 from raftviz.extras.report.sentences.cause_sentences import UNKNOWN_CAUSE, CauseSentences
-from raftviz.extras.report.sentences.wording import Wording, moment
+from raftviz.extras.report.sentences.wording import ReportWording, moment
 
 Json = dict[str, Any]
 
@@ -35,7 +35,7 @@ class JsonWriter:
     """Writes the parts of a report. Unknown values are None."""
 
     def __init__(self, account: ClusterAccount) -> None:
-        self._account, self._words = account, Wording(account)
+        self._account, self._words = account, ReportWording(account)
         self._causes = CauseSentences(self._words)
         self._names = [None, *account.log.servers]
 

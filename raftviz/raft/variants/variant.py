@@ -42,7 +42,7 @@ class Extension(StrEnum):
 
 
 @attrs.frozen
-class Argument:
+class SafetyArgument:
     """Why Raft stays safe with some changes, and what they mean for progress.
 
     The argument says nothing about the ``excepted`` extensions. Without ``sizes``, it holds for any cluster.
@@ -134,11 +134,11 @@ class Variant:
         return " ".join((first if is_name else first.capitalize(), *rest))
 
     @property
-    def argument(self) -> Argument | None:
+    def argument(self) -> SafetyArgument | None:
         """Why Raft stays safe with this variant alone, or None if the variant has no such argument."""
         text = self.paragraph("Safe")
         excepted = frozenset([self.unsafe_if] if self.unsafe_if else [])
-        return Argument(text, self.progress, excepted) if text else None
+        return SafetyArgument(text, self.progress, excepted) if text else None
 
 
 PROGRESS = "progress"

@@ -9,7 +9,7 @@ from zlib import crc32
 
 import attrs
 
-from raftviz.core.analysis.fates import Circumstances, FateFinder
+from raftviz.core.analysis.fates import ClusterCircumstances, FateFinder
 from raftviz.core.analysis.objections import broken_shapes
 from raftviz.core.analysis.origin import can_occur
 from raftviz.core.analysis.position import (
@@ -153,7 +153,7 @@ def _safe_entries(draft: Puzzle, server: int, *, has_trap: bool) -> Puzzle | Non
     has_conflict = any(not (has(log, other) or has(other, log)) for other in position.logs.values())
     if len(log) < 3 or has_conflict != (draft.level > 1):
         return None
-    finder = FateFinder(position, Circumstances())
+    finder = FateFinder(position, ClusterCircumstances())
     losses = [result_of(finder.can_be_lost(entry)) for entry in entries]
     verdicts = [loss.is_possible for loss in losses]
     safe = verdicts.count(False)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.clauses import Clause, Voice, join_clauses, shared
+from raftviz.core.explain.wordings.clauses import EventClause, Voice, join_clauses, shared
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import say, split_reason
 
@@ -10,7 +10,7 @@ VOICE = Voice(STANDARD_NAMING, you=5)
 
 
 def by(server, predicate, **values):
-    return Clause((server,), "{me} " + predicate, values)
+    return EventClause((server,), "{me} " + predicate, values)
 
 
 @pytest.mark.parametrize(

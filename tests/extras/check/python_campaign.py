@@ -10,7 +10,7 @@ from contextlib import ExitStack
 
 from raftviz.extras.check.check import check
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import Severity, Verdict
+from raftviz.extras.check.report import CheckVerdict, Severity
 from raftviz.system.platforms.python_command import python_command
 from tests.extras.check import python_raft
 
@@ -41,7 +41,7 @@ def is_expected(switches, report):
         return TROUBLES[name] in [problem.trouble for problem in report.problems] and not faults
     if name == "crash-at-gap":
         return any("IndexError" in fault.sentence for fault in faults)
-    return report.verdict is Verdict.CLEAN and not report.findings
+    return report.verdict is CheckVerdict.CLEAN and not report.findings
 
 
 def try_switches(switches, timeout):

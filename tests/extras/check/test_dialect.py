@@ -13,7 +13,7 @@ from raftviz.extras.check.dialect.mapping_file import mapping_text
 from raftviz.extras.check.dialect.reading import read_message
 from raftviz.extras.check.dialect.translator import Translator
 from raftviz.extras.check.program import Envelope, ProgramError, Trouble
-from raftviz.extras.check.report import Verdict
+from raftviz.extras.check.report import CheckVerdict
 from raftviz.extras.check.situations.catalog import all_situations
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Entry, Log
@@ -116,7 +116,7 @@ DIALECTS = {
 @pytest.mark.parametrize("name", DIALECTS)
 def test_correct_program_is_clean_in_any_words(name):
     report = check_program(DIALECTS[name])
-    assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
+    assert (report.verdict, report.findings, report.problems) == (CheckVerdict.CLEAN, (), ())
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
@@ -356,7 +356,7 @@ def test_crash_at_each_vote_request_is_reported_as_a_crash():
 def test_crash_at_the_first_command_is_reported_and_the_votes_are_judged():
     report = check_program(program_with(lambda turn: turn.gets(ClientRequest) and int("crash")))
     assert [problem.trouble for problem in report.problems] == [Trouble.CRASH]
-    assert report.verdict is not Verdict.CLEAN
+    assert report.verdict is not CheckVerdict.CLEAN
     assert report.passed
 
 
@@ -444,7 +444,11 @@ UNREADABLE = {
 @pytest.mark.parametrize("name", UNREADABLE)
 def test_unreadable_program_is_neither_unfinished_nor_judged(name):
     report = check_program(UNREADABLE[name])
-    assert (report.verdict, report.findings, report.mapping) == (Verdict.NOT_UNDERSTOOD, (), "")
+    assert (report.verdict, report.findings, report.mapping) == (
+        CheckVerdict.NOT_UNDERSTOOD,
+        (),
+        "",
+    )
     assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
 
 

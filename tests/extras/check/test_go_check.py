@@ -9,7 +9,7 @@ from raftviz.extras.check.dialect.learning import learn
 from raftviz.extras.check.go_lab import built_lab
 from raftviz.extras.check.judgement import is_failure
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import Severity, Verdict
+from raftviz.extras.check.report import CheckVerdict, Severity
 from raftviz.extras.check.situations.catalog import all_situations, situation_named
 from raftviz.extras.check.situations.outcome import Result
 from raftviz.extras.check.situations.runner import run_situation
@@ -58,7 +58,7 @@ def test_a_correct_lab_has_no_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "no-op")
     report = check.check(GO_RAFT)
-    assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
+    assert (report.verdict, report.findings, report.problems) == (CheckVerdict.CLEAN, (), ())
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
@@ -67,7 +67,7 @@ def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "commit-old-terms")
     report = check.check(GO_RAFT)
-    assert report.verdict is Verdict.FAULTS
+    assert report.verdict is CheckVerdict.FAULTS
     assert [(finding.rule, finding.severity) for finding in report.findings] == [
         ("own-term-only", Severity.SAFETY)
     ]
@@ -148,7 +148,7 @@ def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monke
 def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "encoded-commands")
     report = check.check_program(program)
-    assert (report.verdict, report.findings) == (Verdict.NOT_UNDERSTOOD, ())
+    assert (report.verdict, report.findings) == (CheckVerdict.NOT_UNDERSTOOD, ())
     assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
 
 
@@ -158,4 +158,4 @@ def test_copies_show_a_fault_of_a_lab_that_is_not_understood(program, monkeypatc
     monkeypatch.setattr(all_cases, "snapshot_cases", lambda _: [])  # This saves time.
     report = check.check_program(program, '[append_request.fields]\nLeaderId = "unknown"')
     assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
-    assert (report.verdict, report.findings[0].rule) == (Verdict.FAULTS, "apply")
+    assert (report.verdict, report.findings[0].rule) == (CheckVerdict.FAULTS, "apply")

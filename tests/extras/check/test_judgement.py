@@ -11,7 +11,7 @@ from raftviz.extras.check.dialect.dialect import MessagePart
 from raftviz.extras.check.dialect.learning import learn
 from raftviz.extras.check.judgement import Judgement
 from raftviz.extras.check.program import Ability, ProgramError, Trouble
-from raftviz.extras.check.report import LabPart, PartState, Severity, Verdict
+from raftviz.extras.check.report import CheckVerdict, LabPart, PartState, Severity
 from raftviz.extras.check.situations.catalog import all_situations, situation_named
 from raftviz.extras.check.situations.outcome import Result, SituationOutcome, Trait
 from raftviz.extras.check.situations.situation_network import Pace
@@ -46,18 +46,18 @@ def omitted(report):
 def test_a_failure_that_repeats_is_a_finding():
     report = report_with({"gap": [FAILED, FAILED]})
     [finding] = report.findings
-    assert (report.verdict, finding.rule) == (Verdict.FAULTS, "entries-match")
+    assert (report.verdict, finding.rule) == (CheckVerdict.FAULTS, "entries-match")
 
 
 @pytest.mark.parametrize("later", [PASSED, NOT_REACHED])
 def test_a_failure_that_does_not_repeat_is_no_finding(later):
     report = report_with({"gap": [FAILED, later]})
-    assert (report.verdict, report.findings, omitted(report)) == (Verdict.CLEAN, (), {"gap"})
+    assert (report.verdict, report.findings, omitted(report)) == (CheckVerdict.CLEAN, (), {"gap"})
 
 
 def test_notes_alone_are_clean():
     report = report_with({"vote-again": [FAILED, FAILED]})
-    assert report.verdict is Verdict.CLEAN
+    assert report.verdict is CheckVerdict.CLEAN
     assert [bool(finding.remark) for finding in report.findings] == [True]
 
 
@@ -122,7 +122,7 @@ def test_a_crash_in_several_situations_is_one_finding_with_the_last_lines():
 def test_a_trouble_that_breaks_no_rule_prevents_a_clean_verdict(runs):
     report = report_with({"gap": runs})
     assert (report.verdict, report.findings, len(report.problems)) == (
-        Verdict.NOT_UNDERSTOOD,
+        CheckVerdict.NOT_UNDERSTOOD,
         (),
         1,
     )
@@ -136,7 +136,10 @@ def test_a_diagnosed_hang_that_repeats_is_a_finding():
 
 @pytest.mark.parametrize(
     ("second", "verdict"),
-    [(DEADLOCK, Verdict.FAULTS), (ProgramError(Trouble.HANG, "Silence."), Verdict.NOT_UNDERSTOOD)],
+    [
+        (DEADLOCK, CheckVerdict.FAULTS),
+        (ProgramError(Trouble.HANG, "Silence."), CheckVerdict.NOT_UNDERSTOOD),
+    ],
 )
 def test_a_diagnosed_hang_in_the_first_run_must_repeat(monkeypatch, second, verdict):
     errors = iter([DEADLOCK, second])
@@ -150,7 +153,7 @@ def test_a_diagnosed_hang_in_the_first_run_must_repeat(monkeypatch, second, verd
 
 def test_a_trouble_hides_no_fault():
     report = report_with({"gap": [troubled(Trouble.HANG)], "conflict": [FAILED, FAILED]})
-    assert (report.verdict, len(report.problems)) == (Verdict.FAULTS, 1)
+    assert (report.verdict, len(report.problems)) == (CheckVerdict.FAULTS, 1)
 
 
 def test_only_the_part_with_the_fault_is_faulty():
@@ -192,7 +195,7 @@ def test_an_outcome_can_name_its_own_rule_and_severity():
 
 
 def test_too_few_reached_situations_give_no_verdict():
-    assert report_with({"gap": [PASSED]}, others=NOT_REACHED).verdict is Verdict.NOT_UNDERSTOOD
+    assert report_with({"gap": [PASSED]}, others=NOT_REACHED).verdict is CheckVerdict.NOT_UNDERSTOOD
 
 
 @pytest.mark.parametrize(
@@ -223,7 +226,7 @@ def test_raftviz_passes_each_situation_that_the_abilities_allow():
         for situation in all_situations()
         if situation.needs & (set(Ability) - MAELSTROM)
     }
-    assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
+    assert (report.verdict, report.findings, report.problems) == (CheckVerdict.CLEAN, (), ())
     assert omitted(report) == impossible | {check.CONVERSATIONS.id}
 
 
@@ -247,7 +250,7 @@ def test_a_program_that_only_votes_is_not_accused(program):
         for part in (MessagePart.VOTE_REQUEST, MessagePart.VOTE_RESPONSE)
     }
     report = check.judge(program, attrs.evolve(dialect, layouts=layouts))
-    assert (report.verdict, report.findings) == (Verdict.CLEAN, ())
+    assert (report.verdict, report.findings) == (CheckVerdict.CLEAN, ())
 
 
 @pytest.mark.slow

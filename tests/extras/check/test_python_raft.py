@@ -10,7 +10,7 @@ from raftviz.extras.check.dialect.learning import learn
 from raftviz.extras.check.judgement import is_failure
 from raftviz.extras.check.maelstrom import maelstrom_program
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import Verdict
+from raftviz.extras.check.report import CheckVerdict
 from raftviz.extras.check.situations.catalog import all_situations, situation_named
 from raftviz.extras.check.situations.outcome import Result
 from raftviz.extras.check.situations.situation_network import Pace
@@ -63,7 +63,7 @@ def test_a_crash_in_a_situation_is_a_failure_with_the_last_lines(dialect):
 @pytest.mark.slow
 def test_a_program_that_cannot_start_is_not_judged():
     report = check(python_command(python_raft.__file__, "--no-such-switch"))
-    assert report.verdict is Verdict.NOT_UNDERSTOOD
+    assert report.verdict is CheckVerdict.NOT_UNDERSTOOD
     (problem,) = report.problems
     assert problem.trouble is Trouble.CRASH
     assert "--no-such-switch" in problem.lines[-1]

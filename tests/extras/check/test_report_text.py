@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.reference.rulebook import RULES
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import Omission, Problem, Report, Severity, Verdict
+from raftviz.extras.check.report import CheckVerdict, Omission, Problem, Report, Severity
 from raftviz.extras.check.report_text import (
     PRACTICE_TOPICS,
     finding_text,
@@ -22,7 +22,7 @@ from tests.extras.check.findings import finding_in
 
 def test_a_finding_has_its_sentence_its_rule_and_its_messages():
     finding = finding_in("vote-survives")
-    text, rule = report_text(Report(Verdict.FAULTS, (finding,))), RULES[finding.rule]
+    text, rule = report_text(Report(CheckVerdict.FAULTS, (finding,))), RULES[finding.rule]
     for part in (
         finding.sentence,
         rule.text,
@@ -53,8 +53,8 @@ def test_the_legend_names_no_server_if_all_servers_run_the_program():
     among_copies = attrs.evolve(
         finding, transcript=attrs.evolve(finding.transcript, has_copies=True)
     )
-    assert "S3" in legend(Report(Verdict.FAULTS, (finding,)))
-    assert "S3" not in legend(Report(Verdict.FAULTS, (among_copies,)))
+    assert "S3" in legend(Report(CheckVerdict.FAULTS, (finding,)))
+    assert "S3" not in legend(Report(CheckVerdict.FAULTS, (among_copies,)))
 
 
 def test_a_note_has_its_remark():
@@ -67,15 +67,15 @@ def test_a_note_has_its_remark():
 def test_omissions_are_named():
     ids = tuple(f"situation-{number}" for number in range(17))
     titles = tuple(f"Title {number}" for number in range(17))
-    text = report_text(Report(Verdict.CLEAN, omissions=(Omission("A reason.", ids, titles),)))
+    text = report_text(Report(CheckVerdict.CLEAN, omissions=(Omission("A reason.", ids, titles),)))
     assert "A reason." in text
     assert all(title in text for title in titles)
 
 
 def test_a_situation_that_cannot_apply_is_only_in_the_json():
     omission = Omission("A reason.", ("gap",), ("A gap",), can_apply=False)
-    report = Report(Verdict.CLEAN, omissions=(omission,))
-    assert report_text(report) == report_text(Report(Verdict.CLEAN))
+    report = Report(CheckVerdict.CLEAN, omissions=(omission,))
+    assert report_text(report) == report_text(Report(CheckVerdict.CLEAN))
     assert report_json(report)["omissions"] == [{"reason": "A reason.", "situations": ["gap"]}]
 
 
@@ -94,6 +94,6 @@ def test_the_text_of_a_program_loses_its_control_characters(write):
         Problem(Trouble.CRASH, nasty, (nasty,)),
         Omission(nasty, ("gap",), ("A gap",)),
     )
-    text = write(Report(Verdict.FAULTS, (finding,), (problem,), omissions=(omission,)))
+    text = write(Report(CheckVerdict.FAULTS, (finding,), (problem,), omissions=(omission,)))
     assert text.count("red ]0;title    end") == 5
     assert "[31m" not in text

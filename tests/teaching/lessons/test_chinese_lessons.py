@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.sim.needs import Need, spaced
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_length import words_of
-from raftviz.teaching.lessons.model.need_words import Place, needs_in
+from raftviz.teaching.lessons.model.need_words import WordPlace, needs_in
 from raftviz.teaching.lessons.running.assumptions import _is_general
 from tests.teaching.lessons.sample_lessons import lesson
 
@@ -15,13 +15,13 @@ LONG_STEP = "# 选举\n\n" + "多数" * 100
 @pytest.mark.parametrize(
     ("text", "place", "need"),
     [
-        ("让S2崩溃", Place.PASSAGE, Need("server", "S2")),
-        ("次にＳ２を止める", Place.PASSAGE, Need("server", "S2")),
-        ("是S2吧", Place.ANSWERS, Need("offered_server", "2")),
-        ("它的commitIndex是多少？", Place.QUESTION, Need("commit_index")),
-        ("那么x=1还在吗？", Place.QUESTION, Need("value", spaced("x=1"))),
-        ("Is x=苹果 lost?", Place.QUESTION, Need("value", spaced("x=苹果"))),
-        ("那么小王有票吗？", Place.QUESTION, Need("name", spaced("小王"))),
+        ("让S2崩溃", WordPlace.PASSAGE, Need("server", "S2")),
+        ("次にＳ２を止める", WordPlace.PASSAGE, Need("server", "S2")),
+        ("是S2吧", WordPlace.ANSWERS, Need("offered_server", "2")),
+        ("它的commitIndex是多少？", WordPlace.QUESTION, Need("commit_index")),
+        ("那么x=1还在吗？", WordPlace.QUESTION, Need("value", spaced("x=1"))),
+        ("Is x=苹果 lost?", WordPlace.QUESTION, Need("value", spaced("x=苹果"))),
+        ("那么小王有票吗？", WordPlace.QUESTION, Need("name", spaced("小王"))),
     ],
 )
 def test_words_are_found_between_wide_letters(text, place, need):
@@ -29,7 +29,7 @@ def test_words_are_found_between_wide_letters(text, place, need):
 
 
 def test_a_part_of_a_latin_word_is_no_server():
-    assert not [*needs_in("用TLS2连接", Place.PASSAGE)]
+    assert not [*needs_in("用TLS2连接", WordPlace.PASSAGE)]
 
 
 def test_a_step_that_names_a_server_refers_to_the_picture():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.clauses import Clause, Voice
+from raftviz.core.explain.wordings.clauses import EventClause, Voice
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.system.generators import result_of
@@ -40,7 +40,7 @@ def test_a_follower_does_not_compare_an_entry_with_its_snapshot():
 
 
 def test_you_and_another_server_are_a_plural():
-    clause = Clause((1, 2), "{me} {keeps|keep} {its} snapshot{s}")
+    clause = EventClause((1, 2), "{me} {keeps|keep} {its} snapshot{s}")
     assert str(Voice(STANDARD_NAMING, 1).tell(clause)) == "You and S2 keep your snapshots."
 
 

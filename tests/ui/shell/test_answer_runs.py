@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QAbstractButton
 from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
-from raftviz.ui.panels.history.rows import Kind, mark_rows
+from raftviz.ui.panels.history.rows import HistoryRowKind, mark_rows
 from raftviz.ui.shell.palette.answer_runs import watch_answer
 from raftviz.ui.teaching.help.answer_bar import AnswerBar
 from tests.ui.user import quiet_session
@@ -185,7 +185,7 @@ def test_a_scenario_ends_at_its_claim(person, key):
 
 def test_a_scenario_offers_no_other_branch(person):
     watched(person, "leaders == 2")
-    assert Kind.FORK not in {row.kind for row in mark_rows(person.session)}
+    assert HistoryRowKind.FORK not in {row.kind for row in mark_rows(person.session)}
 
 
 @pytest.fixture

@@ -36,7 +36,7 @@ from raftviz.core.explain.events.subject import (
 from raftviz.core.explain.events.wave_text import text_after_loss, wave_headline
 from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.explain.harms.conflicts import tells_lost_entry, violation_since
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import refusal_argument, shown_majorities
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.explain.wordings.count_text import late_votes
@@ -159,7 +159,7 @@ def _told_wave(
     return StagePoint(told, subject, explained)
 
 
-def argument_point(argument: Argument, moment: Moment) -> StagePoint:
+def argument_point(argument: MajorityArgument, moment: Moment) -> StagePoint:
     """Return the point of an argument that the user has asked for."""
     told = Headline(argument.phrase, argument.section, argument=argument)
     return StagePoint(told, argument_subject(argument, moment))

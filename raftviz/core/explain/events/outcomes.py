@@ -16,7 +16,7 @@ from raftviz.core.explain.events.milestone_text import band_sentence, milestone_
 from raftviz.core.explain.events.subject import MISTAKE
 from raftviz.core.explain.findings.copies import known_entries
 from raftviz.core.explain.harms.conflicts import harm_sentence, violation_since
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.moves.side_results import afterword
@@ -24,7 +24,13 @@ from raftviz.core.explain.wordings.action_text import naming_targets
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.change_words import KNOWN_ENTRIES
-from raftviz.core.explain.wordings.clauses import Clause, Voice, as_sentence, join_clauses, shared
+from raftviz.core.explain.wordings.clauses import (
+    EventClause,
+    Voice,
+    as_sentence,
+    join_clauses,
+    shared,
+)
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.explain.wordings.event_text import event_sentence
@@ -83,7 +89,7 @@ class Headline:
     phrase: Phrase = attrs.field(converter=as_phrase)
     section: str
     violation: Violation | None = None
-    argument: Argument | None = None
+    argument: MajorityArgument | None = None
     events: tuple[int, ...] = ()
     """In a wave, the events that the first sentence tells. The last one is the subject of the step."""
     reason: why.Reason | None = None
@@ -154,7 +160,7 @@ def headline(record: Record, naming: Naming) -> Headline:
         return Headline(event_sentence(record, naming), section)
     if because.reason is why.HEAR_HEARTBEAT and (known := known_entries(record)):
         values = {"entries": distinct_entries_words(known)}
-        sentence = Voice(naming).tell(Clause((record.part,), KNOWN_ENTRIES.past, values))
+        sentence = Voice(naming).tell(EventClause((record.part,), KNOWN_ENTRIES.past, values))
         return Headline(sentence, "§5.3")
     if because.reason in (why.SEND_HEARTBEAT, why.RESEND_ENTRIES) and (
         sent := _sent_requests(record, naming)

@@ -6,7 +6,7 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.harms.conflicts import violation_since
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
@@ -33,7 +33,7 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """At a resting point, the ids of the messages that the sentence names. Otherwise, None."""
     copies: tuple[tuple[Address, int], ...] = ()
     """If no actor has a named entry, the other servers that have it, each with the index of the entry."""
-    argument: Argument | None = None
+    argument: MajorityArgument | None = None
     """The two groups of servers that the sentence argues with."""
     is_outlined: bool = True
     """Whether the actors and entries have the dark outline. The stage keeps them in view even without it."""
@@ -121,7 +121,7 @@ def harm_subject(moment: Moment, harm: Violation) -> SentenceSubject:
 
 
 def argument_subject(
-    argument: Argument | None, moment: Moment, number: int = -2
+    argument: MajorityArgument | None, moment: Moment, number: int = -2
 ) -> SentenceSubject:
     """Return the server in both groups of an argument, with the entry that puts it into the first group."""
     if argument is None or not argument.witness:

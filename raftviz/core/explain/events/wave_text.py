@@ -17,7 +17,7 @@ from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.events.outcomes import Headline, headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, join_clauses, shared
+from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, join_clauses, shared
 from raftviz.core.explain.wordings.count_text import COMMITTED_LOSS, split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
@@ -87,7 +87,7 @@ def headline_events(wave: Wave) -> tuple[int, ...]:
     return wave_headline(wave).events
 
 
-def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[Clause]:
+def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[EventClause]:
     """Return the most important clause about a wave, and then the others that matter at ``least`` this much."""
     clauses = [
         attrs.evolve(clause, events=(number,))
@@ -110,7 +110,7 @@ def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[Clause]:
     return [main, *later]
 
 
-def _precedes(clause: Clause, main: Clause, wave: Wave) -> bool:
+def _precedes(clause: EventClause, main: EventClause, wave: Wave) -> bool:
     """Return whether a server of the main clause did this first. Within an event, the reasons have the order."""
     number, first = clause.events[0], main.events[0]
     record = wave.end.branch[number]
@@ -126,7 +126,7 @@ def _precedes(clause: Clause, main: Clause, wave: Wave) -> bool:
     )
 
 
-def _in_order(clauses: list[Clause]) -> list[Clause]:
+def _in_order(clauses: list[EventClause]) -> list[EventClause]:
     """Let servers share their clauses, in an order that is true for each server."""
     pairs = {(one.key, then.key) for one, then in pairwise(clauses) if one.events == then.events}
     waiting, ordered = {clause.key: clause for clause in shared(clauses)}, []
@@ -136,11 +136,11 @@ def _in_order(clauses: list[Clause]) -> list[Clause]:
     return ordered
 
 
-def _rank(clause: Clause) -> int:
+def _rank(clause: EventClause) -> int:
     return min(map(rank, clause.changes), default=Kind.DETAIL)
 
 
-def _section(clause: Clause) -> str:
+def _section(clause: EventClause) -> str:
     for change in clause.changes[:1]:
         because = change.because or next(iter(change.record.because), None)
         if change.kind is not Kind.RESEND:
@@ -148,7 +148,7 @@ def _section(clause: Clause) -> str:
     return "§5.3"  # Only the requests of a leader remain.
 
 
-def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
+def _of_event(number: int, wave: Wave) -> Iterator[EventClause]:
     moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
     if (only_saves(record) and record.cause in wave.numbers) or is_summed_up(number, wave):
         return
@@ -163,7 +163,7 @@ def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
         and request.source in (event.flight.source, event.flight.target)
     ):
         wording = words.LOST_REQUEST if request is event.flight else words.LOST_RESPONSE
-        yield Clause((request.target,), wording.past, changes=(changes[0],))
+        yield EventClause((request.target,), wording.past, changes=(changes[0],))
     elif not _is_known(record) or any(change.kind in INTERRUPTIONS for change in changes):
         yield finished(paragraph(milestone_headline(moment, milestone).phrase), *changes)
     elif only_saves(record):
@@ -200,18 +200,18 @@ def is_summed_up(number: int, wave: Wave) -> bool:
     )
 
 
-def _saved(save: Change, moment: Moment) -> Iterator[Clause]:
+def _saved(save: Change, moment: Moment) -> Iterator[EventClause]:
     """Yield what a write has saved, if an earlier step has told the change."""
     text = ChangeText(save, moment)
     yield text.worded(text.wording.past)
     if flights := save.record.flights:
         asks = any(isinstance(flight.message, REQUESTS) for flight in flights)
-        yield Clause(save.servers, "{me} sent {its} requests" if asks else "{me} responded")
+        yield EventClause(save.servers, "{me} sent {its} requests" if asks else "{me} responded")
 
 
 def _of_server(
     changes: list[Change], moment: Moment, end: Moment, milestone: Milestone | None
-) -> Iterator[Clause]:
+) -> Iterator[EventClause]:
     """Yield the clauses about the last event before a moment. The wave ends at ``end``."""
     record, kinds = moment.branch[moment.count - 1], {change.kind for change in changes}
     if (vote := record.find(why.GRANT_VOTE)) and vote.template == vote.reason.exception:

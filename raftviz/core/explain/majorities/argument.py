@@ -23,7 +23,7 @@ class ServerGroup:
 
 
 @attrs.frozen
-class Argument:
+class MajorityArgument:
     """One or two groups and their sentences. The ``witness`` is a server in both groups, or 0 without one."""
 
     groups: tuple[ServerGroup, ...]
@@ -38,7 +38,7 @@ class Argument:
         return self.premises is None or self.premises == premises_of(state)
 
 
-def argument_lasts(argument: Argument, then: Moment, now: Moment) -> bool:
+def argument_lasts(argument: MajorityArgument, then: Moment, now: Moment) -> bool:
     """Return whether an argument that the user has asked for still describes the displayed moment."""
     if now.branch is not then.branch or now.secrecy != then.secrecy or now.count < then.count:
         return False

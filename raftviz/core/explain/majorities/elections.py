@@ -7,7 +7,7 @@ from raftviz.core.analysis.defeats import may_gain_by_messages, may_win_anyway, 
 from raftviz.core.explain.findings.election import election_at, granting_voters
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.majorities.argument import (
-    Argument,
+    MajorityArgument,
     ServerGroup,
     log_end,
     may_argue,
@@ -40,7 +40,7 @@ def holders_group(moment: Moment, entry: Entry) -> ServerGroup:
     return ServerGroup(servers, f"have {entries_words((entry,))}", entry.term, entry.index)
 
 
-def refusal_argument(moment: Moment, milestone: Milestone | None) -> Argument | None:
+def refusal_argument(moment: Moment, milestone: Milestone | None) -> MajorityArgument | None:
     """If the last event is only a refusal of a vote, return why its candidate cannot win.
 
     With the clock, only lessons and the detail ``majorities`` ask for this argument.
@@ -63,7 +63,7 @@ def refusal_argument(moment: Moment, milestone: Milestone | None) -> Argument | 
 
 def defeat_argument(
     moment: Moment, candidate: int, refusing: Collection[int] = ()
-) -> Argument | None:
+) -> MajorityArgument | None:
     """Return why each majority has a server that must refuse a candidate, or None if this is not so.
 
     The witness is the first fitting server of those that were ``refusing``, if possible one that the author has
@@ -123,7 +123,7 @@ def defeat_argument(
     asked = frozenset(best[: majority(len(voters))])
     groups = group, ServerGroup(asked, f"{me} would need", term if refusing else 0)
     section = "§5.4.1" if against is newer else "§5.2"
-    return Argument(groups, voter.id, phrase, section, premises_of(moment.state))
+    return MajorityArgument(groups, voter.id, phrase, section, premises_of(moment.state))
 
 
 def _verdict(moment: Moment, candidate: int, *, is_imagined: bool, is_by_logs: bool) -> str:
@@ -160,7 +160,7 @@ def _newer_group(moment: Moment, servers: frozenset[int]) -> ServerGroup:
     return next((group for group in groups if group.servers == servers), unnamed)
 
 
-def shown_majorities(moment: Moment) -> Argument | None:
+def shown_majorities(moment: Moment) -> MajorityArgument | None:
     """If a lesson wants them, return the last majority that stored an entry, and the voters of later leaders.
 
     Of more than two such groups, it returns the oldest and the newest one.
@@ -185,7 +185,7 @@ def shown_majorities(moment: Moment) -> Argument | None:
     if entry and witness in holders_group(moment, entry).servers:
         template = "{witness} is in both groups: it has {entry}, and gave one of the <votes>."
         phrase = say(template, witness=name(witness), entry=entries_words((entry,)))
-    return Argument((*groups,), witness, phrase, "§5.4.1", premises_of(moment.state))
+    return MajorityArgument((*groups,), witness, phrase, "§5.4.1", premises_of(moment.state))
 
 
 def _last_majority_entry(moment: Moment) -> Entry | None:

@@ -2,7 +2,7 @@
 
 from raftviz.core.analysis.answers import guard_at
 from raftviz.core.explain.majorities.argument import (
-    Argument,
+    MajorityArgument,
     ServerGroup,
     log_end,
     may_argue,
@@ -18,7 +18,7 @@ from raftviz.raft.quorum import majority
 from raftviz.raft.sentences import say
 
 
-def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Argument | None:
+def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> MajorityArgument | None:
     """Return why no server without an entry can ever win, or None if two majorities do not prove this."""
     if not may_argue(moment) or (found := guard_at(moment, picked.index, picked.term)) is None:
         return None
@@ -55,4 +55,4 @@ def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Argum
         reason=newer_log_clause(logs[witness], logs[rival], name(rival)),
     )
     voters = ServerGroup(frozenset(order[: majority(len(logs))]), "any majority")
-    return Argument((holders, voters), witness, phrase, "§5.4.3", premises_of(moment.state))
+    return MajorityArgument((holders, voters), witness, phrase, "§5.4.3", premises_of(moment.state))

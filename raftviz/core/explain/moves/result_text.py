@@ -11,7 +11,7 @@ from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.findings.copies import holders, is_retry
 from raftviz.core.explain.findings.election import Prospect, shown_election
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
 from raftviz.core.explain.wordings.bug_text import titled_reasons
@@ -51,7 +51,7 @@ class MoveResult:
     number: int
     sentence: Text = ""
     section: str = ""
-    argument: Argument | None = None
+    argument: MajorityArgument | None = None
     change: Change | None = None
     """The change that the sentence tells, if it tells one."""
     before: Text = ""

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from raftviz.core.changes.change import Change
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.harm_text import entry_words
-from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
+from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -39,7 +39,7 @@ _IN_SNAPSHOT = (
 )
 
 
-def story_links(before: Moment, after: Moment, voice: Voice) -> Iterator[tuple[int, Clause]]:
+def story_links(before: Moment, after: Moment, voice: Voice) -> Iterator[tuple[int, EventClause]]:
     """Yield the links of a move, each with the number of the event before whose changes it belongs."""
     if repeats := repeated_bookings(before, after):
         passengers = sorted(repeats)
@@ -68,7 +68,7 @@ def again_words(passengers: Sequence[str]) -> str:
     return "send their bookings again" if passengers[1:] else "sends the booking again"
 
 
-def missing_at_winner(win: Change, before: Moment) -> Iterator[Clause]:
+def missing_at_winner(win: Change, before: Moment) -> Iterator[EventClause]:
     """Tell which confirmed entries a new leader lacks."""
     log = win.server.log
     missing = {
@@ -79,7 +79,9 @@ def missing_at_winner(win: Change, before: Moment) -> Iterator[Clause]:
     }
     if missing:
         entries = distinct_entries_words([missing[index] for index in sorted(missing)])
-        yield Clause((win.server.id,), "{me} {leads|lead} without {entries}", {"entries": entries})
+        yield EventClause(
+            (win.server.id,), "{me} {leads|lead} without {entries}", {"entries": entries}
+        )
 
 
 def _arrivals(before: Moment, after: Moment) -> Iterator[tuple[int, Flight, Log, Log]]:
@@ -94,7 +96,7 @@ def _arrivals(before: Moment, after: Moment) -> Iterator[tuple[int, Flight, Log,
 
 def _responses_after_crash(
     before: Moment, after: Moment, voice: Voice
-) -> Iterator[tuple[int, Clause]]:
+) -> Iterator[tuple[int, EventClause]]:
     """Tell that the reader's response arrives although the reader's server has crashed."""
     own = after.state.hosts.get(voice.you)
     if own is None or own.is_up:
@@ -102,10 +104,10 @@ def _responses_after_crash(
     for number, flight, _, _ in _arrivals(before, after):
         is_response = isinstance(flight.message, AppendEntriesResponse | RequestVoteResponse)
         if is_response and flight.source == voice.you:
-            yield number, Clause((flight.target,), "your response still reaches {me}")
+            yield number, EventClause((flight.target,), "your response still reaches {me}")
 
 
-def _false_confirmations(before: Moment, after: Moment) -> Iterator[tuple[int, Clause]]:
+def _false_confirmations(before: Moment, after: Moment) -> Iterator[tuple[int, EventClause]]:
     """Tell why a follower confirms an entry although it keeps another one at this index."""
     for number, flight, old, new in _arrivals(before, after):
         request, follower = flight.message, (flight.target,)
@@ -120,14 +122,14 @@ def _false_confirmations(before: Moment, after: Moment) -> Iterator[tuple[int, C
         values = {"sent": entry_words(sent), "index": sent.index, "term": sent.term}
         if sent.index <= old.snapshot_index:
             if not all(it.success for it in _responses(flight, after, before.count, number)):
-                yield number, Clause((flight.source,), _GOES_BACK)
-            yield number, Clause(follower, _IN_SNAPSHOT, values)
+                yield number, EventClause((flight.source,), _GOES_BACK)
+            yield number, EventClause(follower, _IN_SNAPSHOT, values)
         elif old.term_at(sent.index) == sent.term:
             values["kept"] = entry_words(old[sent.index])
             if "log_checks" in after.secrecy.untaught:
-                yield number, Clause(follower, _IS_MISTAKEN, values)
+                yield number, EventClause(follower, _IS_MISTAKEN, values)
             else:
-                yield number, Clause(follower, _SEEMS_EQUAL, values)
+                yield number, EventClause(follower, _SEEMS_EQUAL, values)
                 yield number, finished(ONLY_IF_BROKEN)
 
 

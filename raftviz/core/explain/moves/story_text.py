@@ -18,7 +18,7 @@ from raftviz.core.explain.moves.titles import loses_message, move_title
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
+from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS
@@ -74,7 +74,7 @@ def move_text(
     Only a move that ``is_decisive`` says what followers commit. An ``opening`` replaces the words for the action.
     If the reader has decided for the server ``you``, the text also has the ``story_links``, and marks bad luck.
     """
-    voice, clauses = Voice(after.naming, you), dict[object, Clause]()
+    voice, clauses = Voice(after.naming, you), dict[object, EventClause]()
     for clause in _StoryTeller(before, after, voice, is_decisive=is_decisive).clauses(opening):
         # A story repeats no words, unless a server steps down a second time.
         step_downs = (change.number for change in clause.changes if change.kind is Kind.STEP_DOWN)
@@ -91,8 +91,8 @@ def _tickets(passengers: Sequence[str]) -> str:
     return "their tickets" if passengers[1:] else ticket_words(passengers[0])
 
 
-def _by(server: int, template: str, **values: object) -> Clause:
-    return Clause((server,), template, values)
+def _by(server: int, template: str, **values: object) -> EventClause:
+    return EventClause((server,), template, values)
 
 
 class _StoryTeller:
@@ -116,7 +116,7 @@ class _StoryTeller:
             if (receipt := receipt_in(after.branch, number))
         }
 
-    def clauses(self, opening: str) -> Iterator[Clause]:
+    def clauses(self, opening: str) -> Iterator[EventClause]:
         """Yield the action, and then the changes in the order of their events. A clause can come twice."""
         for kind in _BEFORE_ANSWER.get(self._decision, ()):
             for change in self._of_kind(kind)[:1]:
@@ -142,19 +142,19 @@ class _StoryTeller:
 
     def _told(
         self, change: Change, wording: words.Wording | None = None, **values: object
-    ) -> Clause:
+    ) -> EventClause:
         text = ChangeText(change, self._after, you=self._voice.you)
         template = (wording or text.wording).present or words.WORDINGS[change.kind].present
         return text.worded(template, **values)
 
-    def _bad_luck(self, clause: Clause) -> Clause:
+    def _bad_luck(self, clause: EventClause) -> EventClause:
         """Mark something that the reader's answer has not caused."""
         marked = say("bad luck: {clause}", clause=self._voice.phrase(clause))
         return finished(marked) if self._voice.you else clause
 
     # The action
 
-    def _action(self) -> Iterator[Clause]:  # noqa: C901 - one case for each kind of action
+    def _action(self) -> Iterator[EventClause]:  # noqa: C901 - one case for each kind of action
         act, before, voice = self._act, self._before, self._voice
         if act is None:
             yield finished(clock_words(before, self._after))
@@ -174,7 +174,9 @@ class _StoryTeller:
             yield clause if isinstance(act, acts.Restart | acts.Compact) else self._bad_luck(clause)
         elif voice.you and isinstance(act, acts.Partition) and len(act.groups) == 1:
             group = tuple(map(int, act.groups[0]))
-            yield self._bad_luck(Clause(group, "the network separates {me} from all other servers"))
+            yield self._bad_luck(
+                EventClause(group, "the network separates {me} from all other servers")
+            )
         elif isinstance(act, acts.Partition | acts.Duplicate | acts.Delay):
             yield finished(say("we {act}", act=event_words(Acted(act), 0, naming=before.naming)))
         elif not isinstance(act, acts.ChangeMembers):
@@ -191,7 +193,7 @@ class _StoryTeller:
             template = "{who} books with {server}" if is_yours else "{who} books at {server}"
         return say(template, who=passenger, server=self._voice.names(*map(int, request.targets)))
 
-    def _message(self, act: acts.MessageAction) -> Clause:
+    def _message(self, act: acts.MessageAction) -> EventClause:
         voice, flight = self._voice, act.flight(self._before.state)
         kind, is_lost = (
             KIND_WORDS[message_name(flight.message)],
@@ -205,7 +207,7 @@ class _StoryTeller:
         clause = _by(flight.source, template, what=what, target=voice.names(flight.target))
         return self._bad_luck(clause) if is_lost else clause
 
-    def _election(self, move: acts.ExchangeMove) -> Iterator[Clause]:
+    def _election(self, move: acts.ExchangeMove) -> Iterator[EventClause]:
         """Tell how a candidate asks for votes, unless it wins at once."""
         voice, sender, receivers = self._voice, move.reach.sender, move.reach.receivers
         hosts, wins = self._before.state.hosts, self._of_kind(Kind.WIN)
@@ -223,7 +225,7 @@ class _StoryTeller:
         elif receivers:
             yield _by(sender, asks, voters=voters)
 
-    def _failed_copy(self, move: acts.Copy) -> Iterator[Clause]:
+    def _failed_copy(self, move: acts.Copy) -> Iterator[EventClause]:
         """Tell requests of a leader that add no entry to a log."""
         messages = [flight.message for _, record in self._records for flight in record.flights]
         requests = (message for message in messages if isinstance(message, AppendEntriesRequest))
@@ -234,13 +236,13 @@ class _StoryTeller:
         entries = distinct_entries_words([sent[index] for index in sorted(sent)])
         yield self._sends(move.reach.sender, what, *move.reach.receivers, entries=entries)
 
-    def _sends(self, sender: int, what: str, *receivers: int, **values: object) -> Clause:
+    def _sends(self, sender: int, what: str, *receivers: int, **values: object) -> EventClause:
         template = "{me} {sends|send} " + what + " to {receivers}"
         return _by(sender, template, receivers=self._voice.names(*receivers), **values)
 
     # The changes
 
-    def _change(self, change: Change) -> Iterator[Clause]:  # noqa: C901 - one case for each kind
+    def _change(self, change: Change) -> Iterator[EventClause]:  # noqa: C901 - one case for each kind
         voice, wins = self._voice, self._of_kind(Kind.WIN)
         match change.kind:
             case Kind.ELECTION if self._is_summary:
@@ -276,13 +278,13 @@ class _StoryTeller:
             case Kind.SNAPSHOT | Kind.LOST_ENTRIES | Kind.LOST_TERM | Kind.LOST_VOTE:
                 yield self._told(change)
 
-    def _refusals(self) -> list[Clause]:
+    def _refusals(self) -> list[EventClause]:
         """Tell which servers say no, unless the move succeeds anyway."""
         if self._is_summary or self._of_kind(Kind.WIN, Kind.COPY):
             return []
         return shared(map(self._told, self._of_kind(Kind.REFUSAL, Kind.REJECTION)))
 
-    def _win(self, win: Change) -> Iterator[Clause]:
+    def _win(self, win: Change) -> Iterator[EventClause]:
         """Tell the votes that a winner has counted, and those of this move for which it has not waited."""
         names, winner = self._voice.names, win.record.part
         voters = (win.counted or frozenset()) - {winner}
@@ -299,7 +301,7 @@ class _StoryTeller:
             ):
                 yield self._told(replace(vote, servers=tuple(late)), words.LATE_VOTE)
 
-    def _commit(self, commit: Change) -> Iterator[Clause]:
+    def _commit(self, commit: Change) -> Iterator[EventClause]:
         if self._decision == COMMIT and commit.record.has(DECIDED):
             return
         if commit.kind is Kind.COMMIT or commit.server.leader_id == commit.server.id:
@@ -316,13 +318,13 @@ class _StoryTeller:
             yield from self._step_downs(commit)
             yield self._told(replace(commit, servers=same))
 
-    def _step_downs(self, change: Change) -> Iterator[Clause]:
+    def _step_downs(self, change: Change) -> Iterator[EventClause]:
         """Tell that a leader has stepped down, before it follows another leader."""
         for step_down in self._of_kind(Kind.STEP_DOWN):
             if step_down.record.part in change.servers and step_down.term <= change.term:
                 yield self._told(step_down)
 
-    def _deletion(self, deletion: Change) -> Iterator[Clause]:
+    def _deletion(self, deletion: Change) -> Iterator[EventClause]:
         yield from self._step_downs(deletion)
         is_answer = self._decision in (DELETE, KEEP) and deletion.record.has(DECIDED)
         wording = words.WORDINGS[Kind.LOST_ENTRIES] if is_answer else None
@@ -349,7 +351,7 @@ class _StoryTeller:
         branch = self._after.branch
         return branch[branch[receipt.number].cause].part
 
-    def _response(self, number: int) -> Iterator[Clause]:
+    def _response(self, number: int) -> Iterator[EventClause]:
         """Tell the response that a client gets in an event. The tickets of one server share a clause."""
         if not (receipt := self._receipts.get(number)):
             return

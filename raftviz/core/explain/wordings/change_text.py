@@ -10,7 +10,7 @@ from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words,
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings import count_text
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
-from raftviz.core.explain.wordings.clauses import Clause, Voice
+from raftviz.core.explain.wordings.clauses import EventClause, Voice
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
 from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.session.milestones import Milestone, MilestoneKind
@@ -61,7 +61,7 @@ class ChangeText:
         self.wording, self._values = self._choose()
         self.section = "§5.2" if self._meaning is MilestoneKind.TIE else self._usual.section
 
-    def worded(self, template: str, **values: object) -> Clause:
+    def worded(self, template: str, **values: object) -> EventClause:
         """Return a clause about the change. ``{other}`` has sent the message of its event.
 
         Further fields are ``{term}``, ``{entries}`` with their verb ``{are}``, the values of the recorded reason,
@@ -88,7 +88,7 @@ class ChangeText:
             for name, value in (known | self._values).items()
             if "{" + name in template and name != "me"
         }
-        return Clause(who, template, used | values, (change,))
+        return EventClause(who, template, used | values, (change,))
 
     @property
     def _later_entries(self) -> tuple[Entry, ...]:
@@ -116,7 +116,7 @@ class ChangeText:
         )
 
     @property
-    def clause(self) -> Clause | None:
+    def clause(self) -> EventClause | None:
         """What has happened, with a short reason. None if the sentence of the recorded reason says more."""
         wording, because = self.wording, self.change.because
         if not wording.past:
@@ -170,7 +170,7 @@ class ChangeText:
         return NOTHING_SAID
 
     @property
-    def saving(self) -> Clause | None:
+    def saving(self) -> EventClause | None:
         """Whether a vote or new entries are on the disk at the moment. None if this could reveal a bug."""
         change = self.change
         is_vote = change.kind in (Kind.VOTE, Kind.OWN_VOTE)
@@ -179,10 +179,10 @@ class ChangeText:
         if not (verb := count_text.saving_words(change, self._moment, change.record.part)):
             return None
         entries = "the new entries" if change.entries[1:] else "the new entry"
-        return Clause(change.servers, verb + ("{its} <vote>{s}" if is_vote else entries))
+        return EventClause(change.servers, verb + ("{its} <vote>{s}" if is_vote else entries))
 
     @property
-    def _short_reason(self) -> Clause | None:
+    def _short_reason(self) -> EventClause | None:
         change, because, reasons = self.change, self.change.because, self.wording.reasons
         is_secret = change.kind is Kind.DELETION and self._moment.secrecy.hides_conclusions
         if change.kind is Kind.COMMIT:
@@ -198,7 +198,7 @@ class ChangeText:
             _, text = split_reason(because.title)
         # These words are in the singular, so the value ``owner`` keeps other servers from sharing them.
         return (
-            Clause(change.servers, "{reason}", {"reason": text, "owner": change.servers})
+            EventClause(change.servers, "{reason}", {"reason": text, "owner": change.servers})
             if text
             else None
         )
@@ -277,7 +277,7 @@ class ChangeText:
         lacks_message = not change.source and change.kind in (*UNSEEN - SAVES, Kind.INSTALL)
         return _UNTOLD if lacks_message or change.kind is Kind.REDIRECT else usual, {}
 
-    def _of_client(self, number: int) -> Clause:
+    def _of_client(self, number: int) -> EventClause:
         change, client = self.change, self.change.record.after
         request = self._moment.branch[number]
         assert isinstance(request.after, Client)

@@ -2,7 +2,7 @@
 
 One thing has one verb. A server *appends* entries to its log, and *saves* them on its disk. It *refuses* a vote,
 and *rejects* a leader's request. In a story, a leader *copies* entries, like the move of the whiteboard.
-``Clause`` and ``ChangeText.worded`` explain the fields of the templates.
+``EventClause`` and ``ChangeText.worded`` explain the fields of the templates.
 """
 
 from collections.abc import Mapping

@@ -26,7 +26,7 @@ _FORMS = {"it": "it|they|you", "its": "its|their|your", "s": "|s|"}
 
 
 @attrs.frozen
-class Clause:
+class EventClause:
     """A template about the servers ``who``, with its values and the ``changes`` that it tells.
 
     ``{me}`` names the servers. ``{it}``, ``{its}`` and the ``{s}`` of a noun agree with them. So does a verb
@@ -46,20 +46,20 @@ class Clause:
         return self.template, *map(str, self.values.values())
 
 
-def finished(text: Text, *changes: Change) -> Clause:
+def finished(text: Text, *changes: Change) -> EventClause:
     """Return a clause for a text that needs no more values."""
-    return Clause((), "{text}", {"text": as_phrase(text)}, changes)
+    return EventClause((), "{text}", {"text": as_phrase(text)}, changes)
 
 
-def shared(clauses: Iterable[Clause]) -> list[Clause]:
+def shared(clauses: Iterable[EventClause]) -> list[EventClause]:
     """Merge the clauses that say the same about different servers."""
-    groups: dict[tuple[str, ...], Clause] = {}
+    groups: dict[tuple[str, ...], EventClause] = {}
     for clause in clauses:
         key = clause.key
         if (known := groups.setdefault(key, clause)) is not clause:
             who = tuple({*known.who, *clause.who})
             changes, events = known.changes + clause.changes, known.events + clause.events
-            groups[key] = Clause(who, known.template, known.values, changes, events)
+            groups[key] = EventClause(who, known.template, known.values, changes, events)
     return [*groups.values()]
 
 
@@ -77,7 +77,7 @@ class Voice:
         others = map(self.naming.mention, sorted({*servers} - {self.you}))
         return enumerated((about_servers("you", [self.you]), *others)).of_kind(NAMES)
 
-    def phrase(self, clause: Clause) -> Phrase:
+    def phrase(self, clause: EventClause) -> Phrase:
         """Return the words of a clause."""
         if not clause.who and isinstance(text := clause.values.get("text"), Phrase):
             return text
@@ -93,7 +93,7 @@ class Voice:
 
         return filled(clause.template, value_of, clause.template)
 
-    def tell(self, *clauses: Clause) -> Phrase:
+    def tell(self, *clauses: EventClause) -> Phrase:
         """Return sentences. Only neighbors with one subject share a sentence, so no effect precedes its cause."""
         runs: list[list[Phrase]] = []
         for phrase in filter(None, map(self.phrase, clauses)):

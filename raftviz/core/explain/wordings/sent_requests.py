@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.wordings.clauses import Clause
+from raftviz.core.explain.wordings.clauses import EventClause
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.session.news import matters
 from raftviz.core.session.retries import is_repeated
@@ -20,7 +20,7 @@ _SEARCHED_EVENTS = 300
 """The first copy of a repeated request is searched among this number of events."""
 
 
-def sent_clauses(moment: Moment) -> Iterator[Clause]:
+def sent_clauses(moment: Moment) -> Iterator[EventClause]:
     """Yield what a leader has sent in the last event, without heartbeats if they all change only timers."""
     record = moment.branch[moment.count - 1]
     heartbeats: list[Flight] = []
@@ -48,7 +48,7 @@ def sent_clauses(moment: Moment) -> Iterator[Clause]:
         yield _sent("{sender} sent a <heartbeat> to {me}", flight, moment)
 
 
-def retry_clause(flight: Flight, moment: Moment) -> Clause:
+def retry_clause(flight: Flight, moment: Moment) -> EventClause:
     """Return the clause for a request that repeats an earlier one."""
     match flight.message:
         case AppendEntriesRequest(entries=()):
@@ -62,7 +62,7 @@ def retry_clause(flight: Flight, moment: Moment) -> Clause:
     return _sent(template, flight, moment)
 
 
-def announced_commit(flight: Flight, moment: Moment) -> Clause | None:
+def announced_commit(flight: Flight, moment: Moment) -> EventClause | None:
     """Return the clause for a heartbeat, if its receiver will learn of a commit."""
     request = flight.message
     assert isinstance(request, AppendEntriesRequest)
@@ -76,12 +76,12 @@ def announced_commit(flight: Flight, moment: Moment) -> Clause | None:
     return _sent(template, flight, moment, index=index)
 
 
-def _sent(template: str, flight: Flight, moment: Moment, **values: object) -> Clause:
+def _sent(template: str, flight: Flight, moment: Moment, **values: object) -> EventClause:
     request = flight.message
     values["sender"] = moment.naming.mention(flight.source)
     if isinstance(request, AppendEntriesRequest) and request.entries:
         values["entries"] = distinct_entries_words(request.entries, request.term)
-    return Clause((flight.target,), template, values)
+    return EventClause((flight.target,), template, values)
 
 
 def _was_sent_before(flight: Flight, moment: Moment) -> bool:

@@ -1,19 +1,19 @@
 """Finds the entries that the rule of a decision compares."""
 
 from raftviz.core.sim.decisions import decision as d
-from raftviz.core.sim.staging import StoredEntry
+from raftviz.core.sim.staging import StagedEntry
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, RequestVoteRequest
 
 
-def compared_entries(decision: d.OpenDecision) -> frozenset[StoredEntry]:
+def compared_entries(decision: d.OpenDecision) -> frozenset[StagedEntry]:
     """Return the compared entries of the sender and the receiver. If the logs do not decide, there are none."""
-    log, entries = decision.server.log, set[StoredEntry]()
+    log, entries = decision.server.log, set[StagedEntry]()
     for index, term in _sent_entries(decision):
         own = log.last_index if decision.name == d.VOTE else min(index, log.last_index)
         if index:
-            entries.add(StoredEntry(decision.flight.source, index, term))
+            entries.add(StagedEntry(decision.flight.source, index, term))
         if own_term := log.term_at(own):
-            entries.add(StoredEntry(decision.server.id, own, own_term))
+            entries.add(StagedEntry(decision.server.id, own, own_term))
     return frozenset(entries)
 
 

@@ -10,7 +10,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.server_cluster import replaced_rules
 
 
-class Circumstances(msgspec.Struct, frozen=True, gc=False):
+class ReasonContext(msgspec.Struct, frozen=True, gc=False):
     """The values of an explanation, and the state after its event."""
 
     values: Mapping[str, Any]
@@ -25,7 +25,7 @@ class Circumstances(msgspec.Struct, frozen=True, gc=False):
         return own.slice(index, index) == theirs.slice(index, index)
 
 
-Doubt = Callable[[Circumstances], bool]
+Doubt = Callable[[ReasonContext], bool]
 
 
 def by_own(*rules: str) -> Doubt:
@@ -40,30 +40,30 @@ def by_any(*rules: str) -> Doubt:
     return lambda case: not replaced_rules(case.network.all_variants).isdisjoint(rules)
 
 
-def only_secret(_: Circumstances) -> bool:
+def only_secret(_: ReasonContext) -> bool:
     """Trust a text under each named rule. Only a secret bug needs another text."""
     return False
 
 
-def names_other_quorum(case: Circumstances) -> bool:
+def names_other_quorum(case: ReasonContext) -> bool:
     """Return whether a text names the votes that Raft needs, although another rule decides."""
     return bool(case.values["majority"]) and by_own("quorum", "has_won")(case)
 
 
-def lacks_counted_copy(case: Circumstances) -> bool:
+def lacks_counted_copy(case: ReasonContext) -> bool:
     """Return whether a leader has counted a server that does not store the entry."""
     values = case.values
     servers = values["holders"] if "holders" in values else (values["other"],)
     return not all(case.shares_entry(server, values["index"]) for server in servers)
 
 
-def commits_unlike_leader(case: Circumstances) -> bool:
+def commits_unlike_leader(case: ReasonContext) -> bool:
     """Return whether a follower commits an entry that the leader lacks or has not committed."""
     leader, index = case.values["leader"], case.values["index"]
     return case.hosts[leader].server.commit_index < index or not case.shares_entry(leader, index)
 
 
-def may_follow_other_entries(case: Circumstances) -> bool:
+def may_follow_other_entries(case: ReasonContext) -> bool:
     """Return whether the logs can differ before the entries that a follower has appended."""
     is_shared = case.shares_entry(case.values["leader"], case.values["first"] - 1)
     return not is_shared or by_any("entries_match", "merge_entries", "entry_term")(case)

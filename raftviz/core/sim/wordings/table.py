@@ -15,7 +15,7 @@ from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.wordings import doubts
-from raftviz.core.sim.wordings.doubts import Circumstances, Doubt, by_any, by_own, only_secret
+from raftviz.core.sim.wordings.doubts import Doubt, ReasonContext, by_any, by_own, only_secret
 from raftviz.core.sim.wordings.unsent import UNSENT
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -283,7 +283,7 @@ def reworded(
         return because.with_wording(rewordings[-1].text)
     if "fact" in values or "alone" in values:
         return because
-    case = Circumstances(values, hosts, network)
+    case = ReasonContext(values, hosts, network)
     for rewording in rewordings:
         if (rewording.replaces_exception or "exception" not in values) and rewording.doubt(case):
             return because.with_wording(rewording.text)

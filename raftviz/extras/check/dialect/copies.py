@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 import attrs
 
-from raftviz.extras.check.program import Ability, Envelope, Program, ServerGroup
+from raftviz.extras.check.program import Ability, Envelope, Program, ProgramGroup
 
 _RESPONSE_S = 3.0
 _EXACT_RESPONSE_S = 1.0
@@ -19,16 +19,16 @@ class ProgramCopy:
 
     def __init__(self, program: Program, size: int, server: int) -> None:
         self._program, self._size, self.server = program, size, server
-        self._group: ServerGroup | None = None
+        self._group: ProgramGroup | None = None
         self.unread: list[Envelope] = []
         """The messages that the server has sent while raftviz waited for a response."""
 
     @property
-    def group(self) -> ServerGroup:
+    def group(self) -> ProgramGroup:
         """The group in which the server runs."""
         return self.start()
 
-    def start(self) -> ServerGroup:
+    def start(self) -> ProgramGroup:
         """Start the server unless it runs, and return its group."""
         if self._group is None:
             self._group = self._program.open(self._size)

@@ -118,14 +118,14 @@ def read_mapping(text: str) -> dict[MessagePart, StatedPart]:
         place = f"Line {error.line}, column {error.column} of the" if error.line else "The"
         sentence = f"{place} mapping: {error.message.removesuffix('.')}."
         raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence) from None
-    reader = _Reader(text)
+    reader = _MappingReader(text)
     reader.check(tables, dict.fromkeys(MessagePart, (dict,)), ())
     return {
         MessagePart(name): reader.part(MessagePart(name), table) for name, table in tables.items()
     }
 
 
-class _Reader:
+class _MappingReader:
     def __init__(self, text: str) -> None:
         self._lines = [line.split("#")[0] for line in text.split("\n")]
 

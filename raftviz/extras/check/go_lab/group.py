@@ -74,7 +74,7 @@ class _Stall:
 
 
 class LabGroup:
-    """A ``ServerGroup``. Commands wait in a list until a result is needed, which saves round trips."""
+    """A ``ProgramGroup``. Commands wait in a list until a result is needed, which saves round trips."""
 
     def __init__(
         self,

@@ -20,7 +20,7 @@ from raftviz.extras.check.program import (
     Envelope,
     Program,
     ProgramError,
-    ServerGroup,
+    ProgramGroup,
 )
 from raftviz.raft.log import Command
 
@@ -100,7 +100,7 @@ def _needs_real_time(lab: LabExecutable) -> bool:
     return False
 
 
-def run_cluster(group: ServerGroup) -> bool:
+def run_cluster(group: ProgramGroup) -> bool:
     """Connect three servers for a short time, and return whether they all apply a command."""
     servers, applied, messages = (1, 2, 3), set(), 0
     for server in servers:

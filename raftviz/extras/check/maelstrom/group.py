@@ -100,7 +100,7 @@ class RunningCopy:
 
 
 class MaelstromGroup:
-    """A ``ServerGroup`` with one process for each server."""
+    """A ``ProgramGroup`` with one process for each server."""
 
     def __init__(self, shared: SharedState, size: int) -> None:
         self._shared = shared

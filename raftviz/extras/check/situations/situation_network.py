@@ -6,7 +6,7 @@ from enum import Enum
 import attrs
 
 from raftviz.extras.check.dialect.translator import Translator
-from raftviz.extras.check.program import CommandApplied, Envelope, Output, ServerGroup, ValueRead
+from raftviz.extras.check.program import CommandApplied, Envelope, Output, ProgramGroup, ValueRead
 from raftviz.extras.check.situations.observer import Observer
 from raftviz.extras.check.situations.other_servers import OtherServers
 from raftviz.extras.check.situations.outcome import NotReachedError
@@ -91,7 +91,7 @@ class _Answer:
 class SituationNetwork:
     """Passes messages between the tested server and the others, and records the events."""
 
-    def __init__(self, group: ServerGroup, translator: Translator, size: int, pace: Pace) -> None:
+    def __init__(self, group: ProgramGroup, translator: Translator, size: int, pace: Pace) -> None:
         self.group, self.translator, self.pace = group, translator, pace
         self.events: list[Event] = []
         self.others = OtherServers(size, TESTED, self.events, lambda: group.time_s)

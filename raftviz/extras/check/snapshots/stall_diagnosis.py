@@ -18,7 +18,7 @@ _REPETITIONS = 5
 _NO_HINTS = (Meaning.TERM, Meaning.SUCCESS, Meaning.SENDER, Meaning.RECEIVER, Meaning.COUNTER)
 
 
-class _Answer(NamedTuple):
+class _StallAnswer(NamedTuple):
     request: AppendEntriesRequest
     is_accepted: bool
     response: Envelope
@@ -93,7 +93,7 @@ def hint_text(layout: MessageFormat, rejection: object) -> str:
     )
 
 
-def _answers(cluster: LabCluster, server: int) -> list[_Answer]:
+def _answers(cluster: LabCluster, server: int) -> list[_StallAnswer]:
     """Return the requests of the latest term to which a server has responded, and whether it accepted."""
     requests: dict[int | None, AppendEntriesRequest] = {}
     answers = []
@@ -104,6 +104,6 @@ def _answers(cluster: LabCluster, server: int) -> list[_Answer]:
         if isinstance(message, AppendEntriesRequest) and envelope.receiver == server:
             requests[envelope.id] = message
         elif isinstance(message, AppendEntriesResponse) and envelope.reply_to in requests:
-            answers.append(_Answer(requests[envelope.reply_to], message.success, envelope))
+            answers.append(_StallAnswer(requests[envelope.reply_to], message.success, envelope))
     term = max((answer.request.term for answer in answers), default=0)
     return [answer for answer in answers if answer.request.term == term]

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from PySide6.QtWidgets import QWidget
 
-from raftviz.extras.check.report import Report, Verdict
+from raftviz.extras.check.report import CheckVerdict, Report
 from raftviz.extras.check.report_text import (
     LIMITS,
     legend,
@@ -143,7 +143,7 @@ class CheckPage(QWidget):
             return
         self.verdict.setText(summary(report))
         self.legend.setText(legend(report))
-        tone = "good" if report.verdict is Verdict.CLEAN else "strong"
+        tone = "good" if report.verdict is CheckVerdict.CLEAN else "strong"
         set_style_property(self.verdict, "tone", tone)
         self.cards += [
             FindingCard(finding, self._checks, self._show_rule, self._practice)
@@ -154,7 +154,7 @@ class CheckPage(QWidget):
             self._cards.addWidget(card)
         self.parts.show_report(report)
         self.omissions.show_report(report)
-        self.scope.setText(LIMITS if report.verdict is Verdict.CLEAN else "")
+        self.scope.setText(LIMITS if report.verdict is CheckVerdict.CLEAN else "")
 
     def _turn(self) -> None:
         runs = self._checks.runs

@@ -9,7 +9,7 @@ from contextlib import suppress
 from multiprocessing.connection import Connection
 
 from raftviz.extras.check.program import CheckCancelledError, ProgramError, Trouble
-from raftviz.extras.check.report import CheckProgress, Problem, Report, Verdict
+from raftviz.extras.check.report import CheckProgress, CheckVerdict, Problem, Report
 from raftviz.extras.check.stored_mapping import stored_mapping
 from raftviz.extras.check.window.target import CheckTarget
 from raftviz.system.platforms.terminal import split_command
@@ -22,7 +22,7 @@ _ENDING_S = 10.0
 
 
 def _refusal(sentence: str) -> Report:
-    return Report(Verdict.NOT_UNDERSTOOD, problems=(Problem(Trouble.MISSING, sentence),))
+    return Report(CheckVerdict.NOT_UNDERSTOOD, problems=(Problem(Trouble.MISSING, sentence),))
 
 
 def _report_check(news: Connection, orders: Connection, target: CheckTarget) -> None:

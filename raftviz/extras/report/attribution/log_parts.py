@@ -110,7 +110,7 @@ def _is_voting(facts: Mapping[str, str], role: str) -> bool:
     return bool(names_in(facts.get("voted_for", ""))) and not (role or "leader" in facts)
 
 
-class Stream(NamedTuple):
+class LineStream(NamedTuple):
     """The lines of a file that have the same prefix, until the time jumps back."""
 
     file: int
@@ -123,7 +123,7 @@ class LogPart:
     """Some lines of a stream, in their true order. The sequences have one value for each line."""
 
     log: LogFile
-    stream: Stream
+    stream: LineStream
     run: int = 0
     """How many tests or clusters have begun in the file before."""
     server: str = ""
@@ -274,7 +274,7 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
         is_reset = part in elected and first.facts.get("term") == "0"
         if part is None or part.run != run or is_reset or ("start" in events and part in running):
             signs = before.signs if before else _signs_of(log, place, sections)
-            part = current[place] = LogPart(log, Stream(file, *place), run, signs=signs)
+            part = current[place] = LogPart(log, LineStream(file, *place), run, signs=signs)
             parts.append(part)
             if before:
                 before.last_sign = part.first_sign = bisect_left(signs, first.time_us)

@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 import attrs
 
 from raftviz.core.sim.units import US_PER_S
-from raftviz.extras.report.attribution.log_parts import LogPart, Stream
+from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
 from raftviz.extras.report.attribution.name_forms import is_server_file
 
 UNKNOWN_WRITER = "this server"
@@ -29,7 +29,7 @@ class OwnLog:
     server: str
     hint: str
     """The name in the prefix of the lines, or else the name of the file."""
-    stream: Stream = attrs.field(init=False)
+    stream: LineStream = attrs.field(init=False)
     start_us: int = attrs.field(init=False)
     end_us: int = attrs.field(init=False)
 
@@ -137,9 +137,9 @@ class OwnLog:
         )
 
 
-def hints_of(parts: Sequence[LogPart]) -> Mapping[Stream, str]:
+def hints_of(parts: Sequence[LogPart]) -> Mapping[LineStream, str]:
     """Return how people know each stream: by its host, as “n1” for n1.log.2.gz, or as “a” for a/raft.log."""
-    paths: dict[Stream, tuple[str, PurePosixPath]] = {}
+    paths: dict[LineStream, tuple[str, PurePosixPath]] = {}
     folders: dict[str, set[PurePosixPath]] = defaultdict(set)
     for part in parts:
         inner, source = part.stream.writer.file, part.log.source

@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from operator import itemgetter
 
-from raftviz.extras.report.attribution.log_parts import LogPart, Stream
+from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
 from raftviz.extras.report.attribution.name_forms import form_of
 
 UNNAMED = "\0"
@@ -123,7 +123,7 @@ class ServerNames:
 
         In a merged file, a part can have the name of a server that starts and the id of one that runs.
         """
-        mixed: set[Stream] = set()
+        mixed: set[LineStream] = set()
         starting: dict[LogPart, set[str]] = {}
         for part in parts:
             own = self._own_names(part)

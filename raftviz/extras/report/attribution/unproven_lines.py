@@ -14,7 +14,7 @@ from itertools import accumulate, pairwise
 from operator import attrgetter
 
 from raftviz.core.sim.units import US_PER_S
-from raftviz.extras.report.attribution.log_parts import LogPart, Signature, Stream
+from raftviz.extras.report.attribution.log_parts import LineStream, LogPart, Signature
 from raftviz.extras.report.attribution.mixed_lines import MOMENT_US
 from raftviz.extras.report.attribution.name_forms import is_program_file, is_server_file
 from raftviz.extras.report.attribution.own_logs import OwnLog
@@ -27,7 +27,7 @@ _SAME_EVENT = (("timeout", "candidate"), ("leader", "leader"), ("no-majority", "
 class UnprovenLines:
     """Makes the lines of a cluster uncertain that nothing ties to the server of their log."""
 
-    def __init__(self, streams: Mapping[Stream, Sequence[LogPart]], names: ServerNames) -> None:
+    def __init__(self, streams: Mapping[LineStream, Sequence[LogPart]], names: ServerNames) -> None:
         self._streams, self._names = streams, names
         lines = [pair for own in streams.values() for part in own for pair in part.first_us.items()]
         self._members = {

@@ -10,7 +10,7 @@ from itertools import combinations, pairwise
 
 import attrs
 
-from raftviz.extras.report.attribution.log_parts import LogPart, Stream
+from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
 from raftviz.extras.report.attribution.mixed_lines import divide, has_impossible_roles
 from raftviz.extras.report.attribution.name_forms import allowed_name, form_of, is_server_file
 from raftviz.extras.report.attribution.own_logs import OwnLog
@@ -52,8 +52,8 @@ class Writers:
 
     names: ServerNames
 
-    def __init__(self, parts: Sequence[LogPart], hints: Mapping[Stream, str]) -> None:
-        self._streams: dict[Stream, list[LogPart]] = defaultdict(list)
+    def __init__(self, parts: Sequence[LogPart], hints: Mapping[LineStream, str]) -> None:
+        self._streams: dict[LineStream, list[LogPart]] = defaultdict(list)
         for part in parts:
             self._streams[part.stream].append(part)
         self._hints = hints
@@ -356,7 +356,7 @@ class Writers:
 
     def _remove_copies(self) -> Generator[None, None, None]:
         """Keep each line once. Lines that contradict another log of their server become uncertain."""
-        found: dict[str, dict[Stream, list[LogPart]]] = defaultdict(lambda: defaultdict(list))
+        found: dict[str, dict[LineStream, list[LogPart]]] = defaultdict(lambda: defaultdict(list))
         for part in self.parts:
             found[part.server][part.stream].append(part.in_order())
             yield

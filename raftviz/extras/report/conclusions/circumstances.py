@@ -16,7 +16,7 @@ class TermStep(NamedTuple):
     line: CitedLine
 
 
-class Circumstances:
+class CircumstanceCollector:
     """Collects the circumstances. Give it all lines in the order of time."""
 
     def __init__(self) -> None:

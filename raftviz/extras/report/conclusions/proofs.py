@@ -72,7 +72,7 @@ class _Claim:
 
 
 @attrs.define
-class _Run:
+class _RecentLines:
     """The last lines with some values since the start of a server."""
 
     number: int = 0
@@ -94,7 +94,7 @@ class ProofFinder:
         self._knows_starts = pattern.knows("start")
         self._continuity = Continuity(log)
         self._found: dict[tuple[str, int, int], Contradiction] = {}
-        self._runs: dict[int, _Run] = defaultdict(_Run)
+        self._runs: dict[int, _RecentLines] = defaultdict(_RecentLines)
         self._started: set[int] = set()
         """The servers whose logs show starts. The others can be filtered."""
         self._terms: dict[int, Sight] = {}
@@ -118,7 +118,7 @@ class ProofFinder:
         facts, server = line.facts, line.server
         event, role, term = facts.get("event"), facts.get("role"), facts.get("term")
         if event in _ENDS:
-            self._runs[server] = _Run(self._runs[server].number + 1)
+            self._runs[server] = _RecentLines(self._runs[server].number + 1)
             self._started |= {server} if event == "start" else set()
         elif event == "lost-data":
             self._wiped_term = float("inf")
@@ -137,7 +137,7 @@ class ProofFinder:
         if "commit" in facts or "index" in facts:
             self._note_log(run, line, term or 0)
 
-    def _note_term(self, run: _Run, line: Sight, term: int) -> None:
+    def _note_term(self, run: _RecentLines, line: Sight, term: int) -> None:
         server, last = line.server, self._terms.get(line.server)
         if last and term < (old := last.facts["term"]):
             if run.term is None:
@@ -158,7 +158,7 @@ class ProofFinder:
         is_follower = line.facts.get("role") == "follower"
         return is_follower and self._knows_starts and line.server not in self._started
 
-    def _note_leader(self, run: _Run, line: Sight, term: int) -> None:
+    def _note_leader(self, run: _RecentLines, line: Sight, term: int) -> None:
         if line.facts.get("role") == "leader":
             claim = _Claim(line, line.server, "" if term else EARLIER_TERM)
             run.led_term = term or run.led_term
@@ -172,7 +172,7 @@ class ProofFinder:
             if known.doubt and not claim.doubt:
                 self._leaders[term][claim.server] = claim
 
-    def _note_vote(self, run: _Run, line: Sight, term: int) -> None:
+    def _note_vote(self, run: _RecentLines, line: Sight, term: int) -> None:
         facts, server = line.facts, line.server
         if voter := facts.get("voter"):
             self._arrived.add((voter, term, server))
@@ -200,7 +200,7 @@ class ProofFinder:
             )
             self._add(Contradiction(properties.VOTE_ONCE, text, old.line, line, doubt, term), term)
 
-    def _note_log(self, run: _Run, line: Sight, term: int) -> None:
+    def _note_log(self, run: _RecentLines, line: Sight, term: int) -> None:
         me, facts = self._name(line.server), line.facts
         commit, index, last = facts.get("commit"), facts.get("index"), run.commit
         old = last.facts["commit"] if last else 0
@@ -225,7 +225,7 @@ class ProofFinder:
         if index is not None and term and term == run.led_term:
             self._note_leader_log(run, line, term, index)
 
-    def _note_leader_log(self, run: _Run, line: Sight, term: int, index: int) -> None:
+    def _note_leader_log(self, run: _RecentLines, line: Sight, term: int, index: int) -> None:
         if line.facts.get("role") != "leader":
             return
         self._leader_logs.setdefault(term, line)

@@ -103,7 +103,7 @@ class ServerEvent:
 
 
 @attrs.define
-class _Process:
+class _ServerSinceStart:
     """What the lines say about a server since its last start."""
 
     first: CitedLine | None = None
@@ -143,7 +143,7 @@ class EventFinder:
         self._log = log
         self._replays = any(file.pattern.replays_members for file in log.files)
         self._events: list[ServerEvent] = []
-        self._processes: dict[int, _Process] = defaultdict(_Process)
+        self._processes: dict[int, _ServerSinceStart] = defaultdict(_ServerSinceStart)
         self._episodes: dict[int, dict[tuple[EventKind, int], ServerEvent]] = defaultdict(dict)
         """For each server, its current problems by their kind and by the server that logs them."""
         self._changes: dict[int, EventKind] = {}
@@ -217,7 +217,9 @@ class EventFinder:
         """Note that lines of a server are missing before its next line."""
         self._processes[server].has_omission = True
 
-    def _note_term(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
+    def _note_term(
+        self, process: _ServerSinceStart, line: CitedLine, facts: Mapping[str, Any]
+    ) -> None:
         if facts.get("term") and (process.is_leader or facts.get("leader")):
             self._led.add(line.server)
         elif (
@@ -267,7 +269,7 @@ class EventFinder:
             self._events.append(end)
             if not old.has_omission:
                 self._restarts.append((end, start))
-        self._processes[server] = _Process(start=start)
+        self._processes[server] = _ServerSinceStart(start=start)
         self._episodes[server].clear()
 
     def _last_sign(self, last: CitedLine, start: CitedLine) -> CitedLine:
@@ -275,7 +277,9 @@ class EventFinder:
         time_us = self._log.last_line_until(last.server, start.time_us - _STARTUP_US)
         return line_at(self._log, last, max(last.time_us, time_us or last.time_us))
 
-    def _note_members(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
+    def _note_members(
+        self, process: _ServerSinceStart, line: CitedLine, facts: Mapping[str, Any]
+    ) -> None:
         if "members" in facts:
             process.is_alone = len(facts["members"]) == 1
         is_starting = process.start is not None or process.is_alone
@@ -322,7 +326,9 @@ class EventFinder:
                 self._events.append(event)
             self._changes[added] = "added"
 
-    def _note_recovery(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
+    def _note_recovery(
+        self, process: _ServerSinceStart, line: CitedLine, facts: Mapping[str, Any]
+    ) -> None:
         """Note that a starting server has joined the cluster, or that attempts are counted from 1 again."""
         if process.start and not process.has_joined and (process.is_leader or facts.get("leader")):
             process.has_joined = True
@@ -334,7 +340,9 @@ class EventFinder:
             if event and line.time_us - event.last.time_us > _RETRY_US:
                 event.is_interrupted = True
 
-    def _note_contacts(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
+    def _note_contacts(
+        self, process: _ServerSinceStart, line: CitedLine, facts: Mapping[str, Any]
+    ) -> None:
         """Note a refused connection, or a sign of a server: its vote, its victory, or a response."""
         heard = [facts.get("voter"), facts.get("pre_voter")]
         if facts.get("role") in ("candidate", "pre-candidate"):

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.conclusions.evidence import CitedLine, time_of
-from raftviz.extras.report.sentences.wording import Wording, limit_text, moment
+from raftviz.extras.report.sentences.wording import ReportWording, limit_text, moment
 from raftviz.extras.report.times.log_times import DAY_US
 from raftviz.system.word_lists import listed
 
@@ -19,7 +19,7 @@ LEVEL_HIDES = (
 )
 
 
-def advice(words: Wording) -> Iterator[str]:
+def advice(words: ReportWording) -> Iterator[str]:
     """Yield what to fetch next."""
     account, log = words.account, words.account.log
     removed = {event.server for event in account.events if event.kind == "removed"}
@@ -62,7 +62,7 @@ def advice(words: Wording) -> Iterator[str]:
         yield "Fetch the logs with their times, to learn when each line was written."
 
 
-def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> str:
+def _since(words: ReportWording, question: CitedLine | None, servers: list[int]) -> str:
     """Return words about a time before the open question, and before the first trouble with some servers."""
     if not (question and question.is_timed):
         return ""
@@ -90,12 +90,12 @@ def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> st
     return f" from {length} before {words.time_of(first)}{zone} on"
 
 
-def _logs(words: Wording, servers: list[int]) -> str:
+def _logs(words: ReportWording, servers: list[int]) -> str:
     names = listed([words.name(server) for server in sorted(servers)])
     return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
 
 
-def _open_question(words: Wording) -> CitedLine | None:
+def _open_question(words: ReportWording) -> CitedLine | None:
     """Return the line with which the last trouble begins."""
     account = words.account
     if account.outages:

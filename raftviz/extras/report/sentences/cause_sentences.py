@@ -5,7 +5,7 @@ from raftviz.extras.report.conclusions.evidence import CitedLine
 from raftviz.extras.report.conclusions.likely_causes import ServerProblem
 from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.periods import LeaderlessView, Leadership
-from raftviz.extras.report.sentences.wording import Wording, span_text
+from raftviz.extras.report.sentences.wording import ReportWording, span_text
 
 NO_LEADER_YET = "There was no leader yet."
 
@@ -37,7 +37,7 @@ Cause = tuple[str, list[CitedLine | None]]
 class CauseSentences:
     """Writes the causes of outages and elections."""
 
-    def __init__(self, words: Wording) -> None:
+    def __init__(self, words: ReportWording) -> None:
         self._words, self._account, self._name = words, words.account, words.name
         account = self._account
         self._elections = {election.term: election for election in account.elections}

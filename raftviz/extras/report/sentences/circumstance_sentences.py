@@ -5,7 +5,7 @@ from itertools import groupby
 
 from raftviz.core.sim.units import US_PER_MS
 from raftviz.extras.report.conclusions.evidence import Statement, time_between
-from raftviz.extras.report.sentences.wording import Wording, interval_text, span_text
+from raftviz.extras.report.sentences.wording import ReportWording, interval_text, span_text
 
 NO_VOTERS = "{} knew no voters{}. This is no fault by itself: an observer or a server that has yet to join starts so."
 
@@ -24,7 +24,7 @@ _FEWEST_TERMS = 3
 """A server also passes through two terms in a usual election."""
 
 
-def circumstances(words: Wording) -> Iterator[Statement]:
+def circumstances(words: ReportWording) -> Iterator[Statement]:
     """Yield the circumstances of elections, first those that can explain why a server has no leader."""
     found = words.account.circumstances
     for server, line in found.without_voters.items():
@@ -43,7 +43,7 @@ def circumstances(words: Wording) -> Iterator[Statement]:
     yield from _stale_leaders(words)
 
 
-def _stale_leaders(words: Wording) -> Iterator[Statement]:
+def _stale_leaders(words: ReportWording) -> Iterator[Statement]:
     """Yield a statement for each leader whose requests arrived after its term, the newest first."""
     account, name = words.account, words.name
     for (term, leader), line in reversed(account.circumstances.stale_requests.items()):
@@ -59,7 +59,7 @@ def _stale_leaders(words: Wording) -> Iterator[Statement]:
         yield Statement(text, "concluded", lines, leader)
 
 
-def _rising_terms(words: Wording) -> Iterator[Statement]:
+def _rising_terms(words: ReportWording) -> Iterator[Statement]:
     """Yield the series of terms without a leader that the history lacks, the newest first."""
     account = words.account
     led = {leadership.term for leadership in account.leaderships}

@@ -9,7 +9,7 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.conclusions.evidence import CitedLine, Statement, time_between
 from raftviz.extras.report.conclusions.periods import LeaderlessView
 from raftviz.extras.report.conclusions.server_events import EPISODE_US, EventKind, ServerEvent
-from raftviz.extras.report.sentences.wording import Wording, limit_text, span_text
+from raftviz.extras.report.sentences.wording import ReportWording, limit_text, span_text
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 
@@ -58,13 +58,13 @@ _CHANGES = {
 }
 
 
-def fatal_errors(words: Wording) -> list[Statement]:
+def fatal_errors(words: ReportWording) -> list[Statement]:
     """Return the statements about errors that ended a server."""
     earlier: list[Statement] = []
     return [*_event_problems(words, ("panic",), earlier), *earlier]
 
 
-def problems(words: Wording) -> Iterator[Statement]:
+def problems(words: ReportWording) -> Iterator[Statement]:
     """Yield the statements about all other problems, the most serious first."""
     account = words.account
     earlier: list[Statement] = []  # these come last, because a report shows only the first problems
@@ -80,7 +80,7 @@ def problems(words: Wording) -> Iterator[Statement]:
 
 
 def _event_problems(
-    words: Wording, kinds: Sequence[EventKind], earlier: list[Statement]
+    words: ReportWording, kinds: Sequence[EventKind], earlier: list[Statement]
 ) -> Iterator[Statement]:
     """Yield one statement for each problem of each server. Add those about its other periods to ``earlier``."""
     groups: dict[tuple[int, int], list[ServerEvent]] = defaultdict(list)
@@ -103,7 +103,7 @@ def _event_problems(
             yield attrs.evolve(told, text=told.text + more) if events[0].kind in _EPISODIC else told
 
 
-def _last_periods(words: Wording, events: Sequence[ServerEvent]) -> Iterator[Statement]:
+def _last_periods(words: ReportWording, events: Sequence[ServerEvent]) -> Iterator[Statement]:
     """Yield the statements about the last periods in which one server could not be reached."""
     periods: list[list[ServerEvent]] = []
     for event in events:
@@ -120,7 +120,7 @@ def _last_periods(words: Wording, events: Sequence[ServerEvent]) -> Iterator[Sta
         yield told
 
 
-def _continues(words: Wording, period: Sequence[ServerEvent], event: ServerEvent) -> bool:
+def _continues(words: ReportWording, period: Sequence[ServerEvent], event: ServerEvent) -> bool:
     """Return whether a failure belongs to a period. It does not if the server has worked in between."""
     end_us, next_us = max(other.last.time_us for other in period), event.first.time_us
     if next_us <= end_us:
@@ -133,13 +133,13 @@ def _continues(words: Wording, period: Sequence[ServerEvent], event: ServerEvent
     )
 
 
-def _is_unresolved(words: Wording, event: ServerEvent) -> bool:
+def _is_unresolved(words: ReportWording, event: ServerEvent) -> bool:
     """Return whether the logs show no leader after an event."""
     state = words.account.state
     return not state.leader and not (state.last and state.last.first.time_us >= event.last.time_us)
 
 
-def _is_before_start(words: Wording, event: ServerEvent) -> bool:
+def _is_before_start(words: ReportWording, event: ServerEvent) -> bool:
     """Return whether a problem ended before a new cluster had its first leader."""
     first = words.account.elections[0] if words.account.elections else None
     if event.kind not in ("unreachable", "refused") or not (first and first.victory):
@@ -147,7 +147,7 @@ def _is_before_start(words: Wording, event: ServerEvent) -> bool:
     return first.kind == "start" and event.last.time_us <= first.victory.first.time_us
 
 
-def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
+def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
     first, last = (
         events[0].first,
         max((event.last for event in events), key=lambda line: line.time_us),
@@ -195,7 +195,7 @@ def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
     return Statement(text, events[0].basis, cited, events[0].server)
 
 
-def when_repeated(words: Wording, first: CitedLine, last: CitedLine, count: int) -> str:
+def when_repeated(words: ReportWording, first: CitedLine, last: CitedLine, count: int) -> str:
     """Return words about the time and the number of some lines that say the same."""
     when = words.when("at", first)
     if count > 1:
@@ -206,7 +206,7 @@ def when_repeated(words: Wording, first: CitedLine, last: CitedLine, count: int)
     return when
 
 
-def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> str:
+def _unreachable(words: ReportWording, events: Sequence[ServerEvent], when: str) -> str:
     """Say which requests failed. An error stands for all lines only if all lines have it."""
     name, writers = (
         words.name(events[0].server),
@@ -234,7 +234,7 @@ def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> st
     return text
 
 
-def _silence(words: Wording, events: Sequence[ServerEvent]) -> tuple[str, list[CitedLine]]:
+def _silence(words: ReportWording, events: Sequence[ServerEvent]) -> tuple[str, list[CitedLine]]:
     """Return a sentence and its line if a server stopped responding long before the first failure."""
     silence = words.account.silences.longest(events)
     if not silence or silence.start_us >= events[0].first.time_us - _LONG_SILENCE_US:
@@ -253,7 +253,7 @@ def _among(what: str, details: Counter[str]) -> str:
     return f" Among the {what}: {'; '.join(parts)}."
 
 
-def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
+def _attempts(words: ReportWording, views: Sequence[LeaderlessView]) -> Statement:
     view, last = views[0], views[-1].last
     what = "pre-votes" if view.has_pre_votes else "votes"
     if not view.has_pre_votes and words.account.log.files[0].pattern.candidate_may_pre_vote:
@@ -268,7 +268,7 @@ def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
     return Statement(text, "seen", [view.first, last], view.server)
 
 
-def history(words: Wording) -> Iterator[Statement]:
+def history(words: ReportWording) -> Iterator[Statement]:
     """Yield the statements about starts, ends, newer terms and changes of the members."""
     yield from _newer_terms(words)
     starts: list[ServerEvent] = []
@@ -295,7 +295,7 @@ def history(words: Wording) -> Iterator[Statement]:
         yield _starts(words, starts)
 
 
-def _newer_terms(words: Wording) -> Iterator[Statement]:
+def _newer_terms(words: ReportWording) -> Iterator[Statement]:
     """Yield a statement for each leader that learns of a newer term. Several responses can say so at once."""
     last_us: dict[int, int] = {}
     for line, other in words.account.newer_terms:
@@ -305,7 +305,7 @@ def _newer_terms(words: Wording) -> Iterator[Statement]:
             yield Statement(text, "concluded", [line], line.server)
 
 
-def _joins(words: Wording, starts: Sequence[ServerEvent], event: ServerEvent) -> bool:
+def _joins(words: ReportWording, starts: Sequence[ServerEvent], event: ServerEvent) -> bool:
     """Return whether a server started together with others."""
     between = time_between(words.account.log, starts[0].first, event.first)
     if between and between.max_us is None:
@@ -319,13 +319,13 @@ def _joins(words: Wording, starts: Sequence[ServerEvent], event: ServerEvent) ->
     )
 
 
-def _starts(words: Wording, starts: Sequence[ServerEvent]) -> Statement:
+def _starts(words: ReportWording, starts: Sequence[ServerEvent]) -> Statement:
     names = listed([words.name(event.server) for event in starts])
     text = f"{names} started within a few seconds." if len(starts) > 1 else f"{names} started."
     return Statement(text, "seen", [event.first for event in starts], starts[0].server)
 
 
-def _end(words: Wording, event: ServerEvent) -> str:
+def _end(words: ReportWording, event: ServerEvent) -> str:
     if event.kind == "paused":
         length = words.elapsed(event.last.time_us - event.first.time_us)
         why = "It was probably paused, overloaded or cut off"

@@ -19,7 +19,7 @@ from raftviz.extras.report.conclusions.server_events import (
     is_long_before,
 )
 from raftviz.extras.report.sentences.cause_sentences import Cause, CauseSentences
-from raftviz.extras.report.sentences.wording import Wording, interval_text
+from raftviz.extras.report.sentences.wording import ReportWording, interval_text
 from raftviz.raft.quorum import majority
 from raftviz.system.plurals import counted
 
@@ -47,7 +47,7 @@ _USUAL_SIZE = 3
 class LeaderSentences:
     """Writes the sentences about the leaders of a cluster."""
 
-    def __init__(self, words: Wording) -> None:
+    def __init__(self, words: ReportWording) -> None:
         self._words, self._account, self._name = words, words.account, words.name
         self._causes = CauseSentences(words)
 

@@ -14,7 +14,7 @@ from raftviz.extras.report.observations import Sight
 from raftviz.extras.report.patterns.log_facts import TOPIC_VALUES
 from raftviz.extras.report.patterns.log_pattern import LineTopic
 from raftviz.extras.report.sentences.event_sentences import when_repeated
-from raftviz.extras.report.sentences.wording import Wording, span_text
+from raftviz.extras.report.sentences.wording import ReportWording, span_text
 from raftviz.extras.report.times.log_times import read_duration
 
 WRITER_UNKNOWN = "The log does not say which server this is."
@@ -78,7 +78,7 @@ class _Episode:
 class LineSentences:
     """Collects the topics of a cluster and its lines without a writer, and writes the statements about them."""
 
-    def __init__(self, words: Wording) -> None:
+    def __init__(self, words: ReportWording) -> None:
         self._words, self._account = words, words.account
         account, log = self._account, self._account.log
         self._episodes: dict[LineTopic, list[_Episode]] = defaultdict(list)

@@ -92,7 +92,7 @@ def _day_format(account: ClusterAccount) -> str:
     return "%b %d "
 
 
-class Wording:
+class ReportWording:
     """Writes the names and times of one cluster."""
 
     def __init__(self, account: ClusterAccount) -> None:

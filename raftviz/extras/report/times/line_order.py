@@ -52,7 +52,7 @@ _MONTHS_OF_CHANGE = (3, 4, 9, 10, 11)
 
 
 @attrs.define
-class _Run:
+class _OrderedLines:
     """Lines of one writer whose times do not jump back."""
 
     rows: "array[int]" = attrs.Factory(lambda: array("Q"))
@@ -138,8 +138,8 @@ class LineOrder:
                     own_votes[term < before] += bool(server)
         return votes, own_votes
 
-    def _runs(self, own: Sequence[int]) -> list[_Run]:
-        rows, runs = self._rows, [_Run()]
+    def _runs(self, own: Sequence[int]) -> list[_OrderedLines]:
+        rows, runs = self._rows, [_OrderedLines()]
         run, times, begins = runs[0], rows.times_us, False
         latest_us = state_us = _UNPLACED
         for at, row in enumerate(own):
@@ -152,7 +152,7 @@ class LineOrder:
                 elif back_us >= max(_JITTER_US, 2 * precision_us) and (
                     begins or not self._is_late(own[at : at + _LATE_LINES], latest_us, state_us)
                 ):
-                    run = _Run()
+                    run = _OrderedLines()
                     runs.append(run)
                     latest_us = state_us = _UNPLACED
                 run.begins = run.begins or (begins and run.last_term < 0)
@@ -178,7 +178,7 @@ class LineOrder:
                 return False
         return latest_us - times[following[0]] < US_PER_S
 
-    def _join(self, runs: Sequence[_Run], own: Sequence[int]) -> None:
+    def _join(self, runs: Sequence[_OrderedLines], own: Sequence[int]) -> None:
         """Decide for each jump back whether the clock changed or another log begins."""
         rows, times = self._rows, self._rows.times_us
         self._note_spring(own)
@@ -204,7 +204,7 @@ class LineOrder:
                     times[row] = latest_us
                     rows.flags[row] &= ~TIMED
 
-    def _is_autumn(self, before: _Run, run: _Run, back_us: int) -> bool:
+    def _is_autumn(self, before: _OrderedLines, run: _OrderedLines, back_us: int) -> bool:
         """Return whether a jump back is the end of summer time."""
         rows, first = self._rows, run.rows[0]
         if not rows.is_local(first) or not HOUR_US // 2 < back_us <= HOUR_US + _JITTER_US:
@@ -219,7 +219,7 @@ class LineOrder:
         )
         return is_usual or back_us > HOUR_US - MINUTE_US
 
-    def _continues(self, before: _Run, run: _Run, added_us: int) -> bool:
+    def _continues(self, before: _OrderedLines, run: _OrderedLines, added_us: int) -> bool:
         """Return whether the same program continues after a jump back, so that its clock was set."""
         times = self._rows.times_us
         if run.begins or 0 <= run.first_term < before.last_term:

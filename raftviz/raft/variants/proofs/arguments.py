@@ -16,7 +16,7 @@ from raftviz.raft.variants.proofs.stricter_rules import (
     only_allows_more,
     only_refuses_more,
 )
-from raftviz.raft.variants.variant import Argument, Extension, Liveness, Variant
+from raftviz.raft.variants.variant import Extension, Liveness, SafetyArgument, Variant
 from raftviz.system.plurals import counted
 
 ON_ALL_SERVERS = "commits: copies > servers / 2 and entryTerm == currentTerm or copies == servers"
@@ -25,7 +25,7 @@ OF_PREVIOUS_TERM = "commits: copies > servers / 2 and entryTerm >= currentTerm -
 _MEMBERS = frozenset({Extension.MEMBERS})
 
 CONDITION_ARGUMENTS = {
-    ON_ALL_SERVERS: Argument(
+    ON_ALL_SERVERS: SafetyArgument(
         "A leader may commit an entry of an earlier term if all servers store it. Then every later leader "
         "has this entry, so no leader replaces it (§5.4.2).",
         Liveness.UNCHANGED,
@@ -33,7 +33,7 @@ CONDITION_ARGUMENTS = {
     ),
     # This also holds if the members change. A change still needs a committed entry of the leader's own term, so
     # the members of a later winner without the entry differ by at most one change, and the majorities overlap.
-    OF_PREVIOUS_TERM: Argument(
+    OF_PREVIOUS_TERM: SafetyArgument(
         "A leader may commit an entry of the previous term if a majority stores it. A server without the entry "
         "could only win with an entry from a term in between, as in Figure 8. No such term exists, so every "
         "later leader has the entry.",
@@ -52,7 +52,7 @@ _EXTENSION_OF_RULE = {
 }
 """The rules that Figure 2 lacks, each with the extension whose safety depends on it."""
 
-_RAFT = Argument(
+_RAFT = SafetyArgument(
     "These are Raft's own rules, which the paper proves safe (§5.4.3).", Liveness.UNCHANGED
 )
 _WORST_FIRST = (Liveness.STUCK, Liveness.UNKNOWN, Liveness.SLOWER, Liveness.UNCHANGED)
@@ -67,7 +67,7 @@ def extension_of(change: str) -> Extension | None:
     return _EXTENSION_OF_RULE.get(variant_named(change).rule)
 
 
-def written_argument(changes: Sequence[str]) -> Argument | None:
+def written_argument(changes: Sequence[str]) -> SafetyArgument | None:
     """Return the argument that was written for exactly these changes, if there is one."""
     if len(changes) != 1:
         return None
@@ -76,7 +76,7 @@ def written_argument(changes: Sequence[str]) -> Argument | None:
 
 
 @lru_cache(maxsize=256)
-def safety_argument(changes: tuple[str, ...], servers: int | None = None) -> Argument | None:
+def safety_argument(changes: tuple[str, ...], servers: int | None = None) -> SafetyArgument | None:
     """Return why these changes are safe for this number of servers, or else None.
 
     Without ``servers``, the argument holds for all sizes, unless it names its ``sizes``.
@@ -99,7 +99,7 @@ def safety_argument(changes: tuple[str, ...], servers: int | None = None) -> Arg
     return found and attrs.evolve(found, progress=progress)
 
 
-def _with_extension_rule(others: Argument, variant: Variant) -> Argument:
+def _with_extension_rule(others: SafetyArgument, variant: Variant) -> SafetyArgument:
     """Extend an argument by a change of a rule that Figure 2 does not have."""
     text = f"Such a cluster does not rely on the rule that you have changed (“{variant.title}”)."
     if variant.slowdown:
@@ -107,7 +107,7 @@ def _with_extension_rule(others: Argument, variant: Variant) -> Argument:
     progress = variant.progress
     if progress is Liveness.UNKNOWN:
         progress = Liveness.SLOWER if variant.slowdown else Liveness.UNCHANGED
-    return Argument(
+    return SafetyArgument(
         text if others is _RAFT else f"{others.text} {text}",
         min(others.progress, progress, key=_WORST_FIRST.index),
         others.excepted | {_EXTENSION_OF_RULE[variant.rule]},
@@ -115,7 +115,7 @@ def _with_extension_rule(others: Argument, variant: Variant) -> Argument:
     )
 
 
-def _by_implication(changes: Sequence[str], servers: int | None) -> Argument | None:
+def _by_implication(changes: Sequence[str], servers: int | None) -> SafetyArgument | None:
     """Return the argument for conditions that are stricter than Raft's, or than one with a written argument."""
     sizes = range(servers, servers + 1) if servers else None
     looser = [change for change in changes if not only_refuses_more([change], servers)]
@@ -128,7 +128,7 @@ def _by_implication(changes: Sequence[str], servers: int | None) -> Argument | N
                 f"{where}, the changed rule never allows more than Raft's rule. A stricter rule can make "
                 "the cluster wait, but it cannot do harm."
             )
-        return Argument(text, excepted=_MEMBERS if servers else frozenset(), sizes=sizes)
+        return SafetyArgument(text, excepted=_MEMBERS if servers else frozenset(), sizes=sizes)
     own = None if looser[1:] else variant_named(looser[0]).condition
     for change, argument in CONDITION_ARGUMENTS.items():
         argued = variant_named(change).condition
@@ -138,13 +138,13 @@ def _by_implication(changes: Sequence[str], servers: int | None) -> Argument | N
     return None
 
 
-def _by_arithmetic(changes: Sequence[str], one_size: range | None) -> Argument | None:
+def _by_arithmetic(changes: Sequence[str], one_size: range | None) -> SafetyArgument | None:
     """Return the argument for other quorums.
 
     It covers fast reads: a group that can elect has more than half of the servers, so it meets each majority.
     """
     if not one_size and quorums.meet_in_all_sizes(changes):
-        return Argument(_GROUPS_MEET, excepted=_MEMBERS)
+        return SafetyArgument(_GROUPS_MEET, excepted=_MEMBERS)
     sizes, text = one_size or quorums.SIZES, _GROUPS_MEET
     for servers in sizes:
         counts = quorums.proven_quorums(changes, servers)
@@ -152,4 +152,4 @@ def _by_arithmetic(changes: Sequence[str], one_size: range | None) -> Argument |
             return None
         if one_size and counts.votes and counts.copies:
             text = f"An election needs {counts.votes} of the {servers} servers, and a commit needs {counts.copies}. {text}"
-    return Argument(text, excepted=_MEMBERS, sizes=sizes)
+    return SafetyArgument(text, excepted=_MEMBERS, sizes=sizes)

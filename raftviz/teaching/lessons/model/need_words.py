@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.model.questions import Question
 
 
-class Place(Flag):
+class WordPlace(Flag):
     """Where an author's words stand."""
 
     TEXT = auto()
@@ -42,7 +42,7 @@ class NeedWords(NamedTuple):
     """Words that cause a need. If ``pattern`` has a group, ``subject`` turns it into the need's subject."""
 
     kind: NeedKind
-    places: Place
+    places: WordPlace
     pattern: str
     words: str
     effect: str
@@ -65,7 +65,7 @@ _TOOL_IDS = {
     **dict.fromkeys(("Network", "Network and timers", "Network and settings"), "load"),
 }
 
-_ON_PICTURE = Place.QUESTION | Place.SLIDE | Place.QUOTE
+_ON_PICTURE = WordPlace.QUESTION | WordPlace.SLIDE | WordPlace.QUOTE
 _SERVER = r"(\bS\d+\b|(?<=:)leader\b)"
 
 NEED_WORDS = (
@@ -77,40 +77,40 @@ NEED_WORDS = (
               "“members”, “voters”", "Cards keep their members after a change."),
     NeedWords("repeat", _ON_PICTURE, r"(?i)\b(?:session|skipped)\b|'s request\b",
               "“session”, “skipped”, “Bob's request”", "The note on a skipped request stays."),
-    NeedWords("name", Place.QUESTION | Place.SLIDE, r"\b(?![a-z\d])(\w+)",
+    NeedWords("name", WordPlace.QUESTION | WordPlace.SLIDE, r"\b(?![a-z\d])(\w+)",
               "a name, such as “Bob” or “C1”", "This client stays, and so does its seat or lock."),
     NeedWords("value", _ON_PICTURE, r"(?i)(?<!\w)(?=(\w+ ?= ?-?\w+(?:[-.:]\w+)*|seat \d+|-?\d+\b))",
               "“x=1”, “seat 2”, a number", "If a card lacks room, it omits other values first."),
-    NeedWords("quote", Place.QUOTE, r"(.+)",
+    NeedWords("quote", WordPlace.QUOTE, r"(.+)",
               "any words of the picture", "The note, value, client or badge with these words stays."),
-    NeedWords("sessions", Place.QUOTE, r"^remembers$",
+    NeedWords("sessions", WordPlace.QUOTE, r"^remembers$",
               "“remembers”", "A card's line about clients' sessions stays during a question."),
-    NeedWords("votes", Place.QUOTE, r"(?i)\bvoted\b",
+    NeedWords("votes", WordPlace.QUOTE, r"(?i)\bvoted\b",
               "“voted”", "Cards keep their votes, unless the step hides “votes”."),
-    NeedWords("messages", Place.POINTER, r"^message:",
+    NeedWords("messages", WordPlace.POINTER, r"^message:",
               "“message:…”", "Responses to clients stay while a question hides commits."),
-    NeedWords("clients", Place.SLIDE, r"(?i)ticket|seat|passenger|client",
+    NeedWords("clients", WordPlace.SLIDE, r"(?i)ticket|seat|passenger|client",
               "“ticket”, “seat”, “passenger”, “client”", "The slide keeps passengers who do not act."),
-    NeedWords("server", Place.PASSAGE, _SERVER,
+    NeedWords("server", WordPlace.PASSAGE, _SERVER,
               "“S2”, a link to “leader”", "An earlier highlight of this server stays.", str),
-    NeedWords("explained_server", Place.EXPLANATION, _SERVER,
+    NeedWords("explained_server", WordPlace.EXPLANATION, _SERVER,
               "“S2”, a link to “leader”", "The highlight returns with the explanation.", str),
-    NeedWords("offered_server", Place.ANSWERS, r"\bS(\d)\b",
+    NeedWords("offered_server", WordPlace.ANSWERS, r"\bS(\d)\b",
               "“S1” and “S2” in two answers", "These servers get no highlight, unless the question names them.", str),
-    NeedWords("tool", Place.TEXT, f"[“*]({'|'.join(_TOOL_IDS)})(?=[…”*])",
+    NeedWords("tool", WordPlace.TEXT, f"[“*]({'|'.join(_TOOL_IDS)})(?=[…”*])",
               ", ".join(f"“*{name}*”" for name in _TOOL_IDS),
               "A step with a task has this button. Curly quotation marks work, too.", _TOOL_IDS.get),
-    NeedWords("timeline", Place.TEXT, r"(?i)timeline",
+    NeedWords("timeline", WordPlace.TEXT, r"(?i)timeline",
               "“timeline”", "The window and pages keep room for the timeline."),
-    NeedWords("rewinding", Place.TEXT, r"slider|(?i:timeline)",
+    NeedWords("rewinding", WordPlace.TEXT, r"slider|(?i:timeline)",
               "“slider”, “timeline”", "The play bar appears even before the step has events."),
-    NeedWords("panel", Place.TEXT, r"\(view:([^)]+)\)",
+    NeedWords("panel", WordPlace.TEXT, r"\(view:([^)]+)\)",
               "a link to “view:…”", "A page shows this panel, or says that it is omitted.", panel_id),
-    NeedWords("rules", Place.TEXT, r"\(rule:",
+    NeedWords("rules", WordPlace.TEXT, r"\(rule:",
               "a link to “rule:…”", "Sentences about events offer *Why?*."),
-    NeedWords("bug_badge", Place.TEXT, r"(?i)\bbugs?\b|\(variant:",
+    NeedWords("bug_badge", WordPlace.TEXT, r"(?i)\bbugs?\b|\(variant:",
               "“bug”, “bugs”, a link to “variant:…”", "In later steps, a badge says if a bug is enabled."),
-    NeedWords("bug_link", Place.TEXT, r"\(variant:",
+    NeedWords("bug_link", WordPlace.TEXT, r"\(variant:",
               "a link to “variant:…”", "After the tasks, raftviz adds no card that names the bug."),
 )  # fmt: skip
 
@@ -120,7 +120,7 @@ def booked_names(script: str) -> frozenset[str]:
     return frozenset(re.findall(r"\b(?:book|lock) +([^\s\"`;]+)", script))
 
 
-def needs_in(text: str, place: Place, names: Collection[str] = ()) -> Iterator[Need]:
+def needs_in(text: str, place: WordPlace, names: Collection[str] = ()) -> Iterator[Need]:
     """Yield the needs of a text at a place. ``names`` are the known passengers."""
     text = " ".join(text.split())
     # The gaps reveal “S2” in “让S2崩溃”, but they divide a value such as “x=苹果”.
@@ -136,7 +136,7 @@ def needs_in(text: str, place: Place, names: Collection[str] = ()) -> Iterator[N
 
 def needs_of_sentence(sentence: str, names: Collection[str] = ()) -> Needs:
     """Return the needs of a sentence on a slide."""
-    return frozenset((*needs_in(sentence, Place.SLIDE, names), *_of_pointers(sentence)))
+    return frozenset((*needs_in(sentence, WordPlace.SLIDE, names), *_of_pointers(sentence)))
 
 
 def needs_of_block(block: Block, names: Collection[str] = ()) -> Needs:
@@ -151,23 +151,23 @@ def needs_of_block(block: Block, names: Collection[str] = ()) -> Needs:
         words = block.text if isinstance(block, Prose) else ""
         needs.update(_of_pointers(block.text))
     if not isinstance(block, PlayedAction):
-        needs.update(needs_in(without_pointers(words), Place.TEXT))
-    return frozenset((*needs, *needs_in(block.linked_text or words, Place.PASSAGE)))
+        needs.update(needs_in(without_pointers(words), WordPlace.TEXT))
+    return frozenset((*needs, *needs_in(block.linked_text or words, WordPlace.PASSAGE)))
 
 
 def _of_question(question: Question, names: Collection[str]) -> Iterator[Need]:
-    yield from needs_in(question.question, Place.QUESTION, names)
-    yield from needs_in(question.because, Place.EXPLANATION)
+    yield from needs_in(question.question, WordPlace.QUESTION, names)
+    yield from needs_in(question.because, WordPlace.EXPLANATION)
     for explanation in (question.because, *(option.because for option in question.options)):
         yield from _of_pointers(explanation)
-    offered = {frozenset(needs_in(option.text, Place.ANSWERS)) for option in question.options}
+    offered = {frozenset(needs_in(option.text, WordPlace.ANSWERS)) for option in question.options}
     if sum(map(bool, offered)) > 1:
         yield from (need for needs in offered for need in needs)
 
 
 def _of_pointers(text: str) -> Iterator[Need]:
     for link, _ in pointers_in(text):
-        yield from needs_in(link, Place.POINTER)
+        yield from needs_in(link, WordPlace.POINTER)
         if link.startswith(("client:", "value:", "text:")):
             with suppress(ScriptError):  # The check of the lesson reports this link.
-                yield from needs_in(read_pointer(link, MAX_SERVERS).words, Place.QUOTE)
+                yield from needs_in(read_pointer(link, MAX_SERVERS).words, WordPlace.QUOTE)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
-from raftviz.raft.variants.variant import Argument, Extension
+from raftviz.raft.variants.variant import Extension, SafetyArgument
 from raftviz.system.word_lists import listed
 from raftviz.tools.search.verdict.exploration import SearchLimits
 from raftviz.tools.search.verdict.model import Safety, SizeAnswer
@@ -31,7 +31,7 @@ def sizes_words(sizes: Iterable[int]) -> str:
     return f"{listed(parts, 'or')} {'server' if parts == ['1'] else 'servers'}"
 
 
-def safe_words(argument: Argument) -> str:
+def safe_words(argument: SafetyArgument) -> str:
     """Return the claim of an argument, such as “Safe for 5 servers with fixed members”."""
     sizes = f"for {sizes_words(argument.sizes)}" if argument.sizes else ""
     without = listed(

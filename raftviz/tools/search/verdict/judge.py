@@ -21,7 +21,7 @@ from raftviz.core.reference.catalogue import place_of
 from raftviz.raft.variants import CONDITION_RULES, typed_variant, variant_named, with_variant
 from raftviz.raft.variants.proofs.arguments import extension_of, safety_argument
 from raftviz.raft.variants.proofs.stricter_rules import is_reversed
-from raftviz.raft.variants.variant import Argument, Extension
+from raftviz.raft.variants.variant import Extension, SafetyArgument
 from raftviz.system.word_lists import listed
 from raftviz.tools.search.verdict import headlines, quorum_stories
 from raftviz.tools.search.verdict.division import rounded_changes
@@ -152,7 +152,7 @@ def _basic_harm(
 def _extension_answers(
     changes: _Changes,
     scripts: Sequence[StoryScript],
-    argument: Argument | None,
+    argument: SafetyArgument | None,
     servers: int | None,
 ) -> Generator[None, None, tuple[VerdictAnswer, ...]]:
     """Return an answer for each extension that the argument excepts. Without one, return those with harm."""

@@ -16,7 +16,7 @@ from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.events.outcomes import violation_headline
 from raftviz.core.explain.history.branch_titles import branch_title
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.offers.listing import CLUSTER_OFFERS, offers_for
 from raftviz.core.offers.offer import Offer
@@ -199,7 +199,7 @@ class SessionController(SessionSelector):
         """The number of the event that the headline tells. None if it tells a state or an author's text."""
         return self.point.event
 
-    def show_argument(self, argument: Argument | None) -> None:
+    def show_argument(self, argument: MajorityArgument | None) -> None:
         """Show two groups of servers with their sentences, until something else happens or is selected."""
         self._explained.show_argument(argument)
 

@@ -16,7 +16,7 @@ from raftviz.core.explain.captions.point import (
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.findings.still_true import is_outdated
-from raftviz.core.explain.majorities.argument import Argument, argument_lasts
+from raftviz.core.explain.majorities.argument import MajorityArgument, argument_lasts
 from raftviz.core.explain.wordings.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
@@ -59,7 +59,7 @@ class ExplainedEventFollower(QObject):
         self._worded_point = lru_cache(maxsize=1)(
             lambda wave, violations, _wording: wave_point(wave, violations)
         )
-        self._asked: tuple[Argument, Moment] | None = None
+        self._asked: tuple[MajorityArgument, Moment] | None = None
         """The argument that the user has asked for, and when."""
         self._waiting = ""
         """Why clients wait, if this replaces the sentence about the event."""
@@ -137,7 +137,7 @@ class ExplainedEventFollower(QObject):
         """Whether the sentence is an argument that the user has asked for."""
         return self._asked is not None
 
-    def show_argument(self, argument: Argument | None) -> None:
+    def show_argument(self, argument: MajorityArgument | None) -> None:
         """Tell an argument until something else happens. None returns to the explained event."""
         if argument or self._asked:
             self.follow()  # The selection can change before this object has heard of another branch.

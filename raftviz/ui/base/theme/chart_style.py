@@ -15,7 +15,7 @@ from PySide6.QtGui import (
     QPen,
 )
 
-from raftviz.ui.base.theme.event_codes import Kind
+from raftviz.ui.base.theme.event_codes import MessageCode
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.theme.time_axis import Lanes
 
@@ -99,7 +99,7 @@ class Style:
             color = blend(self.theme.muted, color, strength**3)
         return QColor(blend(self.theme.surface, color, strength))
 
-    def message_pen(self, kind: Kind, term: int, load: int) -> QPen:
+    def message_pen(self, kind: MessageCode, term: int, load: int) -> QPen:
         """Return the pen for the line of a message that carries ``load`` entries."""
         width = min(kind.width * max(load, 1) ** 0.65, _THICKEST_PX)
         return pen(self.line_color(term, kind.strength), width * max(1.0, self.unit))

@@ -7,7 +7,7 @@ from enum import IntEnum
 from typing import Self
 
 
-class Kind(IntEnum):
+class MessageCode(IntEnum):
     """The kind of a message: its number, and the style of its line on the timeline.
 
     ``width`` is in pixels, and ``strength`` is the opacity from 0 to 1. ``end`` is the symbol at

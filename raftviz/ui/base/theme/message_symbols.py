@@ -1,30 +1,30 @@
 """The kinds of messages: each has a row in the legend, and a line on the timeline."""
 
 from raftviz.raft import messages as raft
-from raftviz.ui.base.theme.event_codes import Kind
+from raftviz.ui.base.theme.event_codes import MessageCode
 
 Shape = str
 """The name of a kind of message: a key of ``SHAPES``."""
 
-SHAPES: dict[Shape, Kind] = {
-    "vote": Kind.VOTE_REQUEST,
-    "granted": Kind.VOTE_GRANTED,
-    "refused": Kind.VOTE_REFUSED,
-    "stack": Kind.ENTRIES,
-    "dot": Kind.HEARTBEAT,
-    "accepted": Kind.ENTRIES_ANSWER,
-    "rejected": Kind.ENTRIES_REFUSED,
-    "pre_vote": Kind.VOTE_REQUEST,
-    "pre_granted": Kind.VOTE_GRANTED,
-    "pre_refused": Kind.VOTE_REFUSED,
-    "box": Kind.OTHER,
-    "received": Kind.OTHER_ANSWER,
-    "crown": Kind.OTHER,
-    "lens": Kind.OTHER,
-    "lens_answer": Kind.OTHER_ANSWER,
-    "ask": Kind.CLIENT_REQUEST,
-    "done": Kind.CLIENT_ANSWER,
-    "hint": Kind.CLIENT_REFUSED,
+SHAPES: dict[Shape, MessageCode] = {
+    "vote": MessageCode.VOTE_REQUEST,
+    "granted": MessageCode.VOTE_GRANTED,
+    "refused": MessageCode.VOTE_REFUSED,
+    "stack": MessageCode.ENTRIES,
+    "dot": MessageCode.HEARTBEAT,
+    "accepted": MessageCode.ENTRIES_ANSWER,
+    "rejected": MessageCode.ENTRIES_REFUSED,
+    "pre_vote": MessageCode.VOTE_REQUEST,
+    "pre_granted": MessageCode.VOTE_GRANTED,
+    "pre_refused": MessageCode.VOTE_REFUSED,
+    "box": MessageCode.OTHER,
+    "received": MessageCode.OTHER_ANSWER,
+    "crown": MessageCode.OTHER,
+    "lens": MessageCode.OTHER,
+    "lens_answer": MessageCode.OTHER_ANSWER,
+    "ask": MessageCode.CLIENT_REQUEST,
+    "done": MessageCode.CLIENT_ANSWER,
+    "hint": MessageCode.CLIENT_REFUSED,
 }
 """For each kind of message, its line on the timeline."""
 

@@ -20,7 +20,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.panels.history.rows import Kind, Row
+from raftviz.ui.panels.history.rows import HistoryRowKind, Row
 
 _Index = QModelIndex | QPersistentModelIndex
 _Parts = tuple[QRect, QRect, QRect, QRect]
@@ -114,11 +114,13 @@ class _RowDelegate(QStyledItemDelegate):
 
     def _color(self, row: Row, at: int) -> str:
         theme = self._view.theme
-        if row.kind in (Kind.FORK, Kind.EARLIER):
+        if row.kind in (HistoryRowKind.FORK, HistoryRowKind.EARLIER):
             return theme.accent
         if row.is_line and at > self._view.last_past_row:
             return theme.muted
-        return theme.broken if row.is_violation and row.kind is not Kind.MOVE else theme.text
+        return (
+            theme.broken if row.is_violation and row.kind is not HistoryRowKind.MOVE else theme.text
+        )
 
 
 class HistoryList(QListWidget):
@@ -191,7 +193,11 @@ class HistoryList(QListWidget):
         # If the user has scrolled away to read, only another present line scrolls the list.
         was_present = old[self.present_row].number if self.present_row >= 0 else -1
         follows = present >= 0 and rows[present].number != was_present
-        if follows and present == self.present_row and rows[present].kind is not Kind.NEWS:
+        if (
+            follows
+            and present == self.present_row
+            and rows[present].kind is not HistoryRowKind.NEWS
+        ):
             follows = self.visualItemRect(self.item(present)).intersects(self.viewport().rect())
         while self.count() > len(rows):
             self.takeItem(self.count() - 1)
@@ -243,7 +249,7 @@ class HistoryList(QListWidget):
         """Keep the keys that act on the current row, although they are also shortcuts of the window."""
         if event.type() != QEvent.Type.ShortcutOverride or self.current is None:
             return super().event(event)
-        has_name = self.current.kind in (Kind.FORK, Kind.BOOKMARK)
+        has_name = self.current.kind in (HistoryRowKind.FORK, HistoryRowKind.BOOKMARK)
         keys = (*_ENTER, *_DELETE, Qt.Key.Key_F2) if has_name else _ENTER
         return keep_keys(event, keys) or super().event(event)
 
@@ -261,7 +267,7 @@ class HistoryList(QListWidget):
             if self.current is not None and self.current is not row:
                 self._scroll_to(self.currentRow())
                 is_other = self.currentRow() != self.present_row
-                if self.current.kind is Kind.MOVE and is_other:
+                if self.current.kind is HistoryRowKind.MOVE and is_other:
                     self.chosen.emit(self.current)
 
 

@@ -13,7 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.waves import Wave, wave_at
 from raftviz.core.sim.history import Branch
 from raftviz.ui.panels.history.rows import (
-    Kind,
+    HistoryRowKind,
     Row,
     history_rows,
     line_of,
@@ -49,7 +49,7 @@ class HistoryModel:
     @property
     def has_forks(self) -> bool:
         """Whether a row leads to another branch."""
-        return any(row.kind is Kind.FORK for row in self._marks)
+        return any(row.kind is HistoryRowKind.FORK for row in self._marks)
 
     def update(self, session: Session) -> bool:
         """Make the rows of the displayed branch. Return whether its title or its forks can have changed."""

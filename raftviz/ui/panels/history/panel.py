@@ -26,7 +26,7 @@ from raftviz.ui.panels.history.branch_controller import BranchController
 from raftviz.ui.panels.history.list import HistoryList
 from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.panels.history.rows import (
-    Kind,
+    HistoryRowKind,
     Row,
     explained_event,
     with_omitted,
@@ -98,7 +98,7 @@ class HistoryView(View):
 
     def focus_fork(self) -> None:
         """Make the next fork the current row. After the last fork, begin again."""
-        forks = [at for at, row in enumerate(self.list.rows) if row.kind is Kind.FORK]
+        forks = [at for at, row in enumerate(self.list.rows) if row.kind is HistoryRowKind.FORK]
         if forks:
             self.list.setCurrentRow(
                 next((at for at in forks if at > self.list.currentRow()), forks[0])
@@ -170,12 +170,12 @@ class HistoryView(View):
             self._switch(target, row.number)
         elif isinstance(target, Bookmark):
             self._branches.go_to(target)
-        elif row.kind is Kind.EARLIER:
+        elif row.kind is HistoryRowKind.EARLIER:
             self._model.most_lines *= 2
             self.show_session(self._controller.session)
 
     def _go(self, row: Row) -> None:
-        if row.kind is Kind.MOVE:
+        if row.kind is HistoryRowKind.MOVE:
             self._go_past_move(self._controller.session.branch, row.number + 1)
         elif wave := self._model.wave(self._controller.session, row.number):
             self._controller.travel(partial(self._go_past_wave, wave))

@@ -20,7 +20,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 
 
-class Kind(Enum):
+class HistoryRowKind(Enum):
     """What a row shows. The comments say what its ``target`` is."""
 
     EVENT = auto()  # the key of the lines that are folded into it
@@ -35,7 +35,7 @@ class Kind(Enum):
 class Row:
     """A row about the event ``number``. The ``margin`` has its time or the number of its move."""
 
-    kind: Kind
+    kind: HistoryRowKind
     text: str
     number: int
     target: object = attrs.field(default=None, hash=False)
@@ -49,7 +49,7 @@ class Row:
     @property
     def is_line(self) -> bool:
         """Whether the row tells what has happened, so that *Why?* can explain it."""
-        return self.kind in (Kind.EVENT, Kind.MOVE, Kind.NEWS)
+        return self.kind in (HistoryRowKind.EVENT, HistoryRowKind.MOVE, HistoryRowKind.NEWS)
 
 
 def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
@@ -74,12 +74,12 @@ def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
             if isinstance(event.act, SetLatency | SetRequests) and time_us and number < reached:
                 sentence = act_sentence(event, branch[number].part, naming=moment.naming)
                 time = history.times.number(time_us, 0)
-                yield Row(Kind.EVENT, shown_text(sentence, moment), number, margin=time)
+                yield Row(HistoryRowKind.EVENT, shown_text(sentence, moment), number, margin=time)
             continue
         hosts = history.state_at(branch, number + 1).hosts.values()
         term = max(host.server.current_term for host in hosts)
         text = text if number or margin else "Start"
-        yield Row(Kind.MOVE, f"{text}.", number, number, margin, term=term)
+        yield Row(HistoryRowKind.MOVE, f"{text}.", number, number, margin, term=term)
 
 
 def mark_rows(session: Session) -> Iterator[Row]:
@@ -89,7 +89,9 @@ def mark_rows(session: Session) -> Iterator[Row]:
         if mark.is_on(branch):
             has_clock = not history.network_at(branch, mark.count).is_whiteboard
             time = history.times.number(mark.time_us, 0) if has_clock else ""
-            yield Row(Kind.BOOKMARK, f"⚑ {mark.name}", mark.count - 1, mark, time, mark.note)
+            yield Row(
+                HistoryRowKind.BOOKMARK, f"⚑ {mark.name}", mark.count - 1, mark, time, mark.note
+            )
     if secrecy.hides_later_events or secrecy.hides_explanations or branch not in history.branches:
         return
     for other in history.visible:
@@ -97,7 +99,7 @@ def mark_rows(session: Session) -> Iterator[Row]:
             title, fork = branch_title(history, other), branch.shared_with(other)
             action = action_words(history, other, fork) if fork < len(other) else ""
             note = other.label.note or ("" if action in title else action)
-            yield Row(Kind.FORK, f"or: {title}", fork, other, note=note, link="Compare")
+            yield Row(HistoryRowKind.FORK, f"or: {title}", fork, other, note=note, link="Compare")
 
 
 def history_rows(
@@ -110,7 +112,7 @@ def history_rows(
             continue
         at = bisect_right(moves, line.number, key=lambda move: move.number) - 1
         if line.stands_for_earlier:
-            rows.append(Row(Kind.EARLIER, line.text, line.number, term=line.term))
+            rows.append(Row(HistoryRowKind.EARLIER, line.text, line.number, term=line.term))
         elif at < 0 or not (
             moves[at].number == line.number
             or history.network_at(moment.branch, line.number).is_whiteboard
@@ -147,7 +149,7 @@ def with_news(rows: list[Row], point: StagePoint, wave: Wave | None) -> list[Row
     if wave and wave.numbers[1:] and not headline.is_violation:
         text = shown_text(short_wave_text(wave), moment)
     news = Row(
-        Kind.NEWS,
+        HistoryRowKind.NEWS,
         text,
         number,
         margin=moment.history.times.number(moment.last.time_us, 0),
@@ -168,7 +170,7 @@ def with_omitted(rows: list[Row], number: int, sentences: list[str]) -> list[Row
 
 def _event_row(line: ChronicleLine, time: str) -> Row:
     return Row(
-        Kind.EVENT,
+        HistoryRowKind.EVENT,
         line.text,
         line.number,
         line.fold,
@@ -191,6 +193,6 @@ def line_of(rows: list[Row], number: int, wave: Wave | None) -> int:
 
 def explained_event(row: Row) -> int:
     """Return the event that *Why?* explains for a line, or -1 for another row."""
-    if row.kind is Kind.MOVE and isinstance(row.target, int):
+    if row.kind is HistoryRowKind.MOVE and isinstance(row.target, int):
         return row.target
     return row.number if row.is_line else -1

@@ -6,7 +6,7 @@ from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.events.subject import SentenceSubject
-from raftviz.core.explain.majorities.argument import Argument, ServerGroup
+from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGroup
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import Phrase
@@ -43,7 +43,7 @@ class QuorumRing(QWidget):
             ServerGroup(committing, f"commit with {len(committing)}", 1),
             ServerGroup(electing, f"elect with {len(electing)}", 2),
         )
-        argument = Argument(groups, shared[0], Phrase((words,)))
+        argument = MajorityArgument(groups, shared[0], Phrase((words,)))
         self.frame = still_frame(moment, (), SentenceSubject(actors=shared, argument=argument))
         self.setAccessibleName(words)
         self.setAccessibleDescription(f"{listed(group.name for group in groups)}.")

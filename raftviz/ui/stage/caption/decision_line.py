@@ -12,7 +12,7 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 
 
-class _Part(QLabel):
+class _LinePart(QLabel):
     """A part of the line, with the height and the baseline of its own font.
 
     Signs such as ✓ can come from another font with much higher lines. A usual label would grow with
@@ -50,7 +50,7 @@ class DecisionLine(QWidget):
         super().__init__()
         self.prefix = ""
         """Names the deciding server, if the sentence above begins with another one."""
-        self._labels = [_Part() for _ in range(3)]
+        self._labels = [_LinePart() for _ in range(3)]
         row_layout(self, *self._labels, margins=0, spacing=0)
 
     @property

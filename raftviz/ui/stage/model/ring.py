@@ -5,7 +5,7 @@ from itertools import permutations
 from typing import Literal, NamedTuple
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
@@ -64,7 +64,7 @@ class RingState(NamedTuple):
     regrouping: Regrouping | None
     links: tuple[FaultyLink, ...]
     tallies: tuple[Tally, ...]
-    majorities: Argument | None
+    majorities: MajorityArgument | None
     subject: SentenceSubject
     has_planned_sides: bool
 
@@ -123,7 +123,7 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
     )
 
 
-def shows_groups(state: StageState, argument: Argument) -> bool:
+def shows_groups(state: StageState, argument: MajorityArgument) -> bool:
     """Return whether the ring has the groups of an argument. Over a tear, an author must ask for them."""
     has_room = not state.setting.ring_groups or "majorities" in state.details
     return has_room and argument.holds_in(state.cluster)

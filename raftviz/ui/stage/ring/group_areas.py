@@ -11,7 +11,7 @@ from math import cos, dist, pi, sin
 
 import attrs
 
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -62,7 +62,7 @@ class GroupsSign:
 
 @lru_cache(maxsize=16)
 def groups_sign(
-    plan: RingLayout, argument: Argument, tallies: tuple[TallySign, ...] = ()
+    plan: RingLayout, argument: MajorityArgument, tallies: tuple[TallySign, ...] = ()
 ) -> GroupsSign:
     """Return the areas and the names of an argument in a layout. A name without room is left out."""
     groups, font = argument.groups, max(SMALLEST_FONT, plan.font)

@@ -190,7 +190,7 @@ class Dots:
             yield MessageSign(way, way.look.token, x, y)
 
 
-class LaneSign(NamedTuple):
+class TokenLane(NamedTuple):
     """The lane of the message with the token ``face``."""
 
     lane: Lane
@@ -209,7 +209,7 @@ class LaneSign(NamedTuple):
 class LossSign(NamedTuple):
     """The cross at the position ``place`` of a lane, where a message was lost."""
 
-    lane: LaneSign
+    lane: TokenLane
     place: float
     about: str = ""
 

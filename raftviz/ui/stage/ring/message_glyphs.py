@@ -25,7 +25,7 @@ from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import line_height
-from raftviz.ui.stage.ring.message_data import FieldsSign, LaneSign, LossSign, MessageFace
+from raftviz.ui.stage.ring.message_data import FieldsSign, LossSign, MessageFace, TokenLane
 from raftviz.ui.stage.ring.symbol_data import LinkSign
 from raftviz.ui.stage.ring.token_faces import MARK, part_width
 
@@ -154,7 +154,7 @@ def loss(sign: LossSign, theme: Theme) -> Drawing:
 
 
 @lru_cache(maxsize=256)
-def lane_pen(sign: LaneSign, theme: Theme) -> Stroke:
+def lane_pen(sign: TokenLane, theme: Theme) -> Stroke:
     """Return the stroke of a lane. That of a heartbeat is quieter."""
     color = line_color(sign.face.color, theme, is_faint=sign.face.is_faint)
     is_dot = sign.face.is_dot
@@ -167,13 +167,13 @@ def curve(lane: Lane) -> Contour:
     return ("move", lane.x1, lane.y1), ("quad", *lane[2:])
 
 
-def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
+def whole_lane(sign: TokenLane, theme: Theme) -> Drawing:
     """Draw a lane with its arrowhead."""
     yield from arrowhead(sign, theme)
     yield Figure(curve(sign.lane), lane_pen(sign, theme))
 
 
-def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
+def arrowhead(sign: TokenLane, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
     if sign.is_cut:
         if sign.uncut and sign.face.is_dot:

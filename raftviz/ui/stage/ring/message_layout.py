@@ -9,7 +9,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.messages import LostMessage, MessageState
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, Way
+from raftviz.ui.stage.ring.message_data import Dots, LossSign, MessageLook, TokenLane, Way
 from raftviz.ui.stage.ring.token_faces import message_look
 
 MOST_LANES = 100
@@ -36,11 +36,11 @@ def way_of(plan: RingLayout, message: MessageState, tallies: tuple[Box, ...] | N
     return Way(message.id, look, message.since_us, message.progress, message.rate)
 
 
-def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
+def lane_sign(plan: RingLayout, look: MessageLook) -> TokenLane:
     """Return the lane of a message."""
     link = look.source, look.target
     uncut = lane_of(plan, *link) if look.is_cut and not plan.are_apart(*link) else None
-    return LaneSign(look.lane, look.token, plan.token, look.is_cut, uncut)
+    return TokenLane(look.lane, look.token, plan.token, look.is_cut, uncut)
 
 
 def loss_sign(plan: RingLayout, lost: LostMessage) -> LossSign:

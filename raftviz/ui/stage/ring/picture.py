@@ -12,7 +12,7 @@ from raftviz.ui.stage.bug_badge import RulesMark
 from raftviz.ui.stage.ring.group_areas import GroupsSign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LaneSign, LossSign, MessageSign
+from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LossSign, MessageSign, TokenLane
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     LinkSign,
@@ -66,7 +66,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     rules: RulesMark | None = None
     groups: GroupsSign | None = None
     tallies: tuple[TallySign, ...] = ()
-    lanes: tuple[LaneSign, ...] = ()
+    lanes: tuple[TokenLane, ...] = ()
     losses: tuple[LossSign, ...] = ()
     fields: FieldsSign | None = None
     dots: Dots = Dots()

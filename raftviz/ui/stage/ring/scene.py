@@ -26,7 +26,7 @@ from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import LaneSign, Way
+from raftviz.ui.stage.ring.message_data import TokenLane, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
     MOST_LANES,
@@ -110,7 +110,7 @@ class RingScene:
         self._tokens.sort(key=lambda way: way.flight_id in named)
         ids = {way.flight_id for way in self._tokens}
         self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
-        self._lanes: tuple[LaneSign, ...] = ()
+        self._lanes: tuple[TokenLane, ...] = ()
         every = [*self._dots.ways, *self._tokens] if self._is_still else with_lanes
         for shown in (every, with_lanes, [way for way in every if way.flight_id in named]):
             looks = {way.look.lane: way.look for way in shown}.values()

@@ -32,10 +32,10 @@ from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import (
     FieldsSign,
-    LaneSign,
     LossSign,
     MessageFace,
     MessageSign,
+    TokenLane,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
@@ -247,7 +247,7 @@ def side_captions(picture: ClusterPicture) -> Iterator[Placed]:
             yield shape._replace(center=(x, y)), x, y
 
 
-def arrowhead(sign: LaneSign) -> Placed:
+def arrowhead(sign: TokenLane) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
     box = sign.box if sign.uncut else box

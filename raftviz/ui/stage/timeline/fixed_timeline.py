@@ -18,7 +18,7 @@ from raftviz.core.sim.units import NEVER, in_ms
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.chart_style import Style, clipped, colored, pen, write
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
@@ -241,7 +241,7 @@ def _outcome_labels(
 def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
     """Yield a number above each dot that stands for several results. Close dots share one number."""
     arrows, metrics = picture.arrows, QFontMetricsF(style.font)
-    is_result = (arrows.kind == Kind.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)
+    is_result = (arrows.kind == MessageCode.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)
     dots = Counter[float]()
     for x in sorted(arrows.x1[is_result].tolist()):
         last = next(reversed(dots), x)

@@ -22,7 +22,13 @@ from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import AppendEntriesRequest, Message
-from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Kind, MessageFate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import (
+    ROLE_WORDS,
+    MessageCode,
+    MessageFate,
+    RoleCode,
+    StatusCode,
+)
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
 from raftviz.ui.stage.timeline.election_timers import TimerBar, ended_timer
 
@@ -41,7 +47,7 @@ _ROLES = {words: role for role, words in ROLE_WORDS.items()}
 _SEEN_IN_SPANS = frozenset({"role", "status", "current_term"})
 
 
-def kind_of(message: Message, record: Record) -> Kind:
+def kind_of(message: Message, record: Record) -> MessageCode:
     """Return the kind of a message, such as a heartbeat. The event of ``record`` sent the message.
 
     An AppendEntries response does not say whether its request was a heartbeat. Therefore, a
@@ -49,10 +55,10 @@ def kind_of(message: Message, record: Record) -> Kind:
     arrived.
     """
     kind = SHAPES[shape_of(message)]
-    if kind is Kind.ENTRIES_ANSWER and isinstance(record.event, Delivered):
+    if kind is MessageCode.ENTRIES_ANSWER and isinstance(record.event, Delivered):
         asked = record.event.flight.message
         if isinstance(asked, AppendEntriesRequest) and not asked.entries:
-            return Kind.HEARTBEAT_ANSWER
+            return MessageCode.HEARTBEAT_ANSWER
     return kind
 
 
@@ -145,7 +151,7 @@ class TimelineIndex(BranchIndex):
 
     def last_activity(self, count: int) -> tuple[int, int] | None:
         """Return the last period of the first ``count`` events in which more than heartbeats happened."""
-        carries = self.legs.column("kind") > Kind.HEARTBEAT_ANSWER
+        carries = self.legs.column("kind") > MessageCode.HEARTBEAT_ANSWER
         # A leader repeats its entries to a crashed server forever, so only arrivals count.
         carries &= self.legs.column("fate") == MessageFate.ARRIVED
         messages = self.legs.column("ended")[carries]
@@ -197,7 +203,7 @@ class TimelineIndex(BranchIndex):
         self.timers = [timer for timer in parent.timers if timer.event < fork]
         self.longest_us, self.longest_timer_us = parent.longest_us, parent.longest_timer_us
         self.held_rows = [row for row in parent.held_rows if row < size]
-        self.has_clients = bool((self.legs.column("kind") == Kind.CLIENT_REQUEST).any())
+        self.has_clients = bool((self.legs.column("kind") == MessageCode.CLIENT_REQUEST).any())
 
     def _note(self, number: int, record: Record) -> None:
         if record.ended is not None:
@@ -254,7 +260,7 @@ class TimelineIndex(BranchIndex):
         if flight.id in self._flying:
             self._close(flight.id, number, since, MessageFate.SENT_ON)
         kind = kind_of(flight.message, record)
-        self.has_clients = self.has_clients or kind is Kind.CLIENT_REQUEST
+        self.has_clients = self.has_clients or kind is MessageCode.CLIENT_REQUEST
         due, held = flight.due_us, isinstance(flight, HeldFlight)
         ends = max(0, flight.source), max(0, flight.target)
         term = getattr(flight.message, "term", 0)

@@ -8,15 +8,18 @@ from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QPainter, QPen
 
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
-from raftviz.ui.base.theme.event_codes import DOWN, Kind, MessageFate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import DOWN, MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.stage.timeline.scene import Arrows, Band, Split, TimelinePicture
-from raftviz.ui.stage.timeline.shown_messages import Stream
+from raftviz.ui.stage.timeline.shown_messages import MessageBand
 
 _DASHES = {RoleCode.LEARNER: (2.6, (5.0, 1.6)), RoleCode.NOT_A_MEMBER: (1.4, (8.0, 6.0))}
 """The widths and dash patterns of the lines of servers that do not vote."""
 
-_STRONG = {Kind.HEARTBEAT: Kind.OTHER, Kind.HEARTBEAT_ANSWER: Kind.OTHER_ANSWER}
+_STRONG = {
+    MessageCode.HEARTBEAT: MessageCode.OTHER,
+    MessageCode.HEARTBEAT_ANSWER: MessageCode.OTHER_ANSWER,
+}
 """A heartbeat that is selected, or shown without the others, looks like any other message."""
 
 _THIN = 0.2
@@ -106,7 +109,7 @@ class _Chart:
             fill.setAlphaF(0.13 if side == largest else 0.28)
             colored(self.painter, None, fill).drawRoundedRect(box, 5, 5)
 
-    def stream(self, stream: Stream) -> None:
+    def stream(self, stream: MessageBand) -> None:
         """Paint a band in the place of messages that are too dense for arrows."""
         scale, lanes, theme = self.picture.scale, self.picture.lanes, self.style.theme
         left = max(scale.x(stream.start_us), -20.0)
@@ -122,11 +125,13 @@ class _Chart:
         """Paint messages. Unless ``is_strong`` is True, heartbeats are pale."""
         style = self.style
         self.smooth(on=True)
-        alike: defaultdict[tuple[Kind, int, int], list[tuple[QLineF, int]]] = defaultdict(list)
+        alike: defaultdict[tuple[MessageCode, int, int], list[tuple[QLineF, int]]] = defaultdict(
+            list
+        )
         columns = (arrows.kind, arrows.term, arrows.fate, arrows.held, arrows.load)
         table = zip(_lines(arrows), *(column.tolist() for column in columns), strict=True)
         for line, number, term, fate, held, load in table:
-            kind = Kind(number)
+            kind = MessageCode(number)
             if held:
                 self.held(line)
             else:
@@ -162,7 +167,7 @@ class _Chart:
         for corner in (QPointF(arm, arm), QPointF(arm, -arm)):
             self.painter.drawLine(QLineF(at - corner, at + corner))
 
-    def end(self, line: QLineF, kind: Kind, stroke: QPen) -> None:
+    def end(self, line: QLineF, kind: MessageCode, stroke: QPen) -> None:
         """Paint an arrowhead, a bar or a dot at the end of a message's line."""
         unit, length = self.style.unit, max(line.length(), 1e-6)
         color, theme = stroke.color(), self.style.theme
@@ -172,7 +177,7 @@ class _Chart:
         along = QPointF(line.dx() / length, line.dy() / length)
         across = QPointF(-along.y(), along.x())
         # The receiver's band covers the end of the line. Leaders and candidates have thick bands.
-        is_thick = kind.end == "bar" or kind is Kind.CLIENT_REQUEST
+        is_thick = kind.end == "bar" or kind is MessageCode.CLIENT_REQUEST
         edge = self.style.band_px(self.picture.lanes, 1.0 if is_thick else _THIN) / 2
         tip = line.p2() - along * min(edge / max(abs(along.y()), 0.05), length / 2)
         if kind.end == "bar":

@@ -13,13 +13,13 @@ from raftviz.core.sim.history import History
 from raftviz.core.sim.links.partition import Groups
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.timeline import bookmark_flags
 from raftviz.ui.stage.timeline.election_timers import TimerBar, running_timer
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
-from raftviz.ui.stage.timeline.shown_messages import Stream, arrows_and_streams, heartbeats_fit
+from raftviz.ui.stage.timeline.shown_messages import MessageBand, arrows_and_streams, heartbeats_fit
 
 _LOST_PX = 16.0
 _MIN_BAND_PX = 2.0
@@ -113,7 +113,7 @@ class TimelinePicture:
     """Whether the history does not contain the first events, because they were deleted."""
     times: TimeDisplay = SINCE_START
     known_count: int = NEVER
-    streams: tuple[Stream, ...] = ()
+    streams: tuple[MessageBand, ...] = ()
     timers: tuple[TimerBar, ...] = ()
 
 
@@ -189,7 +189,7 @@ def has_result(index: TimelineIndex, first_us: float, last_us: float, known_coun
     """Return whether a client receives a result in this period, and in the first ``known_count`` events."""
     rows = legs_in(index, first_us, last_us, NEVER)
     kind, end = (index.legs.column(field)[rows] for field in ("kind", "end"))
-    results = rows[(kind == Kind.CLIENT_ANSWER) & (end <= last_us)]
+    results = rows[(kind == MessageCode.CLIENT_ANSWER) & (end <= last_us)]
     return MessageFate.ARRIVED in index.fates(results, known_count)
 
 

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from raftviz.core.session.int_columns import Ints
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -23,11 +23,11 @@ _CELL_PX = 24
 _MOST_ARROWS, _MOST_ARROWS_PER_SERVER = 36, 4
 """A cell has arrows up to the higher of these limits, so two round trips to all servers always fit."""
 
-_ALWAYS_NEEDED = (Kind.VOTE_REQUEST, Kind.VOTE_GRANTED, Kind.CLIENT_ANSWER)
+_ALWAYS_NEEDED = (MessageCode.VOTE_REQUEST, MessageCode.VOTE_GRANTED, MessageCode.CLIENT_ANSWER)
 
 
 @attrs.frozen
-class Stream:
+class MessageBand:
     """A band that stands for ``count`` messages between the lanes ``top`` and ``bottom``."""
 
     start_us: int
@@ -50,7 +50,7 @@ def cell_us(scale: TimeScale) -> int:
 
 def arrows_and_streams(
     index: TimelineIndex, rows: Ints, scale: TimeScale, known_count: int, *, heartbeats: bool
-) -> tuple[Ints, tuple[Stream, ...]]:
+) -> tuple[Ints, tuple[MessageBand, ...]]:
     """Return those of these rows of ``legs`` that are arrows, and the streams that contain the others.
 
     A message that an action changed is always an arrow. No event after ``known_count`` counts.
@@ -65,7 +65,7 @@ def arrows_and_streams(
         start_us = int(since[rows[first]]) // cell * cell
         low, high = since.searchsorted([start_us, start_us + cell])
         last = int(rows.searchsorted(high))
-        carries = column("kind")[low:high] > Kind.HEARTBEAT_ANSWER
+        carries = column("kind")[low:high] > MessageCode.HEARTBEAT_ANSWER
         merged = np.flatnonzero(carries) + low
         if len(merged) > most:
             merged = merged[~_is_changed(index, merged, known_count)]
@@ -88,7 +88,7 @@ def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
 
     def is_needed(row: int) -> bool:
         kind, sent, ended = (index.legs.value(row, field) for field in ("kind", "event", "ended"))
-        if kind == Kind.CLIENT_REQUEST:
+        if kind == MessageCode.CLIENT_REQUEST:
             return isinstance(index.branch[sent].event, Acted)
         end = index.branch[ended].event if ended < NEVER else None
         if isinstance(end, Lost) and end.why == "crashed":
@@ -107,7 +107,7 @@ def _is_changed(index: TimelineIndex, rows: Ints, known_count: int) -> NDArray[n
     return is_changed
 
 
-def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> Stream:
+def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> MessageBand:
     since, end, source, target, term = (
         index.legs.column(field)[rows] for field in ("since", "end", "source", "target", "term")
     )
@@ -115,4 +115,6 @@ def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> Stream:
     usual_term = np.sort(term)[
         (len(term) + np.count_nonzero(term == 0) - 1) // 2
     ]  # clients have term 0
-    return Stream(*map(int, (since[0], end.max(), lanes.min(), lanes.max(), usual_term, len(rows))))
+    return MessageBand(
+        *map(int, (since[0], end.max(), lanes.min(), lanes.max(), usual_term, len(rows)))
+    )

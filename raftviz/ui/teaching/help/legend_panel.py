@@ -83,7 +83,7 @@ def paint_timeline_sample(painter: QPainter, sample: TimelinePicture, style: Sty
     paint_signs(painter, sample, style, ())
 
 
-class _Model(RowModel):
+class _LegendModel(RowModel):
     """The rows of the legend, for the list that displays them."""
 
     def row_data(self, row: str | LegendRow, role: int) -> object:
@@ -95,7 +95,7 @@ class _Model(RowModel):
         return None
 
 
-class _Delegate(RowDelegate):
+class _LegendDelegate(RowDelegate):
     """Paints a title, or a symbol with its name and its meaning."""
 
     _samples: SamplePainter | None = None
@@ -155,9 +155,9 @@ class LegendView(View):
 
     def __init__(self) -> None:
         super().__init__()
-        self._model = _Model()
+        self._model = _LegendModel()
         self.list = RowList(panel_title("legend"), self._model)
-        self.list.setItemDelegate(_Delegate(self.list))
+        self.list.setItemDelegate(_LegendDelegate(self.list))
         self.list.setFlow(RowList.Flow.LeftToRight)
         self.list.setWrapping(True)
         column_layout(self, self.list, margins=0)

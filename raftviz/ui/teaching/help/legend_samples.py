@@ -12,7 +12,7 @@ import numpy as np
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import (
@@ -41,7 +41,7 @@ from raftviz.ui.stage.timeline.scene import (
     TimelinePicture,
     timeline_picture,
 )
-from raftviz.ui.stage.timeline.shown_messages import Stream
+from raftviz.ui.stage.timeline.shown_messages import MessageBand
 from raftviz.ui.teaching.help.diagram_samples import DIAGRAM_SAMPLES, DiagramSample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
@@ -99,7 +99,7 @@ def _band(
 
 
 def _arrow(
-    kind: Kind, fate: MessageFate = MessageFate.ARRIVED, *, held: bool = False
+    kind: MessageCode, fate: MessageFate = MessageFate.ARRIVED, *, held: bool = False
 ) -> TimelinePicture:
     """Return a picture of a message on the timeline."""
     top, bottom = _PAIR.y(1), _PAIR.y(2)
@@ -154,11 +154,11 @@ SAMPLES: dict[str, Sample] = {
     # Timeline
     **{f"band:{role.name.lower()}": _band(role) for role in RoleCode},
     **{f"band:{status.name.lower()}": _band(status=status) for status in StatusCode},
-    **{f"arrow:{kind.name.lower()}": _arrow(kind) for kind in Kind},
-    "fate:lost": _arrow(Kind.ENTRIES, MessageFate.LOST),
-    "fate:held": _arrow(Kind.ENTRIES, MessageFate.FLYING, held=True),
+    **{f"arrow:{kind.name.lower()}": _arrow(kind) for kind in MessageCode},
+    "fate:lost": _arrow(MessageCode.ENTRIES, MessageFate.LOST),
+    "fate:held": _arrow(MessageCode.ENTRIES, MessageFate.FLYING, held=True),
     "stream": attrs.evolve(
-        _quiet(), lanes=_PAIR, bands=_FOLLOWERS, streams=(Stream(24_000, 92_000, 1, 2, 2, 50),)
+        _quiet(), lanes=_PAIR, bands=_FOLLOWERS, streams=(MessageBand(24_000, 92_000, 1, 2, 2, 50),)
     ),
     "timer_bar": _band(timers=(TimerBar(1, 16_000, 96_000, 0, has_expired=True),)),
     "act": _band(marks=(ActionMark(WIDTH / 2, 1, 0),)),

@@ -19,7 +19,14 @@ from raftviz.ui.stage.ring.group_areas import GroupArea, GroupsSign
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.layout_types import SideArea
-from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, TokenTile, Way
+from raftviz.ui.stage.ring.message_data import (
+    Dots,
+    LossSign,
+    MessageLook,
+    TokenLane,
+    TokenTile,
+    Way,
+)
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 from raftviz.ui.stage.ring.token_faces import token_face, with_badges
@@ -94,7 +101,7 @@ def _message(
     if shape == "stack":
         face = replace(face, text="", tiles=(TokenTile("#4", term), TokenTile("#5", term)))
     way = Way(1, MessageLook(1, 2, shape, _LANE, face, words=words), 0, 0.5)
-    lanes = (LaneSign(_LANE, face, _TOKEN),)
+    lanes = (TokenLane(_LANE, face, _TOKEN),)
     if face.is_dot:
         return _cluster(dots=Dots([way], [_X], [_Y]), lanes=lanes)
     return _cluster(tokens=(way.sign(0),), lanes=lanes if has_lane else ())

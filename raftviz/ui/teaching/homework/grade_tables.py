@@ -50,7 +50,7 @@ _SUBJECT_LETTERS = 28
 _PADDING_PX = 6
 
 
-class _Item(QTableWidgetItem):
+class _SortedCell(QTableWidgetItem):
     """A cell that is sorted by its number, if it has one, and then alphabetically."""
 
     def __init__(self, text: str, number: float = -1, tip: str = "") -> None:
@@ -60,10 +60,10 @@ class _Item(QTableWidgetItem):
 
     @guarded(default=False)
     def __lt__(self, other: QTableWidgetItem) -> bool:
-        return isinstance(other, _Item) and self.key < other.key
+        return isinstance(other, _SortedCell) and self.key < other.key
 
 
-Cell = str | float | _Item
+Cell = str | float | _SortedCell
 
 
 class _PaddedCells(QStyledItemDelegate):
@@ -78,7 +78,7 @@ class _PaddedCells(QStyledItemDelegate):
         return super().sizeHint(narrow, index)
 
 
-class _Table(QTableWidget):
+class _ReadOnlyTable(QTableWidget):
     """A table that cannot be edited. The texts of the columns in ``stretched`` are wrapped."""
 
     student_chosen = Signal(str, int)
@@ -144,7 +144,7 @@ class _Table(QTableWidget):
             super().keyPressEvent(event)
 
 
-class StudentTable(_Table):
+class StudentTable(_ReadOnlyTable):
     """Has a row for each student, and a column for each item."""
 
     def __init__(self) -> None:
@@ -168,7 +168,7 @@ class StudentTable(_Table):
         _narrow_columns(self)
 
 
-class MistakeTable(_Table):
+class MistakeTable(_ReadOnlyTable):
     """Has a row for each question that a student has not answered correctly."""
 
     def __init__(self) -> None:
@@ -187,7 +187,7 @@ class MistakeTable(_Table):
         )
 
 
-class FactTable(_Table):
+class FactTable(_ReadOnlyTable):
     """Lists what the teacher should know about students, files and items."""
 
     best_results_toggled = Signal(object)
@@ -234,7 +234,7 @@ class FactTable(_Table):
         text = "Use best results" if split.gains else "Undo change"
         button = option_button(text, partial(self.best_results_toggled.emit, split))
         button.setAccessibleDescription(name)
-        cell, item = QWidget(), _Item("")
+        cell, item = QWidget(), _SortedCell("")
         row_layout(cell, button, margins=0)
         self.setCellWidget(row, 2, cell)
         item.setSizeHint(button.sizeHint() + QSize(2 * _PADDING_PX, 2 * _PADDING_PX))
@@ -243,9 +243,9 @@ class FactTable(_Table):
         self.buttons[split.student_id] = button
 
 
-def _fact_cells(subject: str, sentence: str, tip: str = "") -> list[_Item]:
+def _fact_cells(subject: str, sentence: str, tip: str = "") -> list[_SortedCell]:
     lines = wrapped_lines(subject, _SUBJECT_LETTERS, width_in_letters)
-    return [_Item(text, tip=tip) for text in ("\n".join(lines), sentence)]
+    return [_SortedCell(text, tip=tip) for text in ("\n".join(lines), sentence)]
 
 
 def _narrow_columns(table: QTableWidget) -> None:
@@ -280,7 +280,7 @@ def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell,
     if before not in (None, points):
         notes.append(f"was {before:g}")
     text += f" ({', '.join(notes)})" if notes else ""
-    total = _Item(text.strip(), -1 if points is None else points)
+    total = _SortedCell(text.strip(), -1 if points is None else points)
     return (
         row.student_id,
         row.name,
@@ -292,13 +292,13 @@ def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell,
 def _points_cell(row: GradeRow, at: int) -> Cell:
     points, tip = row.points[at], points_note(row, at)
     if points is None:
-        return _Item("item changed" if row.outdated[at] else "", tip=tip)
+        return _SortedCell("item changed" if row.outdated[at] else "", tip=tip)
     if row.changes[at]:
-        return _Item(f"{points:g} (changed)", points, tip)
+        return _SortedCell(f"{points:g} (changed)", points, tip)
     if row.efforts[at] is Effort.NONE:
-        return _Item("no work", tip=tip)
+        return _SortedCell("no work", tip=tip)
     forfeits = ", ".join(row.forfeits[at])
-    return _Item(f"{points:g}" + (forfeits and f" ({forfeits})"), points, tip)
+    return _SortedCell(f"{points:g}" + (forfeits and f" ({forfeits})"), points, tip)
 
 
 def points_note(row: GradeRow, at: int) -> str:
@@ -331,7 +331,7 @@ def _mistake_row(question: QuestionSummary) -> tuple[Cell, ...]:
     return question.item_title, question.question, *counts, "\n".join(answers)
 
 
-def _item(cell: Cell) -> _Item:
-    if isinstance(cell, _Item):
+def _item(cell: Cell) -> _SortedCell:
+    if isinstance(cell, _SortedCell):
         return cell
-    return _Item(cell) if isinstance(cell, str) else _Item(f"{cell:g}", cell)
+    return _SortedCell(cell) if isinstance(cell, str) else _SortedCell(f"{cell:g}", cell)

@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
 
 from raftviz.core.explain.events.subject import SentenceSubject
-from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -27,7 +27,7 @@ from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.scene import still_parts
 from raftviz.ui.stage.ring.tally_layout import tally_signs, waiting_links
 from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
-from raftviz.ui.teaching.share.drawings import Table, Track
+from raftviz.ui.teaching.share.drawings import Table, ValueTrack
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
@@ -50,12 +50,12 @@ class DiagramTracks:
         self._inputs: tuple[object, ...] = ()
         self._plan: RingLayout | None = None
         self._lists = Table()
-        self._layers: dict[str, Track] = defaultdict(Track)
+        self._layers: dict[str, ValueTrack] = defaultdict(ValueTrack)
         self._shown: dict[str, Hashable] = {}
         self._known: dict[Hashable, int] = {}
-        self._timers: dict[int, Track] = defaultdict(Track)
+        self._timers: dict[int, ValueTrack] = defaultdict(ValueTrack)
         self._hosts: Mapping[int, Host] = {}
-        self._argument: Argument | None = None
+        self._argument: MajorityArgument | None = None
         self.messages = MessageTracks(symbols, stretch, self.kinds)
 
     @property

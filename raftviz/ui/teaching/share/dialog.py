@@ -17,13 +17,13 @@ from raftviz.ui.teaching.share.animation_form import AnimationForm
 from raftviz.ui.teaching.share.export_form import (
     DiagramForm,
     ExportForm,
-    PictureForm,
+    PictureExportForm,
     RecordingForm,
 )
 from raftviz.ui.teaching.share.page_form import PageForm
 
 _KINDS = {
-    "picture": ("Picture", PictureForm, "export-picture"),
+    "picture": ("Picture", PictureExportForm, "export-picture"),
     "diagram": ("Diagram", DiagramForm, "export-picture"),
     "animation": ("Animation", AnimationForm, "export-animation"),
     "page": ("Web page", PageForm, "share"),

@@ -61,7 +61,7 @@ class Table:
         return number
 
 
-class Track(list[object]):
+class ValueTrack(list[object]):
     """The changes of a value: pairs of a number of events and the value after these events."""
 
     def note(self, count: int, value: object) -> None:

@@ -97,7 +97,7 @@ class _ImageForm(ExportForm):
         saving.copy_picture(self.context, _cropped(self._page(), self.theme.currentData()))
 
 
-class PictureForm(_ImageForm):
+class PictureExportForm(_ImageForm):
     """Exports the stage with its sentence."""
 
     def __init__(self, context: AppContext) -> None:

@@ -47,7 +47,7 @@ from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBody, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.help.legend_model import kinds_of_piece
-from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
+from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
 
 EARLIER_ENTRIES = 200
 """The maximum number of log entries from the time before its start that a page shows in each log."""
@@ -82,14 +82,14 @@ class LogTracks:
         """The ids of the rows of the legend that explain the pieces so far."""
         self._lists = Table(())
         self._parts: dict[object, ScenePart | SceneRow] = {}
-        self._tracks: dict[object, Track] = defaultdict(Track)
-        self._around: dict[int, Track] = defaultdict(Track)
+        self._tracks: dict[object, ValueTrack] = defaultdict(ValueTrack)
+        self._around: dict[int, ValueTrack] = defaultdict(ValueTrack)
         self._logs = dict.fromkeys(servers, Log())
-        self._cells: dict[int, dict[int, Track]] = {
-            server: defaultdict(Track) for server in servers
+        self._cells: dict[int, dict[int, ValueTrack]] = {
+            server: defaultdict(ValueTrack) for server in servers
         }
         self._committed = NOTHING_COMMITTED
-        self._committed_cells: dict[int, Track] = defaultdict(Track)
+        self._committed_cells: dict[int, ValueTrack] = defaultdict(ValueTrack)
         self._row_list = lru_cache(maxsize=16)(self._list)
         self._spot = lru_cache(maxsize=256)(self._new_spot)
         self._shown = lru_cache(maxsize=64)(self._shown_symbol)

@@ -22,7 +22,13 @@ from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.held_event import HOLD_S
-from raftviz.core.session.holds import GLANCE_S, LEAST_HOLD_S, SILENT_HOLD_S, WORDS_PER_S, Hold
+from raftviz.core.session.holds import (
+    GLANCE_S,
+    LEAST_HOLD_S,
+    SILENT_HOLD_S,
+    WORDS_PER_S,
+    HoldPosition,
+)
 from raftviz.core.session.milestones import Weight
 from raftviz.core.session.notability import Notability
 from raftviz.core.session.playback import SPEEDS, speed_text
@@ -60,7 +66,7 @@ from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
 from raftviz.ui.teaching.share.case_pictures import prepared_case
 from raftviz.ui.teaching.share.chart_tracks import timelines
-from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
+from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.pause_tracks import PauseTracks
@@ -172,7 +178,7 @@ class PageExport:
             panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
         start_us, end_us = int(first.start.time_us), int(first.end.time_us)
         speeds, times = [], _session(run).history.times
-        holds = set[Hold]() if len(stretches) == 1 and first.cursor.can_hold else None
+        holds = set[HoldPosition]() if len(stretches) == 1 and first.cursor.can_hold else None
         for time_us, speed in speed_changes(stretches, holds):
             speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
             yield
@@ -301,10 +307,10 @@ class PageExport:
             else [],
         }
 
-    def _panels(self, run: SharedRun, stretch: Stretch) -> Generator[None, None, Track]:
+    def _panels(self, run: SharedRun, stretch: Stretch) -> Generator[None, None, ValueTrack]:
         if not run.panels:
-            return Track()
-        panels, track = PagePanels(self._charts, stretch.cursor, run.panels), Track()
+            return ValueTrack()
+        panels, track = PagePanels(self._charts, stretch.cursor, run.panels), ValueTrack()
         for moment in run.moments(stretch):
             is_at_rest = run.stop_context_at(moment, stretch) is not None
             track.note(moment.count - stretch.start.count, panels.at(moment, is_at_rest=is_at_rest))
@@ -372,7 +378,7 @@ def _contains(stretch: Stretch, mark: Bookmark) -> bool:
     return is_inside and mark.is_on(stretch.branch)
 
 
-def _places_of_holds(stretch: Stretch, holds: set[Hold]) -> list[tuple[int, int]]:
+def _places_of_holds(stretch: Stretch, holds: set[HoldPosition]) -> list[tuple[int, int]]:
     start = stretch.start
     return [
         (hold.count - start.count, int(hold.time_us) - int(start.time_us))

@@ -15,7 +15,7 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring.frames import beside_ring
-from raftviz.ui.teaching.share.drawings import Drawings, Track
+from raftviz.ui.teaching.share.drawings import Drawings, ValueTrack
 from raftviz.ui.teaching.share.log_tracks import LogTracks
 from raftviz.ui.teaching.share.stage_tracks import outlined
 
@@ -48,7 +48,7 @@ class PauseTracks:
         self._ring = areas.ring[2:], text_scale
         self._ages: list[int] = []
         """For each moment, the number of events since the newest news."""
-        self._subjects, self._has_logs = Track(), Track()
+        self._subjects, self._has_logs = ValueTrack(), ValueTrack()
         self._news_count, self._news_subject = -1, NO_SUBJECT
         self._logs_differ = False
 

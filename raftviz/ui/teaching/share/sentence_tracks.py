@@ -34,7 +34,7 @@ from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.messages import carries_data
 from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.raft.sentences import Text, paragraph
-from raftviz.ui.teaching.share.drawings import Table, Track
+from raftviz.ui.teaching.share.drawings import Table, ValueTrack
 from raftviz.ui.teaching.share.wave_tracks import WaveTracks
 
 MOST_DECISIONS = 5_000
@@ -84,7 +84,7 @@ class SentenceTracks:
         self._wave_steps: dict[int, Decision | None] = {}
         """The decisions of the prepared waves, by the counts of their main events."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
-        self._silence = Track()
+        self._silence = ValueTrack()
         self._before_us = int(stretch.start.time_us)
         self._secret: dict[bool, Moment] = {}
         """The last moments that readers can see before they give an answer (True), and before they know it."""

@@ -14,7 +14,7 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.model.state import StageState, quieted, stage_state, without_bug_badge
 from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
-from raftviz.ui.teaching.share.drawings import Drawings, Track
+from raftviz.ui.teaching.share.drawings import Drawings, ValueTrack
 from raftviz.ui.teaching.share.log_tracks import LogTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
@@ -49,7 +49,7 @@ class StageTracks:
         """Whether the stage leaves all sentences and outlines to a lesson."""
         self.noted_subjects: dict[int, tuple[SentenceSubject, SentenceSubject]] = {}
         """For each count in the last call of ``noting``, the subjects of its event and of the logs."""
-        self._subjects = Track()
+        self._subjects = ValueTrack()
         self._state: StageState | None = None
         self._violations: tuple[Violation, ...] = ()
         self._told_subject: SentenceSubject | None = None

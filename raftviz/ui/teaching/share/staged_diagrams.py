@@ -13,7 +13,7 @@ from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX
 from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
-from raftviz.ui.teaching.share.drawings import Drawings, Track
+from raftviz.ui.teaching.share.drawings import Drawings, ValueTrack
 
 
 def sheet_symbol(drawings: Drawings, sheet: DiagramSheet, now: Moment | None = None) -> int:
@@ -35,7 +35,7 @@ def sheet_tracks(
     stops = {stop.moment.count for cue in run.diagrams if cue.diagram for stop in cue.diagram.stops}
     tracks = []
     for answers in range(1 + sum(isinstance(passage, Prediction) for passage in run.passages)):
-        track, previous = Track(), None
+        track, previous = ValueTrack(), None
         for now in run.diagram_moments(answers):
             sheet = growing.sheet_at(now)
             if sheet is None:

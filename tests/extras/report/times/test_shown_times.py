@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.reading.log_file import NO_ZONE
-from raftviz.extras.report.sentences.wording import Wording
+from raftviz.extras.report.sentences.wording import ReportWording
 from raftviz.files.scenario_files import UnreadableError
 from tests.extras.report.sample_logs import report
 
@@ -44,7 +44,7 @@ def test_an_exact_time_keeps_its_digits_among_rough_ones(tmp_path: Path) -> None
 
 
 def test_a_duration_between_whole_seconds_has_limits(tmp_path: Path) -> None:
-    words = Wording(report_of(tmp_path, "2026/03/04 10:00:00", "2026/03/04 10:00:04").account)
+    words = ReportWording(report_of(tmp_path, "2026/03/04 10:00:00", "2026/03/04 10:00:04").account)
     assert words.elapsed(4_000_000) == "3 s to 5 s"
 
 

@@ -16,7 +16,7 @@ from raftviz.core.sim.actions.types import Timeout
 from raftviz.core.sim.settings import Settings
 from raftviz.extras.check.check import check_program
 from raftviz.extras.check.program import Trouble
-from raftviz.extras.check.report import CheckProgress, Problem, Report, Verdict
+from raftviz.extras.check.report import CheckProgress, CheckVerdict, Problem, Report
 from raftviz.extras.check.report_text import rule_section, rule_text
 from raftviz.extras.check.transcript import Transcript
 from raftviz.extras.check.window.controller import CheckController
@@ -33,7 +33,7 @@ from tests.ui.user import Person, open_window
 
 PATIENCE_MS = 120_000
 UNCLEAR = Report(
-    Verdict.NOT_UNDERSTOOD,
+    CheckVerdict.NOT_UNDERSTOOD,
     problems=(Problem(Trouble.NOT_UNDERSTOOD, "A field is unclear.", ("<b>panic</b>",)),),
     mapping="first_index = 1\n",
 )
@@ -190,7 +190,7 @@ def test_a_finding_leads_to_the_rounds_for_its_rule(student: Student, qtbot: QtB
 @pytest.mark.slow
 def test_a_finding_without_messages_has_no_buttons(student: Student) -> None:
     finding = attrs.evolve(faults().findings[0], transcript=Transcript(3, 1, 0, ()))
-    student.check(Report(Verdict.FAULTS, (finding,)))
+    student.check(Report(CheckVerdict.FAULTS, (finding,)))
     [card] = panel(student.person).check_page.cards
     assert not any(button.isVisible() for button in card.findChildren(QPushButton))
 

@@ -4,7 +4,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 
 
 def history(person):
@@ -13,7 +13,7 @@ def history(person):
 
 def rows(person, *kinds):
     """Return the rows of these kinds, or all rows."""
-    return [row for row in history(person).list.rows if row.kind in (kinds or Kind)]
+    return [row for row in history(person).list.rows if row.kind in (kinds or HistoryRowKind)]
 
 
 def row_with(person, words):

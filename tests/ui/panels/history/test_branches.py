@@ -21,7 +21,7 @@ from raftviz.ui.panels.history.branch_controller import (
     ONLY_BRANCH,
     NameAndNoteDialog,
 )
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 from raftviz.ui.shell.mode_hint import HOW_TO_COMPARE
 from tests.ui.panels.history.listed import (
     click_row,
@@ -130,7 +130,7 @@ class TestForks:
         QTest.keyClick(focus(person, row_with(person, "or: main")), Qt.Key.Key_F2)
         say(dialog(person).name, "old")
         QTest.keyClick(dialog(person).name, Qt.Key.Key_Return)
-        assert [row.text for row in rows(person, Kind.FORK)] == ["or: old"]
+        assert [row.text for row in rows(person, HistoryRowKind.FORK)] == ["or: old"]
 
     def test_the_context_menu_of_a_line_edits_the_displayed_branch(self, person: Person) -> None:
         fork(person, 300)
@@ -143,7 +143,7 @@ class TestForks:
     def test_deleting_asks_for_confirmation_and_can_be_undone(self, person: Person) -> None:
         fork(person, 300)
         click_branch(person, "main")
-        tree = focus(person, rows(person, Kind.FORK)[0])
+        tree = focus(person, rows(person, HistoryRowKind.FORK)[0])
         QTest.keyClick(tree, Qt.Key.Key_Delete)
         person.answer("cancel")
         assert names(person) == ["main", "crash S2"]
@@ -157,7 +157,7 @@ class TestForks:
     def test_undo_calls_a_deleted_branch_by_its_title(self, person: Person) -> None:
         fork(person, 300)
         click_branch(person, "main")
-        QTest.keyClick(focus(person, rows(person, Kind.FORK)[0]), Qt.Key.Key_Delete)
+        QTest.keyClick(focus(person, rows(person, HistoryRowKind.FORK)[0]), Qt.Key.Key_Delete)
         person.answer("confirm")
         assert person.window.command_actions["undo"].text() == "Undo delete branch “2 · S2 crashes”"
 
@@ -337,11 +337,11 @@ class TestBookmarks:
         person.window.controller.step()
         self.mark(person, "after the crash")
         show_tree(person)
-        assert len(rows(person, Kind.BOOKMARK)) == 1
+        assert len(rows(person, HistoryRowKind.BOOKMARK)) == 1
         fork(person, 300)
         session = person.session
         person.window.controller.edit(lambda: delete_branch(session, session.history.root))
-        assert len(rows(person, Kind.BOOKMARK)) == 0
+        assert len(rows(person, HistoryRowKind.BOOKMARK)) == 0
 
 
 class TestUndoInTheWindow:

@@ -7,7 +7,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 from raftviz.ui.stage.diagram.widgets.moves_view import NO_MOVES
 from tests.ui.panels.history.listed import rows
 
@@ -33,12 +33,15 @@ def scope_of(view):
 
 
 def test_the_timeline_numbers_the_last_moves_as_history_does(person, moves):
-    scope, listed = scope_of(moves), [(row.number, row.margin) for row in rows(person, Kind.MOVE)]
+    scope, listed = (
+        scope_of(moves),
+        [(row.number, row.margin) for row in rows(person, HistoryRowKind.MOVE)],
+    )
     assert [*zip(scope.stops[:-1], scope.numbers, strict=True)] == listed[-len(scope.numbers) :]
 
 
 def test_the_timeline_ends_at_the_displayed_move(person, moves):
-    person.window.controller.seek_event(rows(person, Kind.MOVE)[3].number - 1)
+    person.window.controller.seek_event(rows(person, HistoryRowKind.MOVE)[3].number - 1)
     assert scope_of(moves).numbers[-1] == "2"
 
 

@@ -13,7 +13,7 @@ from raftviz.core.sim.actions.types import Copy, Crash, SetLatency
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.panels.history.rows import Kind, mark_rows, move_rows
+from raftviz.ui.panels.history.rows import HistoryRowKind, mark_rows, move_rows
 from tests.core.session.sample_runs import ELECTED, played, shipped
 from tests.ui.panels.history.listed import click_row, focus, history, row_with, rows
 from tests.ui.panels.why.opened import is_why_open, why_page
@@ -28,7 +28,7 @@ def person(shared_window):
 
 
 def lines(person):
-    return rows(person, Kind.EVENT, Kind.MOVE)
+    return rows(person, HistoryRowKind.EVENT, HistoryRowKind.MOVE)
 
 
 def present(person):
@@ -131,9 +131,9 @@ def test_the_steps_of_an_earlier_write_unfold_and_fold(shared_window):
 def test_a_long_run_lists_its_earlier_lines_on_request(shared_window):
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 100))
     assert len(lines(person)) == MOST_LINES
-    click_row(person, rows(person, Kind.EARLIER)[0])
+    click_row(person, rows(person, HistoryRowKind.EARLIER)[0])
     assert lines(person)[0].number == 0
-    assert not rows(person, Kind.EARLIER)
+    assert not rows(person, HistoryRowKind.EARLIER)
 
 
 def test_a_long_run_lists_the_displayed_time(shared_window):
@@ -161,7 +161,7 @@ def test_the_whiteboard_lists_numbered_moves_with_their_results(shared_window):
 
 def test_one_list_has_the_lines_of_the_clock_and_the_moves(shared_window):
     person = shared_window.open(played(ELECTED + "whiteboard on\ncrash S5\n"))
-    assert rows(person)[0].kind is Kind.EVENT
+    assert rows(person)[0].kind is HistoryRowKind.EVENT
     assert [row.text for row in rows(person)[-2:]] == ["The clock stops.", "S5 crashes."]
 
 
@@ -174,7 +174,10 @@ def test_the_arrow_keys_make_the_moves_that_they_pass(shared_window):
 
 def test_a_question_hides_forks_and_bookmarks():
     session = shipped("lost-entry")
-    assert {row.kind for row in mark_rows(session)} == {Kind.FORK, Kind.BOOKMARK}
+    assert {row.kind for row in mark_rows(session)} == {
+        HistoryRowKind.FORK,
+        HistoryRowKind.BOOKMARK,
+    }
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Session, "moment", moment)

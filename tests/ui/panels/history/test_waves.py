@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.session.waves import ends_wave
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 from tests.core.session.sample_runs import ELECTED, played
 from tests.ui.panels.history.listed import click_row, history, row_with, rows
 from tests.ui.panels.why.opened import why_page
@@ -23,7 +23,7 @@ def person(shared_window):
 
 def test_each_step_marks_the_only_line_of_its_wave(person):
     session, listed = person.session, history(person).list
-    end = rows(person, Kind.EVENT)[-1].number
+    end = rows(person, HistoryRowKind.EVENT)[-1].number
     person.window.controller.seek(0)
     while session.count < end:
         person.window.controller.travel(session.step_whole)
@@ -48,4 +48,4 @@ def test_a_line_and_its_caption_have_the_same_answer(person):
 
 
 def test_a_deposed_leader_has_a_line(person):
-    assert row_with(person, "S1 stepped down").kind is Kind.EVENT
+    assert row_with(person, "S1 stepped down").kind is HistoryRowKind.EVENT

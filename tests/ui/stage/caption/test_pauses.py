@@ -15,7 +15,7 @@ from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.units import ms
 from raftviz.raft.reasons import SEND_HEARTBEAT
-from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.panels.history.rows import HistoryRowKind
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE, subject_marks
@@ -104,9 +104,9 @@ def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
 def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
     person = shared_window.open(long_run())
     person.window.controller.seek(ms(230))
-    assert rows(person, Kind.NEWS)
+    assert rows(person, HistoryRowKind.NEWS)
     person.window.controller.play()
-    assert not rows(person, Kind.NEWS)
+    assert not rows(person, HistoryRowKind.NEWS)
 
 
 def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_window):

@@ -8,7 +8,7 @@ from PySide6.QtCore import QPointF
 from PySide6.QtGui import QPainterPath, QPainterPathStroker
 
 from raftviz.core.explain.captions.point import point_at
-from raftviz.core.explain.majorities.argument import Argument, ServerGroup
+from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGroup
 from raftviz.raft.sentences import say
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, qt_path, qt_pen
@@ -34,7 +34,11 @@ def random_cases(count, has_sides):
         plan = layout(SIZE, servers, groups=sides)
         first, second = (frozenset(rng.sample(servers, count // 2 + 1)) for _ in range(2))
         groups = ServerGroup(first, "have x=B", 2), ServerGroup(second, "a majority", 3)
-        yield plan, groups, groups_sign(plan, Argument(groups, min(first & second), say("")))
+        yield (
+            plan,
+            groups,
+            groups_sign(plan, MajorityArgument(groups, min(first & second), say(""))),
+        )
 
 
 def painted(figure):
@@ -63,7 +67,7 @@ def test_all_three_names_have_places_of_their_own(count, has_sides):
     for plan, (first, second), _ in random_cases(count, has_sides):
         shared = min(first.servers)
         rest = ServerGroup(frozenset(plan.servers) - first.servers | {shared}, second.name, 3)
-        sign = groups_sign(plan, Argument((first, rest), shared, say("")))
+        sign = groups_sign(plan, MajorityArgument((first, rest), shared, say("")))
         boxes = [box for _, box, _ in sign.names]
         assert len(boxes) == 3
         assert all(map(plan.is_free, boxes))
@@ -73,7 +77,7 @@ def test_all_three_names_have_places_of_their_own(count, has_sides):
 @pytest.mark.parametrize(("second", "named"), [({2, 3, 4}, 2), ({1, 2, 3, 4}, 0)])
 def test_all_shared_servers_are_named_or_none(second, named):
     groups = ServerGroup(frozenset({1, 2, 3}), "old"), ServerGroup(frozenset(second), "new")
-    sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), Argument(groups, 2, say("")))
+    sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), MajorityArgument(groups, 2, say("")))
     assert [name for name, _, _ in sign.names] == ["in both"] * named + ["old", "new"]
 
 
@@ -95,7 +99,7 @@ def test_the_ring_omits_groups_that_are_outdated():
 
 def test_a_name_keeps_away_from_a_tally():
     plan = layout(SIZE, (1, 2, 3, 4, 5))
-    argument = Argument((ServerGroup(frozenset({1, 2, 3}), "old"),), 0, say(""))
+    argument = MajorityArgument((ServerGroup(frozenset({1, 2, 3}), "old"),), 0, say(""))
     ((_, best, _),) = groups_sign(plan, argument).names
     tally = TallySign(None, None, Box.around(*best.at(0.5, -1), 2, 2), 0)
     ((_, box, _),) = groups_sign(plan, argument, (tally,)).names
@@ -108,6 +112,6 @@ def test_the_name_of_a_booking_has_room_for_all_its_letters():
         ServerGroup(frozenset({1, 2, 3}), name, 2),
         ServerGroup(frozenset({3, 4, 5}), "voters", 3),
     )
-    sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), Argument(groups, 3, say("")))
+    sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), MajorityArgument(groups, 3, say("")))
     widths = {text: box.w for text, box, _ in sign.names}
     assert widths[name] == pytest.approx(text_width(name, sign.font, bold=True))

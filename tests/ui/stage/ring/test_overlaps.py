@@ -9,7 +9,7 @@ import attrs
 import pytest
 
 from raftviz.core.explain.events.subject import SentenceSubject
-from raftviz.core.explain.majorities.argument import Argument, ServerGroup
+from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGroup
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.sentences import say
@@ -98,6 +98,6 @@ def test_the_lanes_of_clients_bend_around_the_tally_of_their_server():
 def test_majorities_lie_over_a_tear_only_if_an_author_asks(asked, is_drawn):
     secrecy = Secrecy(details=USUAL_DETAILS | asked)
     moment = attrs.evolve(board("partition S1 S2").moment, secrecy=secrecy)
-    argument = Argument((ServerGroup(frozenset({1, 2, 3}), "a majority"),), 0, say(""))
+    argument = MajorityArgument((ServerGroup(frozenset({1, 2, 3}), "a majority"),), 0, say(""))
     ring = cluster_picture(still_frame(moment, (), SentenceSubject(argument=argument)), RING)
     assert bool(ring.groups) is is_drawn

@@ -8,7 +8,7 @@ from raftviz.core.sim.units import ms
 from raftviz.tools.experiments.studies import shipped_study, with_lines
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.theme.chart_style import Style
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
 from raftviz.ui.base.theme.primitives import Figure, Primitive
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.timeline import fixed_timeline
@@ -54,7 +54,7 @@ def test_each_result_is_a_green_dot() -> None:
 
 
 def test_the_arrows_of_a_batch_are_thicker() -> None:
-    single = style().message_pen(Kind.ENTRIES, 1, 1).widthF()
+    single = style().message_pen(MessageCode.ENTRIES, 1, 1).widthF()
     widths = [figure.stroke.width for figure in figures(four_writes()) if figure.stroke]
 
     assert sum(width > 1.5 * single for width in widths) == 2
@@ -144,15 +144,17 @@ def drawn_kinds(monkeypatch, line: str = "timers") -> list[int]:
 
 @pytest.mark.slow
 def test_a_story_about_elections_draws_only_the_election_and_the_wait(monkeypatch) -> None:
-    election = [Kind.VOTE_REQUEST, Kind.VOTE_GRANTED, Kind.ENTRIES] * 2
+    election = [MessageCode.VOTE_REQUEST, MessageCode.VOTE_GRANTED, MessageCode.ENTRIES] * 2
 
-    assert drawn_kinds(monkeypatch) == sorted([*election, Kind.CLIENT_REQUEST, Kind.CLIENT_ANSWER])
+    assert drawn_kinds(monkeypatch) == sorted(
+        [*election, MessageCode.CLIENT_REQUEST, MessageCode.CLIENT_ANSWER]
+    )
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("line", ["measure messages", "slider heartbeat 50ms 100ms"])
 def test_a_story_that_counts_or_varies_heartbeats_draws_them(monkeypatch, line) -> None:
-    assert Kind.HEARTBEAT in drawn_kinds(monkeypatch, line)
+    assert MessageCode.HEARTBEAT in drawn_kinds(monkeypatch, line)
 
 
 def test_no_timer_continues_below_a_leader() -> None:

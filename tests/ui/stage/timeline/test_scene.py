@@ -15,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms, ms_text
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale, tick_step_us, ticks
 from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -217,8 +217,8 @@ def test_the_index_distinguishes_heartbeats_from_messages_with_entries() -> None
     kinds = set(index_for(played(ms(900), requests_us=ms(200))).legs.column("kind").tolist())
 
     assert kinds >= {
-        Kind.HEARTBEAT, Kind.HEARTBEAT_ANSWER, Kind.ENTRIES, Kind.ENTRIES_ANSWER,
-        Kind.VOTE_REQUEST, Kind.VOTE_GRANTED, Kind.CLIENT_REQUEST, Kind.CLIENT_ANSWER,
+        MessageCode.HEARTBEAT, MessageCode.HEARTBEAT_ANSWER, MessageCode.ENTRIES, MessageCode.ENTRIES_ANSWER,
+        MessageCode.VOTE_REQUEST, MessageCode.VOTE_GRANTED, MessageCode.CLIENT_REQUEST, MessageCode.CLIENT_ANSWER,
     }  # fmt: skip
 
 
@@ -351,8 +351,8 @@ def test_each_message_but_heartbeats_is_an_arrow_or_in_a_stream(us_per_px: float
     picture = picture_of(world, index, TimeScale(0, us_per_px, 800))
     merged = sum(stream.count for stream in picture.streams)
 
-    assert sum(picture.arrows.kind > Kind.HEARTBEAT_ANSWER) + merged == sum(
-        index.legs.column("kind") > Kind.HEARTBEAT_ANSWER
+    assert sum(picture.arrows.kind > MessageCode.HEARTBEAT_ANSWER) + merged == sum(
+        index.legs.column("kind") > MessageCode.HEARTBEAT_ANSWER
     )
 
 
@@ -369,7 +369,7 @@ def test_a_replication_to_nine_servers_has_eight_arrows() -> None:
     lanes = Lanes(9, 20, 170, 20)
     picture = timeline_picture(index_for(world), SCALE.fitted(ms(900)), lanes, ms(900))
 
-    assert sum(picture.arrows.kind == Kind.ENTRIES) == 8
+    assert sum(picture.arrows.kind == MessageCode.ENTRIES) == 8
 
 
 def test_the_timer_that_starts_an_election_has_expired() -> None:
@@ -490,7 +490,7 @@ def test_heartbeats_are_shown_if_they_have_room(width: int, *, has_room: bool) -
     world = played(ms(900))
     picture = picture_of(world, index_for(world), TimeScale(0, ms(900) / width, width))
 
-    assert (Kind.HEARTBEAT in picture.arrows.kind) == has_room
+    assert (MessageCode.HEARTBEAT in picture.arrows.kind) == has_room
 
 
 def test_a_page_omits_the_messages_in_flight_at_a_question() -> None:
@@ -561,7 +561,7 @@ def test_an_action_is_found_and_described() -> None:
 def test_the_tooltip_of_a_message_names_its_type() -> None:
     world = played(ms(500))
     index = index_for(world)
-    row = int(np.flatnonzero(index.legs.column("kind") == Kind.VOTE_REQUEST)[0])
+    row = int(np.flatnonzero(index.legs.column("kind") == MessageCode.VOTE_REQUEST)[0])
 
     assert str(leg_words(index, row, world.time_us)).startswith("A vote request from S")
     assert len(str(leg_words(index, row, world.time_us)).splitlines()) > 1

@@ -6,7 +6,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.system.class_fields import fields_of
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.model.cards.table import Pointer
 from raftviz.ui.stage.ring.message_data import MessageFace
@@ -100,7 +100,7 @@ def test_bands_and_arrows_of_the_timeline_are_explained() -> None:
     known = set(RoleCode) - {RoleCode.UNKNOWN}
     assert {f"band:{role.name.lower()}" for role in known} <= KINDS
     assert {f"band:{s.name.lower()}" for s in StatusCode if s.value in (1, 2)} <= KINDS
-    assert {f"arrow:{kind.name.lower()}" for kind in Kind} <= KINDS
+    assert {f"arrow:{kind.name.lower()}" for kind in MessageCode} <= KINDS
     assert {"fate:lost", "fate:held"} <= KINDS
     assert MessageFate.LOST in MessageFate
 

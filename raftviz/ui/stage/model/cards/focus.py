@@ -13,7 +13,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
-from raftviz.core.sim.staging import StoredEntry
+from raftviz.core.sim.staging import StagedEntry
 from raftviz.raft.log import Entry, Log
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_in
 from raftviz.ui.stage.model.state import StageState
@@ -45,7 +45,7 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     deletions: tuple[Deletion, ...] = ()
     is_outlined: bool = True
     named_indexes: frozenset[int] | None = None
-    of_verdict: frozenset[StoredEntry] = frozenset()
+    of_verdict: frozenset[StagedEntry] = frozenset()
     """The entries that the rule of a student's decision has compared."""
     outlines_cards: bool = False
     """Whether the cards of the ``servers`` have the dark outline."""

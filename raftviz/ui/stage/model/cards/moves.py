@@ -49,7 +49,7 @@ _WORDS = {
 
 
 @attrs.frozen
-class _Arrival:
+class _ArrivalButton:
     """A button at the end of a card. Without a move, its place stays empty."""
 
     move: Offered | None
@@ -178,11 +178,11 @@ class CardMoves:
             chosen = sorted(possible, key=itemgetter(1))[:_RIVAL_OFFERS]
         else:
             chosen = [*islice(possible, 1)]
-        first = [_Arrival(move, label) for move, label in self._requests_to_leader(server)]
-        last: list[_Arrival] = []
+        first = [_ArrivalButton(move, label) for move, label in self._requests_to_leader(server)]
+        last: list[_ArrivalButton] = []
         for offer, is_quiet in chosen:
             group = first if isinstance(offer.action, acts.FinishWrite) else last
-            group.append(_Arrival(offer.action, offer.label, is_quiet))
+            group.append(_ArrivalButton(offer.action, offer.label, is_quiet))
         votes = self._vote_buttons(server, leader, is_short=False)
         line = first + votes + [button for button in last if not button.is_quiet]
         if not visible.fits([*beside, *(button.room or button.label for button in line)]):
@@ -227,7 +227,7 @@ class CardMoves:
             if rival not in (server, leader) and missing_indexes(self._cluster, rival, server):
                 yield moves.copy_offer(self.state.moment, rival, server)
 
-    def _vote_buttons(self, server: int, leader: int, *, is_short: bool) -> list[_Arrival]:
+    def _vote_buttons(self, server: int, leader: int, *, is_short: bool) -> list[_ArrivalButton]:
         """Return a place for each candidate, so that a click on one button does not move the others."""
         moment, buttons = self.state.moment, []
         for election in self._elections:
@@ -236,12 +236,12 @@ class CardMoves:
                 room = f"Ask for {moment.naming.name(election.candidate)}"
             offer, is_quiet = next(self._votes(election, server, leader), (None, False))
             if offer is None or offer.obstacle:
-                buttons.append(_Arrival(None, room))
+                buttons.append(_ArrivalButton(None, room))
             elif is_short:
                 label = {"reach-all": "Ask all", "timeout": "Time out"}.get(offer.id, room)
-                buttons.append(_Arrival(offer.action, label, is_quiet, room))
+                buttons.append(_ArrivalButton(offer.action, label, is_quiet, room))
             else:
-                buttons.append(_Arrival(offer.action, offer.label, is_quiet, room))
+                buttons.append(_ArrivalButton(offer.action, offer.label, is_quiet, room))
         return buttons if self._is_guided or any(button.move for button in buttons) else []
 
     def _votes(

@@ -42,7 +42,7 @@ _FEWEST_ROWS = 5
 """If the column lacks room, the list scrolls, but shows at least this number of moves."""
 
 
-class MoveList(QTreeWidget):
+class CaseMoveList(QTreeWidget):
     """The numbered moves of a case, each with its verdict once the student knows it."""
 
     def __init__(self, case: CaseQuestion) -> None:
@@ -114,7 +114,7 @@ class CaseCard(QuestionCard):
         self.remove_box()
         self.column.setContentsMargins(0, 0, 0, 0)
         self.setAccessibleName("Case")
-        self.moves, self._pages = MoveList(self._case), QStackedWidget()
+        self.moves, self._pages = CaseMoveList(self._case), QStackedWidget()
         self._verdicts = {move: self._verdict(move) for move in self._judged_moves}
         self._form = None if self.is_finished else self._accusation_form()
         for page in filter(None, (self._form, *self._verdicts.values())):

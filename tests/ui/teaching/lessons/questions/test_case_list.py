@@ -4,11 +4,11 @@ from types import SimpleNamespace
 
 from PySide6.QtCore import QSize
 
-from raftviz.ui.teaching.lessons.questions.case_card import MoveList
+from raftviz.ui.teaching.lessons.questions.case_card import CaseMoveList
 
 
 def test_the_list_ends_with_a_whole_row(qtbot):
-    moves = MoveList(SimpleNamespace(moves=[SimpleNamespace(title="S1 crashes")] * 14))
+    moves = CaseMoveList(SimpleNamespace(moves=[SimpleNamespace(title="S1 crashes")] * 14))
     qtbot.addWidget(moves)
     moves.fit(QSize(900, 0))
     row, frame = moves.rows[0].sizeHint(1).height(), 2 * moves.frameWidth()
