@@ -43,8 +43,7 @@ def is_certain(
     if hides_rules(moment) and _rules_of_progress(moment.variants):
         return False  # The conclusion ignores a secret bug.
     if not can_commit:
-        may_finish = any(_may_finish_commit(moment, network, host, running) for host in running)
-        return not (may_finish or _may_commit(moment, network, running))
+        return not _may_commit(moment, network, running)
     has_timers = not (network.is_whiteboard or moment.history.is_recording)
     return (
         _has_predictable_rules(moment, running)
@@ -165,7 +164,7 @@ def _may_commit(moment: Moment, network: Network, running: Sequence[Host]) -> bo
     return False
 
 
-def _may_finish_commit(
+def may_finish_commit(
     moment: Moment, network: Network, host: Host, running: Sequence[Host]
 ) -> bool:
     """Return whether a leader may commit with the help of acknowledgements from before the partition."""

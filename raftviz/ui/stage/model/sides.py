@@ -5,7 +5,7 @@ import msgspec
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.links.partition import Groups, PartitionSide
-from raftviz.core.sim.links.side_certainty import arriving_flights, is_certain
+from raftviz.core.sim.links.side_certainty import arriving_flights, is_certain, may_finish_commit
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum, would_suffice
 from raftviz.raft.quorum import Configuration
@@ -89,8 +89,11 @@ def side_states(
         hosts = [cluster.hosts[server] for server in running]
         can_commit, is_provisional = None, False
         if not hides_conclusions and is_certain(moment, network, hosts, can_commit=best.can_commit):
-            can_commit = best.can_commit
-            is_provisional = _may_reverse(moment, cluster, running, can_commit=can_commit)
+            is_provisional = _may_reverse(moment, cluster, running, can_commit=best.can_commit)
+            # “Cannot commit” would be false then, but “no commit yet” is still true.
+            may_finish = any(may_finish_commit(moment, network, host, hosts) for host in hosts)
+            if best.can_commit or is_provisional or not may_finish:
+                can_commit = best.can_commit
         names = " ".join(map(moment.naming.name, group))
         states.append(
             SideState(group, words, can_commit, best.has_leader, short, is_provisional, names)
