@@ -79,6 +79,13 @@ def test_lengths_are_named_if_the_last_terms_are_equal():
     assert "both last terms are 1, but it has 2 entries, and S5 only 1" in str(point.phrase)
 
 
+def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
+    untaught = Secrecy(untaught=frozenset({"log_checks"}))
+    point = told(board(f"{LONGER}; elect S5 with S3 S4"), untaught)
+    assert point.subject.argument
+    assert "last term" not in str(point.phrase)
+
+
 def test_votes_that_are_already_given_make_the_argument():
     argument = told(board("elect S1 with S2 S3; elect S5 with S3 S4")).subject.argument
     assert groups(argument) == {"voted for S1": {1, 2, 3}, "S5 would need": {3, 4, 5}}

@@ -68,9 +68,11 @@ def may_argue(moment: Moment) -> bool:
     )
 
 
-def newer_log_clause(own: Log, other: Log, whose: Phrase) -> Phrase:
+def newer_log_clause(moment: Moment, own: Log, other: Log, whose: Phrase) -> Phrase:
     """Say why a voter's ``own`` log is more up-to-date than an ``other`` one. Lengths count only after terms."""
-    if not other.last_index:
+    if "log_checks" in moment.secrecy.untaught:
+        template = "it has a newer entry than {whose}"
+    elif not other.last_index:
         template = "its last <term> is {term}, and {whose}'s log is empty"
     elif own.last_term > other.last_term:
         template = "its last <term> {term} is newer than {whose}'s last term {other_term}"

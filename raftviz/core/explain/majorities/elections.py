@@ -99,7 +99,7 @@ def defeat_argument(
         return None
     witnesses = [voter for voter in witnesses if moment.staging.label_of(voter)] or witnesses
     voter = min((hosts[s].server for s in witnesses), key=lambda voter: voter.voted_for == voter.id)
-    reason = newer_log_clause(voter.log, own.log, name(candidate))
+    reason = newer_log_clause(moment, voter.log, own.log, name(candidate))
     if against is not newer and voter.id in by_vote:
         whom = "itself" if voter.voted_for == voter.id else name(voter.voted_for)
         reason = say("it has <voted> for {whom}", whom=whom)

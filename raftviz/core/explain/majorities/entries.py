@@ -52,7 +52,7 @@ def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Major
         term=guard.term,
         witness=name(witness),
         rival=name(rival),
-        reason=newer_log_clause(logs[witness], logs[rival], name(rival)),
+        reason=newer_log_clause(moment, logs[witness], logs[rival], name(rival)),
     )
     voters = ServerGroup(frozenset(order[: majority(len(logs))]), "any majority")
     return MajorityArgument((holders, voters), witness, phrase, "§5.4.3", premises_of(moment.state))

@@ -72,7 +72,7 @@ _REPLICATION = (
     clause(
         "A follower accepts a leader of {}.",
         "refuse-old-leader",
-        slot("its own or a higher term", {
+        slot("its own or a higher term, but no lower one", {
             "any term, even a lower one": "stale_term_accepted",
             "its own term only": "follows: term == currentTerm",
             "a higher term only": "follows: term > currentTerm",

@@ -82,7 +82,7 @@ class MissingRule(QWidget):
         super().__init__()
         heading = text_label(_HEADING, scale=READING_SCALE, bold=True)
         self.sentence = text_label(_rule_of(change), scale=READING_SCALE)
-        self.link = link_button("Try Raft without it on the page Rules", partial(show, change))
+        self.link = link_button("Try Raft without this rule", partial(show, change))
         column_layout(self, heading, self.sentence, FlowRow(self.link), margins=0, spacing=3)
 
 

@@ -337,10 +337,9 @@ def test_all_plots_fit_into_the_panel(person: Person) -> None:
     assert last.right() <= canvas(person).viewport().width()
 
 
-def test_no_axis_has_a_negative_label(person: Person) -> None:
-    person.window.context.show_panel("plots")
-    axis = canvas(person).panels[PLOTS[-1]]._axis
-    assert axis.tickStrings([-0.1, 0.0, 0.1], 1, 0.1) == ["", "0", "0.1"]
+def test_no_axis_has_a_negative_label(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[-1])
+    assert panel._axis.tickStrings([-0.1, 0.0, 0.1], 1, 0.1) == ["", "0", "0.1"]
 
 
 def test_a_narrow_time_axis_has_one_label_near_its_middle(qtbot: QtBot) -> None:

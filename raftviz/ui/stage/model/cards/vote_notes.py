@@ -91,10 +91,10 @@ def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lin
         return *source, *compared_logs(*last, log, both=True)
     if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
         return *source, *compared_by_rule(*last, answer.voter, answer.rules)
-    is_brief = state.has_brief_notes or "log_checks" in moment.secrecy.untaught
-    if is_brief and not source and last[::-1] < _end(log)[::-1]:
-        is_longer = request.last_log_term == log.last_term
-        return ("my log is longer" if is_longer else "my last term is higher",)
+    is_untaught = "log_checks" in moment.secrecy.untaught
+    if (is_untaught or state.has_brief_notes) and not source and last[::-1] < _end(log)[::-1]:
+        newer = "I have a newer entry" if is_untaught else "my last term is higher"
+        return ("my log is longer" if request.last_log_term == log.last_term else newer,)
     return *source, *compared_logs(*last, log)
 
 

@@ -45,7 +45,7 @@ def test_a_refusal_has_no_numbers_until_a_lesson_has_compared_logs():
         "elect S3", "reach S3 -> S2",
     )  # fmt: skip
     moment = attrs.evolve(now(world), secrecy=Secrecy(untaught=frozenset({"log_checks"})))
-    assert note(moment, 2) == ("✗ refuses S3", "my last term is higher")
+    assert note(moment, 2) == ("✗ refuses S3", "I have a newer entry")
 
 
 def test_logs_that_have_grown_since_the_vote_are_not_compared():
