@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 
 STOPS = "stops"
 _BOOKMARKS, _CURRENT, _REMOVE = "bookmarks", "current", "remove"
-_OTHER_ANSWER, _OTHER_ENDING = "other-answer", "other-ending"
+_OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST = "other-answer", "other-ending", "on-request"
 
 
 @attrs.frozen
@@ -37,6 +37,8 @@ class StopChoices:
     """Whether the effects of a wrong answer follow the right answer, even if no votes were entered."""
     skips_to_ending: bool = False
     """Whether a wrong answer takes one press, which shows how its story ends."""
+    waits_for_request: bool = False
+    """Whether a wrong answer appears only if the teacher asks for it, even if the class has voted for it."""
 
     @property
     def names(self) -> set[str]:
@@ -61,6 +63,7 @@ class StopChoices:
             _BOOKMARKS: self.only_bookmarks,
             _CURRENT: self.is_current,
             _OTHER_ENDING if self.skips_to_ending else _OTHER_ANSWER: self.shows_other_answer,
+            _ON_REQUEST: self.waits_for_request and not self.shows_other_answer,
         }
         rest = " ".join(word for word, is_chosen in words.items() if is_chosen)
         return Directive(STOPS, rest, lines, 0) if lines or rest else None
@@ -83,10 +86,15 @@ def read_choices(directive: Directive | None) -> StopChoices:
     if directive is None:
         return StopChoices()
     words = without_edition(keyword(directive.rest)).split()
-    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER, _OTHER_ENDING}:
+    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST}:
         raise directive.error(
             f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, “{_OTHER_ANSWER}”, “{_OTHER_ENDING}”, "
-            "several of them or nothing"
+            f"“{_ON_REQUEST}”, several of them or nothing"
+        )
+    shows_other_answer = _OTHER_ANSWER in words or _OTHER_ENDING in words
+    if shows_other_answer and _ON_REQUEST in words:
+        raise directive.error(
+            f"“{_ON_REQUEST}” contradicts “{_OTHER_ANSWER}” and “{_OTHER_ENDING}”; keep only one of them"
         )
     lines = [(name, text) for name, text, _ in _lines(directive)]
     removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
@@ -96,8 +104,9 @@ def read_choices(directive: Directive | None) -> StopChoices:
         sentences,
         removed,
         is_current=_CURRENT in words,
-        shows_other_answer=_OTHER_ANSWER in words or _OTHER_ENDING in words,
+        shows_other_answer=shows_other_answer,
         skips_to_ending=_OTHER_ENDING in words,
+        waits_for_request=_ON_REQUEST in words,
     )
 
 

@@ -21,13 +21,12 @@ _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 class DiagramSwitch(QWidget):
     """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``."""
 
-    def __init__(self, cards: QWidget, *, shows_both: bool = False) -> None:
-        """Create the widget. If it ``shows_both`` runs, it prefers the cards to one diagram at a time."""
+    def __init__(self, cards: QWidget) -> None:
         super().__init__()
         self.cards, self.diagram = cards, DiagramView(LIGHT)
         self._scopes: Sequence[DiagramScope] = ()
         self._wants_cards: bool | None = None
-        self._side, self._shows_both = 0, shows_both
+        self._side = 0
         self.switch = tool_button(SHOW_CARDS, tip="Switch between the messages and the logs")
         self.other_run = tool_button(SHOW_OTHER_RUN, tip="There is room for only one diagram")
         self.switch.clicked.connect(lambda: self.choose(cards=cards.isHidden()))
@@ -60,9 +59,9 @@ class DiagramSwitch(QWidget):
         self._arrange()
 
     @property
-    def shows_only_first(self) -> bool:
-        """Whether the first diagram is shown, and the second one has no room."""
-        return self.other_run.isVisible() and not self._side
+    def omitted_side(self) -> int | None:
+        """The index of the diagram that has no room beside the shown one, or None."""
+        return 1 - self._side if self.other_run.isVisible() else None
 
     def _show_other_run(self) -> None:
         self._side = 1 - self._side
@@ -92,7 +91,7 @@ class DiagramSwitch(QWidget):
         self.diagram.row_margin = self._buttons.width()
         if self._is_whole() or len(self._scopes) == 1:
             return self._is_whole()
-        can_take_turns = not self._shows_both and self._show_alone(1 - self._side)
+        can_take_turns = self._show_alone(1 - self._side)
         return self._show_alone(self._side) and can_take_turns
 
     def _show_alone(self, side: int) -> bool:

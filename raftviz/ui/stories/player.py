@@ -23,6 +23,9 @@ _SLICE_S = 0.006
 _AWAITED_SLICES = 8
 """If the user waits, a search begins with this many slices. Most stories then need no still picture."""
 
+_YOURS, _RAFTS = 0, 1
+"""The indexes of the two endings."""
+
 _NO_WORDS = " "
 """The caption of a stop without a sentence. An empty caption would tell the last event."""
 
@@ -178,7 +181,15 @@ class StoryPlayer(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, or an empty text if it does nothing."""
+        if self._omitted_side == _RAFTS:
+            return "show Raft's run"
         return self._shown.forward_text if self._shown else ""
+
+    @property
+    def _omitted_side(self) -> int | None:
+        """If a slide has room for only one of two diagrams, the index of the other one."""
+        is_slide = self._controller.session.spoilers.is_slide
+        return self.endings.view.omitted_side if self.endings and is_slide else None
 
     @property
     def has_turned(self) -> bool:
@@ -208,11 +219,18 @@ class StoryPlayer(QObject):
 
     def forward(self) -> bool:
         """Play to the next stop, or skip this playback. Return False if there is no such stop."""
-        return self._move(StoryStops.forward)
+        return self._turn_to(_RAFTS) or self._move(StoryStops.forward)
 
     def back(self) -> bool:
         """Go to the previous stop. Return False if there is none."""
-        return self._move(StoryStops.back)
+        return self._turn_to(_YOURS) or self._move(StoryStops.back)
+
+    def _turn_to(self, side: int) -> bool:
+        """Show the diagram of this ending, if the other one takes its room. Return whether it did."""
+        if self.endings is None or self._omitted_side != side:
+            return False
+        self.endings.view.other_run.click()
+        return True
 
     def rest(self) -> bool:
         """Go to the stop whose sentence is shown. Return False if no story is on the stage."""
@@ -246,6 +264,7 @@ class StoryPlayer(QObject):
             is_slide = controller.session.spoilers.is_slide
             self.endings = EndingsView(self._stage, stops.story, is_slide=is_slide)
             self.endings.view.diagram.section_pointed.connect(self.point_at_move)
+            self.endings.view.other_run.clicked.connect(self.changed)
             self.endings.cover()
         if stops and (caption := stops.caption or _NO_WORDS) != controller.given_caption:
             controller.show_caption(caption)

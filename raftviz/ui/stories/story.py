@@ -46,8 +46,6 @@ class SideStory:
     """Whether the sentences come from the text of a lesson."""
     skips_moves: bool = False
     """Whether the story begins with its conclusion. *Play* still shows the moves."""
-    shows_both: bool = False
-    """Whether both endings must be visible at once, even if this needs the cards."""
     has_premise: bool = False
     """Whether the moves make sense only to a user who has read the opening."""
     turning_texts: tuple[str, ...] = ()

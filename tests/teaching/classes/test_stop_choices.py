@@ -3,11 +3,13 @@
 import attrs
 import pytest
 
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.stop_choices import StopChoices, read_choices
 from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.parsing.directive import Directive
 from tests.teaching.classes.prepared_slides import moment, prepared
 from tests.teaching.lessons.lesson_steps import result
 
@@ -81,3 +83,13 @@ def test_the_task_of_a_lesson_has_a_page_only_with_the_sentence_of_the_teacher()
     assert (
         result(stop_pages("", prepared(attrs.evolve(slide, stops=own))))[0].text.strip() == "Mine."
     )
+
+
+def test_a_slide_keeps_its_wrong_answer_on_request() -> None:
+    choices = StopChoices(waits_for_request=True)
+    assert read_choices(choices.directive) == choices
+
+
+def test_a_wrong_answer_cannot_both_wait_and_follow() -> None:
+    with pytest.raises(ScriptError, match="contradicts"):
+        read_choices(Directive("stops", "on-request other-ending", [], 0))

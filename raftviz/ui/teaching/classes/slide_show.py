@@ -448,7 +448,7 @@ class SlideShow(QObject):
         if self._is_playing_freely:
             return "stop the playback"
         if self.wrong_answer.is_active:
-            return self.wrong_answer.forward_text or "continue the talk"
+            return self.wrong_answer.player.forward_text or "continue the talk"
         if self._target is None and self.wrong_answer.planned_on(self.visible_slide):
             return "show what the wrong answer causes"
         return self._case_text or self._next_stop_text
@@ -509,7 +509,7 @@ class SlideShow(QObject):
             self._arrive(self.shown, self._target)
             if not is_unseen:
                 return
-        if self.wrong_answer.forward():
+        if self.wrong_answer.player.forward():
             return
         if self.wrong_answer.is_active:
             self.wrong_answer.close()

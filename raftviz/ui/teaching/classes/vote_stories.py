@@ -61,13 +61,19 @@ def planned_story(
     asked: ClassQuestion, value: float, answer_name: str = "this answer"
 ) -> StorySearch:
     """Find the story of a wrong answer. If the plan says so, it begins with its endings."""
+    find = endings_of_answer if asked.slide.choices.skips_to_ending else following_answer
+    return find(asked, value, answer_name)
+
+
+def endings_of_answer(
+    asked: ClassQuestion, value: float, answer_name: str = "this answer"
+) -> StorySearch:
+    """Find the story of a wrong answer, which begins with its endings."""
     story = yield from following_answer(asked, value, answer_name)
-    if not asked.slide.choices.skips_to_ending:
-        return story
     # Two diagrams need the room of the explanation. But the class must know what the story supposes.
     is_plain = story.verdict and not story.has_premise
     explanation = "" if is_plain else story.opening
-    return attrs.evolve(story, skips_moves=True, shows_both=True, explanation=explanation)
+    return attrs.evolve(story, skips_moves=True, explanation=explanation)
 
 
 def comparing_case(slide: PreparedSlide, win: ChangedRuleWin) -> StorySearch:

@@ -1,11 +1,11 @@
 """Chooses when a talk plays a wrong answer: before the right one if the class has voted for it, or else after it.
 
+A plan can leave this choice to the teacher.
 The slide waits at its stop meanwhile. So its stops, exports and votes do not depend on these stories.
 After the answer to a case, the same place compares its moves with Raft.
 """
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QAbstractButton
 
 from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
 from raftviz.teaching.classes.class_vote import WrongVote
@@ -17,7 +17,12 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.classes.vote_stories import SEARCHING, comparing_case, planned_story
+from raftviz.ui.teaching.classes.vote_stories import (
+    SEARCHING,
+    comparing_case,
+    endings_of_answer,
+    planned_story,
+)
 from raftviz.ui.teaching.classes.what_if.detours import BACK
 
 SAME_MOVES = "The same moves under Raft"
@@ -25,9 +30,9 @@ PLAYS_STORY = "Space plays the story"
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:
-    """Return the class's answer to the open question, if it is wrong and servers can follow it."""
+    """Return the class's answer to the open question, if it is wrong and the next press plays it."""
     run = slide.run
-    if run is None or (question := run.current.question) is None:
+    if run is None or (question := run.current.question) is None or slide.choices.waits_for_request:
         return None
     # Finding the right answer of another question can take long.
     has_story = any(option.belief or option.idea for option in question.options)
@@ -35,6 +40,16 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
         return None
     asked = asked_question(slide)
     return asked.playable_vote if asked else None
+
+
+def wrong_answer_on_request(slide: PreparedSlide | None) -> tuple[ClassQuestion, float] | None:
+    """Return the answered question, and the wrong answer that the teacher can ask for. The class's own comes first."""
+    run = slide.run if slide and slide.choices.waits_for_request else None
+    asked = asked_question(slide) if run and run.current.question is None else None
+    if asked is None or asked.is_open:
+        return None
+    value = vote.value if (vote := asked.playable_vote) else asked.worst_answer
+    return None if value is None else (asked, value)
 
 
 def answered_case(slide: PreparedSlide | None) -> ChangedRuleWin | None:
@@ -74,26 +89,6 @@ class WrongAnswerSlot(QObject):
         return f"{self._title} {SEARCHING}" if self.player.is_searching else self._title
 
     @property
-    def _unseen_run(self) -> QAbstractButton | None:
-        """If a case has room only for the diagram with the bug, the button that shows Raft's diagram."""
-        view = self.player.endings.view if self.player.endings else None
-        is_due = view and self._title == SAME_MOVES and view.shows_only_first
-        return view.other_run if view and is_due else None
-
-    @property
-    def forward_text(self) -> str:
-        """What ``forward`` does now, or an empty text if it does nothing."""
-        return "show Raft's run" if self._unseen_run else self.player.forward_text
-
-    def forward(self) -> bool:
-        """Go on in the story. At its end, return False."""
-        if (button := self._unseen_run) is None:
-            return self.player.forward()
-        button.click()
-        self.changed.emit()
-        return True
-
-    @property
     def offers_story(self) -> bool:
         """Whether the class sees the endings of a story whose moves were skipped."""
         story = self.player.story
@@ -126,6 +121,12 @@ class WrongAnswerSlot(QObject):
             self.seen.add(asked.place)
             self._begin(planned_story(asked, value), asked.what_if(value))
         return self.is_active or self.begin_comparison(slide)
+
+    def begin_requested(self, slide: PreparedSlide | None) -> None:
+        """Show the endings of the wrong answer for which the teacher has asked."""
+        if found := wrong_answer_on_request(slide):
+            asked, value = found
+            self._begin(endings_of_answer(asked, value), asked.what_if(value))
 
     def begin_comparison(self, slide: PreparedSlide | None) -> bool:
         """At the answer to a case, show its ending beside Raft's ending. Return whether this has begun."""

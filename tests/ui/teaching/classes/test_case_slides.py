@@ -59,9 +59,9 @@ def test_both_endings_stand_between_the_answer_and_the_code(person: Person, tmp_
     press(person, "present-next")
     finish_search(show)
     assert show.wrong_answer.player.endings is not None
-    if show.wrong_answer.forward_text:  # The fonts decide whether both diagrams fit.
+    if show.wrong_answer.player.forward_text:  # The fonts decide whether both diagrams fit.
         press(person, "present-next")
-    assert not show.wrong_answer.player.endings.view.shows_only_first
+    assert show.wrong_answer.player.endings.view.omitted_side != 1
     next_stop(person)
     assert show.stop is show.shown.stops[-1]
     press(person, "present-back")

@@ -18,6 +18,7 @@ from tests.ui.teaching.classes.class_votes import (
     decide,
     finish_search,
     skip_to_endings,
+    vote,
 )
 from tests.ui.teaching.classes.class_window import (
     click_remote,
@@ -29,6 +30,7 @@ from tests.ui.teaching.classes.class_window import (
     projected,
     resize,
 )
+from tests.ui.teaching.classes.what_if_bar import bar_of, click
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -37,6 +39,7 @@ __all__ = ["one_screen", "person"]
 
 PAGED = "\n\n  ```{stops} other-answer\n  ```\n"
 AT_ONCE = PAGED.replace("other-answer", "other-ending")
+ON_REQUEST = PAGED.replace("other-answer", "on-request")
 
 
 def reveal(person: Person, folder: Path, slide: str) -> SlideShow:
@@ -217,17 +220,48 @@ def test_space_plays_the_story_of_the_other_ending(person: Person, tmp_path: Pat
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
-def test_the_other_ending_never_shows_only_one_run(person: Person, tmp_path: Path) -> None:
+def test_without_room_for_both_diagrams_each_takes_a_press(person: Person, tmp_path: Path) -> None:
     show = show_endings(person, tmp_path, deciding("RequestVote S3 -> S2"))
     press(person, "present")
     resize(person, 1280, 720)
     view = show.wrong_answer.player.endings.view
-    for height in range(200, 700, 50):
-        view.resize(view.width(), height)
-        view.show_scopes(
-            [side.titled_scope for side in show.wrong_answer.player.story.endings],
-        )
-        assert not view.shows_only_first
+    for height in range(700, 200, -20):
+        view.setFixedHeight(height)
+        if view.omitted_side == 1:
+            break
+    omitted = [view.omitted_side]
+    for key in ("present-next", "present-back"):
+        press(person, key)
+        omitted.append(view.omitted_side)
+    assert (omitted, view.diagram.isVisible()) == ([1, 0, 1], True)
+
+
+@pytest.mark.usefixtures("one_screen")
+class TestOnRequest:
+    def test_a_wrong_vote_leads_straight_to_the_answer(self, person: Person, tmp_path) -> None:
+        show = ask(person, tmp_path, DECISION + ON_REQUEST)
+        decide(person, right=1, wrong=2)
+        next_stop(person)
+        assert (show.wrong_answer.is_active, show.stop.state.revealed) == (False, 1)
+
+    @pytest.mark.long
+    def test_the_button_appears_only_after_the_answer(self, person: Person, tmp_path) -> None:
+        ask(person, tmp_path, DECISION + ON_REQUEST, presents=True)
+        button = bar_of(person).buttons["wrong-answer"]
+        before = button.isVisible()
+        next_stop(person)
+        assert (before, button.isVisible()) == (False, True)
+
+    @pytest.mark.long
+    def test_the_button_shows_the_endings_of_the_classes_own_answer(self, person, tmp_path) -> None:
+        slide = MOMENT.replace("Mondays", "Mondays `believes: commit_any_term`")
+        show = ask(person, tmp_path, slide + ON_REQUEST, presents=True)
+        vote(person, 1, 2, 3)
+        next_stop(person)
+        click(person, "wrong-answer")
+        finish_search(show)
+        assert "Mondays" in show.wrong_answer.headline
+        assert show.wrong_answer.player.endings.isVisible()
 
 
 @pytest.mark.long

@@ -40,9 +40,10 @@ from raftviz.ui.teaching.classes.what_if.other_runs import (
 )
 from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
 from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
+from raftviz.ui.teaching.classes.wrong_answer import wrong_answer_on_request
 
 VOTE_IS_OPEN = "The vote is open. To try something, press / first."
-MORE = "More…"
+MORE, WRONG_ANSWER = "More…", "Show a wrong answer"
 
 _TABS: dict[int, int] = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1}
 _PRESSES = (QEvent.Type.MouseButtonPress, QEvent.Type.MouseButtonDblClick)
@@ -72,6 +73,12 @@ class WhatIfBar(QWidget):
                 f"What if…  ({key})" if key else "What if…",
                 detours.offer_actions,
                 "Answer a question of the class. The slide does not change.",
+            ),
+            (
+                "wrong-answer",
+                WRONG_ANSWER,
+                lambda: show.wrong_answer.begin_requested(show.visible_slide),
+                "Show what a wrong answer causes, and what Raft does instead.",
             ),
             ("side", "Other branch", turn, "Choose the branch that your actions change."),
             (
@@ -354,8 +361,11 @@ class WhatIfBar(QWidget):
         # On a slide, the answers would look like the solution. A figure without questions is made for them.
         is_figure = slide is not None and slide.picture == "figure" and slide.run is None
         has_answers = is_editable or (is_figure and not (is_away or detours.obstacle))
+        is_at_rest = slide is not None and slide.session is session and not session.playback.playing
         wanted: dict[str, bool] = {
             "what-if": True,
+            "wrong-answer": is_at_rest
+            and wrong_answer_on_request(self._show.visible_slide) is not None,
             "side": self._controller.comparing.beside is not None,
             "cluster": is_editable,
             **dict.fromkeys(_TOPICS, has_answers),
