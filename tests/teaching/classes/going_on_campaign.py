@@ -30,8 +30,8 @@ from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
 from raftviz.teaching.lessons.library.catalog import shipped_folder
+from tests.teaching.classes.ready_classes import CLASSES
 
-PLANS = ("class-of-45-minutes", "second-class")
 MOST_STEPS = 150
 TIMEOUTS = 12
 """The oracle runs the clock for this number of the longest election timeouts."""
@@ -185,7 +185,7 @@ def results(plan, stride=1):
 
 def main(stride=1):
     counts = Counter()
-    for plan in PLANS:
+    for plan in CLASSES:
         for name, fault in results(plan, stride):
             counts[bool(fault)] += 1
             if fault:

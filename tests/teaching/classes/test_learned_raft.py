@@ -1,14 +1,12 @@
-"""After the slides on reads and the no-op, the second class and its what-ifs use both."""
+"""After the slides on reads and the no-op, the third class and its what-ifs use both."""
 
 import pytest
 
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.asked_question import asked_question
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.classes.what_if.fresh_cluster import current_settings, fresh_cluster
 from raftviz.teaching.classes.what_if.recovery import Recovery
@@ -19,13 +17,14 @@ from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.teaching.classes.vote_stories import following_answer
 from raftviz.ui.teaching.classes.what_if.another_rule import story_of_change
 from tests.teaching.classes.prepared_slides import prepared
+from tests.teaching.classes.ready_classes import slides_of, titled
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
 def slides():
-    slides = read_plan(lesson_path("second-class.plan.md").read_bytes()).slides
+    slides = slides_of("third-class")
     first = [slide.title for slide in slides].index("A read at a new leader")
     return [slide for slide in slides[first:] if slide.directives or slide.lesson]
 
@@ -85,7 +84,7 @@ def test_the_story_of_another_rule_uses_both_or_says_what_it_lacks(later):
 
 
 def test_an_earlier_slide_keeps_the_stored_story():
-    slide = read_plan(lesson_path("second-class.plan.md").read_bytes()).slides[0]
+    slide = titled("A repeated request")
     options, verdict = (
         prepared(slide).session.history.settings.options,
         stored_verdict(["no_log_check"]),

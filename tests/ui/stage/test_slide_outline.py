@@ -33,6 +33,7 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
 from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import COMMITTED, board
+from tests.teaching.classes.ready_classes import titled
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -219,18 +220,13 @@ def test_the_cards_of_a_what_if_can_be_read_from_the_last_row():
     assert cards_outline([table]).grid(table, room).shape.small >= 22
 
 
-def of_second_class(title):
-    slides = read_plan((LESSONS / "second-class.plan.md").read_bytes()).slides
-    return next(slide for slide in slides if slide.title == title)
-
-
 def test_the_stop_that_introduces_sessions_draws_one(stage: Stage):
-    next(stops(stage, of_second_class("Bob asks a new leader")))
+    next(stops(stage, titled("Bob asks a new leader")))
     assert SessionFact in map(type, stage.logs.table.rows[0].machine_facts)
 
 
 def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage: Stage):
-    slide = of_second_class("Reserve: An election in joint consensus")
+    slide = titled("Reserve: An election in joint consensus")
     states = (stage._state for _ in stops(stage, slide))
     tallies = [[*tallies_at(state.moment, state.cluster.hosts.values())] for state in states]
     assert [[row.label for row in tally.rows] for (tally,) in tallies[1:3]] == [["old", "new"]] * 2
@@ -238,7 +234,7 @@ def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage:
 
 def test_the_question_about_a_repeated_request_keeps_the_serial_numbers(stage: Stage):
     decide = "```{decide}\n  message: AppendEntriesResponse S3 -> S2\n  decision: execute\n  ```"
-    text = re.sub(r"(?s)```{predict}.*?```", decide, of_second_class("Bob asks a new leader").text)
+    text = re.sub(r"(?s)```{predict}.*?```", decide, titled("Bob asks a new leader").text)
     (slide,) = read_plan(f"---\ntitle: A\n---\n{text}".encode()).slides
     asked = (stage.logs.pieces() for _ in stops(stage, slide) if stage.logs.table.you)
     assert {piece.look.serial for piece in next(asked) if piece.entry} == {"Bob·1"}
@@ -260,7 +256,7 @@ def test_one_seat_needs_less_room_than_two(stage: Stage):
 
 
 def test_the_ring_gives_way_to_cards_with_tiny_text(stage: Stage):
-    show_last(stage, of_second_class("Reserve: An election in joint consensus"))
+    show_last(stage, titled("Reserve: An election in joint consensus"))
     assert stage.logs.grid.shape.small >= stage.logs.grid.room.least
 
 
@@ -277,6 +273,6 @@ def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
 
 @pytest.mark.parametrize("title", ["A snapshot shortens the log", "Summary: five more rules"])
 def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage, title):
-    show_last(stage, of_second_class(title))
+    show_last(stage, titled(title))
     for row in stage.logs.table.rows:
         assert SessionFact in map(type, row.machine_facts)

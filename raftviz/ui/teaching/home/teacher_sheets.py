@@ -21,10 +21,11 @@ from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, t
 from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, note_label
 
 PLANS = {
+    "class-of-45-minutes": ("First class", "How Raft works, for a single lecture."),
+    "second-class": ("Second class", "Why Raft is safe."),
+    "third-class": ("Third class", "Clients, reads, snapshots and members."),
     "figure-8": ("Figure 8", "Five pictures of logs, and a vote."),
     "figure-7": ("Figure 7", "Seven different logs, and a vote."),
-    "class-of-45-minutes": ("A class of 45 minutes", "Elections and log replication."),
-    "second-class": ("A second class", "Figure 8, clients, snapshots and members."),
 }
 """A title and a sentence for each class plan that comes with raftviz."""
 
@@ -62,12 +63,12 @@ def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     new = Tile("new-plan", "New class plan…", about, partial(_begin_plan, context))
     about = "Each page of your PDF file becomes a slide. Then put live slides between them."
     deck = Tile("own-slides", "Use your own slides…", about, partial(_begin_with_deck, context))
-    sheet.add_section("", [deck.arrange(), new.arrange()])
     ready = [
         Tile(name, *texts, partial(plans.open, str(shipped_folder() / f"{name}.plan.md"))).arrange()
         for name, texts in PLANS.items()
     ]
     sheet.add_section("Ready to present", ready)
+    sheet.add_section("Prepare your own", [deck.arrange(), new.arrange()])
     if own := [*_own_plans(context)]:
         sheet.add_section("Your class plans", own)
     sheet.column.addStretch(1)

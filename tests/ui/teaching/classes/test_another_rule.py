@@ -31,12 +31,10 @@ from raftviz.ui.teaching.classes.what_if.slide_rules import (
     likely_changes,
 )
 from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
-from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
+from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present, present_slide
 from tests.ui.user import Person
 
 __all__ = ["one_screen", "person"]
-
-CLASS = "class-of-45-minutes"
 
 
 def test_each_change_has_its_own_question() -> None:
@@ -87,7 +85,7 @@ def test_each_change_is_offered_and_shows_what_its_verdict_says() -> None:
 class TestOnSlides:
     @pytest.mark.long
     def test_three_inputs_play_the_harm_and_esc_returns(self, person: Person) -> None:
-        show = present(person, CLASS, 2)
+        show = present_slide(person, "A second candidate")
         stop = show.stop
         click(person, "what-if")
         choose(person.window, ANOTHER_RULE, SUPPOSITIONS[LONGEST_LOG].capitalize())
@@ -99,7 +97,7 @@ class TestOnSlides:
 
     @pytest.mark.long
     def test_the_rule_of_a_slide_comes_first(self, person: Person) -> None:
-        show = present(person, CLASS, 2)
+        show = present_slide(person, "A second candidate")
         for slide, change in {2: "many_votes", 6: TWO_COPIES, 13: "pipeline_unchecked"}.items():
             show.open(slide)
             assert likely_changes(show.shown)[0] == change
@@ -152,7 +150,7 @@ class TestOnSlides:
     def test_a_question_on_the_way_to_a_stop_returns_to_it(
         self, person: Person, uses_search: bool
     ) -> None:
-        show = present(person, CLASS, 1)
+        show = present_slide(person, "A leader sends heartbeats")
         show.forward()
         stop = show.stop
         assert person.session.playback.playing

@@ -22,12 +22,10 @@ from raftviz.ui.teaching.classes.what_if.other_runs import other_size, prepared_
 from tests.core.sim.whiteboards import COMMITTED, board
 from tests.ui.teaching.classes.class_votes import DECISION, ask
 from tests.ui.teaching.classes.class_window import one_screen, person
-from tests.ui.teaching.classes.what_if_bar import choose, click, present
+from tests.ui.teaching.classes.what_if_bar import choose, click, present, present_slide
 from tests.ui.user import Person
 
 __all__ = ["one_screen", "person"]
-
-CLASS = "class-of-45-minutes"
 
 
 def found(typed: str) -> list[str]:
@@ -157,7 +155,7 @@ class TestOnSlides:
 
     @pytest.mark.long
     def test_a_long_list_leaves_the_picture_its_size(self, person: Person) -> None:
-        present(person, CLASS, 2)
+        present_slide(person, "A second candidate")
         QApplication.processEvents()
         before = person.window.stage.size()
         opened(person)
@@ -167,27 +165,27 @@ class TestOnSlides:
 
     @pytest.mark.long
     def test_enter_plays_the_first_result(self, person: Person) -> None:
-        show = present(person, CLASS, 2)
+        show = present_slide(person, "A second candidate")
         QTest.keyClicks(opened(person), "four servers\r")
         assert "4 servers" in show.detours.title
 
     @pytest.mark.long
     def test_a_usual_rule_is_on_the_first_page(self, person: Person) -> None:
-        present(person, "second-class", 15, -1)
+        present_slide(person, "Reserve: An election in joint consensus", -1)
         QTest.keyClicks(card := opened(person), "vote")
         pause(card)
         assert "Rule: A restart loses the vote" in [offer.title for offer in card.offers.values()]
 
     @pytest.mark.long
     def test_unknown_words_get_a_plain_answer(self, person: Person) -> None:
-        present(person, CLASS, 2)
+        present_slide(person, "A second candidate")
         QTest.keyClicks(card := opened(person), "bitcoin")
         pause(card)
         assert NOTHING_FOUND in card.heading.text()
 
     @pytest.mark.long
     def test_backspace_returns_to_the_previous_list(self, person: Person) -> None:
-        present(person, CLASS, 2)
+        present_slide(person, "A second candidate")
         QTest.keyClicks(card := opened(person), "2\b")
         assert card.offers["2"].title == ANOTHER_RULE
 

@@ -19,7 +19,7 @@ from tests.ui.teaching.classes.class_window import (
     person,
     projected,
 )
-from tests.ui.teaching.classes.what_if_bar import actions, offered, present
+from tests.ui.teaching.classes.what_if_bar import actions, offered, present_slide
 from tests.ui.teaching.lessons.lesson_panel import panel
 from tests.ui.user import Person
 
@@ -166,12 +166,12 @@ class TestOneScreen:
     @pytest.mark.long
     @pytest.mark.usefixtures("shipped")
     def test_a_press_right_after_the_last_event_plays_on(self, person: Person) -> None:
-        show = present(person, "class-of-45-minutes", 5)
+        show = present_slide(person, "A booking without a majority")
         click_remote(person, "PgDown")
         while person.session.count < show.shown.stops[1].cursor.count:
             person.wait(0.05, frames=1)
         click_remote(person, "PgDown")
-        assert "S1 crashes now" in projected(person)
+        assert show.shown.stops[2].sentence in projected(person)
 
     @pytest.mark.long
     def test_no_key_for_next_leads_past_the_end_screen(self, person: Person, talk) -> None:

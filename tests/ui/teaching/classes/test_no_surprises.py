@@ -30,20 +30,20 @@ from tests.ui.stage.resting.spoken_check import spoken_faults
 from tests.ui.teaching.classes.class_votes import decide, finish_search
 from tests.ui.teaching.classes.class_window import (
     click_remote,
+    next_stop,
     one_screen,
     person,
     press,
     projected,
     resize,
 )
-from tests.ui.teaching.classes.what_if_bar import actions, click, offered, present
+from tests.ui.teaching.classes.what_if_bar import actions, click, offered, present, present_slide
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.long
 
 __all__ = ["one_screen", "person"]
 
-CLASS = "class-of-45-minutes"
 
 PLANS = sorted(
     path.name.partition(".")[0] for path in Path(__file__).parents[4].glob("lessons/*.plan.md")
@@ -102,14 +102,14 @@ class TestKeys:
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestBeginning:
     def test_the_main_button_begins_with_the_first_slide(self, person: Person) -> None:
-        show = present(person, CLASS, 5, 1)
+        show = present_slide(person, "A booking without a majority", 1)
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
         assert show.progress_text == "Slide 1 of 22 · 2:00 left"
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
-        show = present(person, CLASS, 5, 1)
+        show = present_slide(person, "A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
         assert "slide 6" in button.text()
@@ -122,14 +122,14 @@ class TestBeginning:
 class TestPanels:
     @pytest.mark.parametrize("keys", ["1 Return", "Down Up Tab"])
     def test_a_stray_key_opens_none(self, person: Person, keys: str) -> None:
-        present(person, CLASS, 1)
+        present_slide(person, "A leader sends heartbeats")
         for key in keys.split():
             QTest.keySequence(QApplication.focusWidget(), key)
             assert person.open_panels() == set(), key
             assert QApplication.focusWidget().isVisible(), key
 
     def test_a_click_after_a_key_shows_the_actions_and_no_panel(self, person: Person) -> None:
-        present(person, CLASS, 1)
+        present_slide(person, "A leader sends heartbeats")
         person.press("1")
         person.click_server(2)
         assert actions(person)
@@ -137,7 +137,7 @@ class TestPanels:
 
     @pytest.mark.parametrize(("key", "panel"), [("Ctrl+6", "timeline"), ("Q", "why")])
     def test_the_key_of_a_panel_keeps_its_meaning(self, person: Person, key, panel) -> None:
-        present(person, CLASS, 1)
+        present_slide(person, "A leader sends heartbeats")
         person.press(key)
         assert panel in person.open_panels()
 
@@ -227,9 +227,11 @@ def test_a_figure_with_its_key_stays_in_its_area(person: Person, monkeypatch) ->
 
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestIncludedPlans:
-    @pytest.mark.parametrize("slide", [0, 2, 5])
+    @pytest.mark.parametrize(
+        "slide", ["Why servers must agree", "A second candidate", "A booking without a majority"]
+    )
     def test_a_sentence_is_there_when_its_animation_begins(self, person: Person, slide) -> None:
-        show = present(person, CLASS, slide)
+        show = present_slide(person, slide)
         press(person, "present-next")
         assert person.session.playback.playing
         QApplication.processEvents()
@@ -242,14 +244,14 @@ class TestIncludedPlans:
             looks = [piece.look for piece in person.window.logs.pieces()]
             return any(getattr(look, "lines", ()) in (("Crash",), ("…",)) for look in looks)
 
-        show = present(person, CLASS, 5, -1)
+        show = present_slide(person, "A booking without a majority", -1)
         resize(person, 1366, 768)
         assert not has_buttons()
         show.detours.begin()
         assert not has_buttons()
 
     def test_page_down_first_stops_a_playing_what_if(self, person: Person) -> None:
-        show = present(person, CLASS, 1)
+        show = present_slide(person, "A leader sends heartbeats")
         show.detours.perform(Crash(1))
         click(person, "clock")
         press(person, "present-next")
@@ -257,14 +259,14 @@ class TestIncludedPlans:
         assert not person.session.playback.playing
 
     def test_page_down_first_stops_a_playback_past_the_last_stop(self, person: Person) -> None:
-        show = present(person, CLASS, 1, -1)
+        show = present_slide(person, "A leader sends heartbeats", -1)
         person.window.controller.play()
         press(person, "present-next")
         assert (show.number, person.session.playback.playing) == (1, False)
 
     @pytest.mark.parametrize("size", [(1024, 768), (1920, 1080)])
     def test_the_buttons_are_as_large_as_the_text(self, person: Person, size) -> None:
-        present(person, CLASS, 5)
+        present_slide(person, "A booking without a majority")
         resize(person, *size)
         click(person, "what-if")
         QApplication.processEvents()
@@ -274,7 +276,7 @@ class TestIncludedPlans:
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_ticket_leaves_the_crown_of_its_sender_visible(self, person: Person) -> None:
-        present(person, CLASS, 6, -1)
+        present_slide(person, "How many copies are enough?", -1)
         resize(person, 1366, 768)
         fix_sizes(person)
         picture = person.window.canvas.picture
@@ -283,19 +285,19 @@ class TestIncludedPlans:
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
-        stops = present(person, CLASS, 19, -1).shown.stops
+        stops = present_slide(person, "Summary: four rules", -1).shown.stops
         assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_what_if_tells_a_harm_without_the_name_of_its_property(self, person: Person) -> None:
-        present(person, CLASS, 0, -1).detours.begin()
+        present_slide(person, "Why servers must agree", -1).detours.begin()
         assert person.window.controller.point.headline.is_violation
         assert "violated" not in projected(person)
         assert faults(person) == []
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_what_if_tells_a_new_harm_once(self, person: Person) -> None:
-        present(person, "second-class", 5, 1).detours.begin()
+        present_slide(person, "A stale read", 1).detours.begin()
         controller = person.window.controller
         controller.dispatch(act_from_text("request get to S1 from C1", 3))
         controller.travel(person.session.go_to_end)
@@ -304,11 +306,11 @@ class TestIncludedPlans:
         assert not person.status
 
     def test_no_empty_age_narrows_the_sentence_of_a_teacher(self, person: Person) -> None:
-        present(person, "second-class", 5, -1)
+        present_slide(person, "A stale read", -1)
         assert person.window.caption.age.isHidden()
 
     def test_a_text_that_is_too_long_loses_whole_sentences(self, person: Person) -> None:
-        present(person, CLASS, 1).detours.begin()
+        present_slide(person, "A leader sends heartbeats").detours.begin()
         person.window.controller.show_caption("S1 copies an entry to S2. " * 40)
         text = person.window.caption.headline.text()
         assert 0 < text.count("S1") == text.count("S2.") < 40
@@ -348,14 +350,16 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", [12, 15])
+    @pytest.mark.parametrize("slide", ["A follower returns", "Who may become the leader?"])
     @pytest.mark.usefixtures("discards_window")
-    def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: int) -> None:
-        show = present(person, CLASS, slide)
+    def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: str) -> None:
+        show = present_slide(person, slide)
         resize(person, 1366, 768)
         decide(person, right=30, wrong=80)
-        press(person, "present-next")
+        next_stop(person)
+        click(person, "wrong-answer")
         finish_search(show)
+        show.wrong_answer.player.show_stop(0)
         while show.wrong_answer.player.endings is None:
             assert person.window.caption.isVisible()
             assert faults(person) == []

@@ -13,26 +13,24 @@ from raftviz.ui.teaching.classes.what_if.bar import VOTE_IS_OPEN
 from raftviz.ui.teaching.classes.what_if.pointing import IDLE_CLIENT
 from tests.ui.minimized import minimized
 from tests.ui.teaching.classes.class_window import click_remote, one_screen, person, projected
-from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present, take
+from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present_slide, take
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")]
 
 __all__ = ["one_screen", "person"]
 
-CLASS = "class-of-45-minutes"
-
 
 @pytest.fixture
 def show(person: Person, request: pytest.FixtureRequest):
     for fixture in ("shipped", "one_screen"):
         request.getfixturevalue(fixture)
-    return present(person, CLASS, 5, -1)
+    return present_slide(person, "A booking without a majority", -1)
 
 
 @pytest.fixture
 def voting(person: Person):
-    show = present(person, CLASS, 3)
+    show = present_slide(person, "A new term, a new vote?")
     while not show.detours.is_voting():
         show.forward()
     QApplication.processEvents()
@@ -80,7 +78,7 @@ def test_raft_goes_on_until_the_bar_says_that_nothing_happens(person: Person, sh
 
 
 def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
-    detours = present(person, CLASS, 7, -1).detours
+    detours = present_slide(person, "Followers learn of the commit", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     with minimized(person.window):
@@ -90,7 +88,7 @@ def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
 
 
 def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None:
-    detours = present(person, CLASS, 7, -1).detours
+    detours = present_slide(person, "Followers learn of the commit", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     for _ in range(10):
@@ -151,7 +149,7 @@ def test_after_the_slash_a_digit_acts_and_is_no_vote(person: Person, voting) -> 
 
 
 def test_a_clicked_message_can_be_dropped(person: Person) -> None:
-    present(person, CLASS, 6, -1)
+    present_slide(person, "How many copies are enough?", -1)
     canvas = person.window.canvas
     (ticket,) = canvas.picture.tokens
     QTest.mouseClick(
@@ -161,9 +159,9 @@ def test_a_clicked_message_can_be_dropped(person: Person) -> None:
     assert person.state.flights[ticket.id].lost_why == "dropped"
 
 
-@pytest.mark.parametrize("slide", [1, 7])
+@pytest.mark.parametrize("slide", ["An election", "Followers learn of the commit"])
 def test_space_goes_on_while_a_write_is_on_its_way(person: Person, slide) -> None:
-    detours = present(person, CLASS, slide, -1).detours
+    detours = present_slide(person, slide, -1).detours
     take(person, leader_of(person.state.hosts).id, "Write")
     click_remote(person, "Space")
     assert detours.is_playing
@@ -177,7 +175,7 @@ def test_a_click_chooses_a_server_that_the_bar_lists(person: Person) -> None:
 
 
 def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) -> None:
-    detours = present(person, CLASS, 7, -1).detours
+    detours = present_slide(person, "Followers learn of the commit", -1).detours
     detours.offer_actions()
     click_remote(person, "4", "1")
     run = detours.story.run
@@ -188,7 +186,7 @@ def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) ->
 
 
 def test_clock_and_whiteboard_have_the_same_digits(person: Person) -> None:
-    show, digits = present(person, CLASS, 1), []
+    show, digits = present_slide(person, "A leader sends heartbeats"), []
     for slide in (1, 7):
         show.open(slide)
         take(person, 2)
@@ -208,7 +206,7 @@ def test_a_client_without_actions_says_so(person: Person) -> None:
 def test_page_down_after_a_write_goes_on_if_its_result_is_shown(
     person: Person, has_arrived
 ) -> None:
-    show = present(person, "second-class", 9, -1)
+    show = present_slide(person, "A follower takes a snapshot", -1)
     take(person, 1, "Write")
     detour = show.detours.current
     end = len(detour.branch)

@@ -3,16 +3,15 @@
 The bar below the slide must offer all actions of the selected thing, and Esc must restore the slide.
 """
 
-from pathlib import Path
 from random import Random
 
 import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.offers.listing import offers_for
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.ui.teaching.classes.what_if.pointing import things_at
 from tests.random_runs import runs
+from tests.teaching.classes.ready_classes import CLASSES, slides_of
 from tests.ui.teaching.classes.class_window import click_remote, one_screen, person
 from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present
 from tests.ui.user import Person
@@ -21,12 +20,10 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")
 
 __all__ = ["one_screen", "person"]
 
-LESSONS = Path(__file__).parents[4] / "lessons"
-
 SLIDES = [
     (plan, number)
-    for plan in ("class-of-45-minutes", "second-class")
-    for number, slide in enumerate(read_plan((LESSONS / f"{plan}.plan.md").read_bytes()).slides)
+    for plan in CLASSES
+    for number, slide in enumerate(slides_of(plan))
     if slide.lesson or slide.directives
 ]
 

@@ -9,10 +9,12 @@ from raftviz.teaching.classes.slide_pictures import picture_files
 from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
 from raftviz.ui.teaching.classes.what_if.another_rule import show_change
+from raftviz.ui.teaching.home.tiles import Tile
 from tests.teaching.classes.prepared_slides import prepared
+from tests.teaching.classes.ready_classes import CLASSES, slides_of
 from tests.ui.teaching.classes.class_window import begin, one_screen, person
 from tests.ui.teaching.classes.slide_editing import choose
-from tests.ui.teaching.classes.what_if_bar import present
+from tests.ui.teaching.classes.what_if_bar import present_slide
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -25,13 +27,18 @@ def test_the_home_page_offers_each_included_plan(person: Person) -> None:
     assert names <= {*person.home("classes")}
 
 
+def test_the_first_class_comes_first(person: Person) -> None:
+    tiles = person.home("classes")[CLASSES[0]].window().findChildren(Tile)
+    assert [tile.objectName() for tile in tiles if tile.isVisible()][:3] == [*CLASSES]
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("is_edited", [True, False])
 def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_edited) -> None:
     plans = person.window.class_plans
-    plans.open(str(shipped_folder() / "class-of-45-minutes.plan.md"))
+    plans.open(str(shipped_folder() / "second-class.plan.md"))
     if is_edited:
-        plans.change(plans.show.slides[1:], 0)
+        plans.change(plans.show.slides[:-1], 0)
     else:
         plans.save_as(tmp_path / "copy.plan.md")
     plans.show.cache.stop()
@@ -41,9 +48,9 @@ def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_ed
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
-@pytest.mark.parametrize("slide", [8, 16])
+@pytest.mark.parametrize("slide", ["A snapshot shortens the log", "Reserve: Pipelining"])
 def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, slide) -> None:
-    detours = present(person, "second-class", slide).detours
+    detours = present_slide(person, slide).detours
     show_change(detours, "commit_any_term")
     assert WITHOUT_NO_OP in person.window.controller.caption
     for change in ("no_log_check", "always_saves"):
@@ -53,8 +60,8 @@ def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, sli
 
 
 @pytest.mark.long
-def test_added_slides_of_the_second_class_open_again_with_their_stops(person: Person) -> None:
-    slides = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
+def test_added_slides_of_the_third_class_open_again_with_their_stops(person: Person) -> None:
+    slides = slides_of("third-class")
     live = [slide for slide in slides if slide.directives]
     begin(person)
     for slide in live:

@@ -7,15 +7,12 @@ from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Crash, Elect, Partition
 from raftviz.core.sim.events import Lost
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.classes.what_if.fresh_cluster import size_sentence
-from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.shell.presenter.demo_bar import DemoBar
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.other_runs import FROM_THE_START, GOING_BACK
 from tests.ui.teaching.classes.class_window import one_screen, person, press, type_at
-from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
+from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present, present_slide
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.long
@@ -117,22 +114,25 @@ class TestAtAnOpenQuestion:
         assert person.state.hosts == kept
 
 
+@pytest.mark.usefixtures("shipped")
 def test_what_is_safe_names_the_passengers(person: Person) -> None:
-    present(person, "second-class", 0, 1).detours.toggle_answer("safety")
+    present_slide(person, "Figure 8: A booking from an earlier term").detours.toggle_answer(
+        "safety"
+    )
     assert person.window.controller.caption == "Ann's booking is safe. Bob's booking can be lost."
 
 
 @pytest.mark.usefixtures("shipped", "one_screen")
 def test_the_cards_with_the_votes_stay_in_a_what_if(person: Person) -> None:
-    show = present(person, "class-of-45-minutes", 2)
-    show.open(2, len(show.shown.stops) - 1)
+    show = present_slide(person, "A second candidate")
+    show.open(show.number, len(show.shown.stops) - 1)
     ask(person, *OUTAGE)
     assert show.cache.outline_of(show.slide, person.session).has_cards
 
 
 @pytest.mark.usefixtures("shipped", "one_screen")
 def test_the_stale_read_of_a_story_is_one_harm(person: Person) -> None:
-    show = present(person, "second-class", 5)
+    show = present_slide(person, "A stale read")
     ask(person, "A story…", "The old leader misses a write and gets a read")
     while not show.detours.story.run.is_over:
         show.detours.forward()
@@ -147,9 +147,7 @@ def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> N
 
 
 def ask_at_sliders(person: Person, *titles: str) -> None:
-    slides = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
-    number = next(at for at, slide in enumerate(slides) if sliders_of(slide))
-    present(person, "second-class", number).detours.offer_actions()
+    present_slide(person, "Reserve: Pipelining").detours.offer_actions()
     choose(person.window.presenter.console, *titles)
 
 

@@ -7,6 +7,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from tests.teaching.classes.ready_classes import place_of
 from tests.ui.teaching.classes.class_window import click_remote, press
 from tests.ui.user import Person
 
@@ -22,6 +23,11 @@ def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
         plans.show.cache.stop()
     QApplication.processEvents()
     return plans.show
+
+
+def present_slide(person: Person, title: str, stop: int = 0) -> SlideShow:
+    """Begin a talk at a slide of the ready classes. The test needs the fixture ``shipped``."""
+    return present(person, *place_of(title), stop)
 
 
 def offered(widget: QWidget) -> list[QPushButton]:
