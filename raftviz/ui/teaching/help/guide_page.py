@@ -120,4 +120,7 @@ class GuidePage(PageBrowser):
         edit.beginEditBlock()  # Qt then arranges the text only once.
         for picture in self._pictures:
             picture.fit(room)
+        # Qt arranges a long text in parts. After a change of only some lines, it would omit the rest.
+        if self._pictures:
+            self.document().markContentsDirty(0, self.document().characterCount())
         edit.endEditBlock()

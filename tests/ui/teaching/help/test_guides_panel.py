@@ -9,6 +9,7 @@ from PySide6.QtGui import QDesktopServices
 from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.reference.questions import raft_questions
 from raftviz.resources import asset_path
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help import guide_reader, guides_panel
@@ -60,6 +61,16 @@ def test_the_first_guide_is_converted_once(qtbot: QtBot, monkeypatch: pytest.Mon
     qtbot.addWidget(view)
     view.set_theme(DARK)
     assert themes == [DARK]
+
+
+@pytest.mark.slow
+def test_a_late_section_of_a_long_guide_is_drawn(qtbot: QtBot) -> None:
+    view = GuidesView()
+    qtbot.addWidget(view)
+    view.set_theme(LIGHT)
+    view.show()
+    view.show_section("questions", [*raft_questions()][30])
+    assert view.page.textCursor().block().layout().lineCount() > 0
 
 
 def test_every_guide_is_listed() -> None:
