@@ -8,6 +8,7 @@ from raftviz.teaching.classes.class_vote import WrongVote, wrong_vote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -63,6 +64,15 @@ class ClassQuestion:
             key=lambda value: bool(self.decision and self.decision.is_unsafe(int(value))),
             default=None,
         )
+
+    @property
+    def commonest_mistake(self) -> float | None:
+        """The wrong answer with the most hands that servers can follow, or else the ``worst_answer``."""
+        poll = self.run.progress.polls.get(self.place)
+        choices = lettered_choices(self.question, self.run.lesson.servers)
+        hands = dict(zip(choices, poll.hands if poll else (), strict=False))
+        chosen = (value for value in hands if hands[value] and self.can_follow(value))
+        return max(chosen, key=hands.__getitem__, default=self.worst_answer)
 
     @property
     def playable_vote(self) -> WrongVote | None:

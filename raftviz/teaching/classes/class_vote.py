@@ -11,7 +11,6 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.step_progress import Poll
 
-NOT_PLAYABLE = "No server can follow this answer, so you see what really happens."
 GOES_ON = "We now go on without the bad luck."
 
 
@@ -87,13 +86,3 @@ def case_vote_text(case: CaseQuestion, poll: Poll) -> str:
     number, reason = case.accusation(vote.value).move + 1, case.why_wrong(vote.value)
     chose = f"**{counted(vote.hands, 'student')} chose move {number}, which was legal.**"
     return f"{chose} {without_pointers(reason)}\n\n{result}"
-
-
-def wrong_vote_text(vote: WrongVote, *, has_cluster: bool) -> str:
-    """Return the author's reason against the answer. If the cluster cannot follow it, say so."""
-    is_ignored = has_cluster and not vote.is_playable
-    parts = (
-        without_pointers(vote.question.why_wrong(vote.value)),
-        NOT_PLAYABLE if is_ignored else "",
-    )
-    return " ".join(filter(None, parts))

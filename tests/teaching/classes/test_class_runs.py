@@ -25,7 +25,7 @@ CLAIMS = {
         "ticket": 'received("seat 1")',
     },
     "How many copies are enough?": {"majority": 'copies("book Bob") == 3 and received("seat 2")'},
-    "Followers learn of the commit": {
+    "Reserve: Followers learn of the commit": {
         "leader knows": "S1.commit_index == 2 and S2.commit_index == 1",
         "all know": "S5.commit_index == 2",
     },
@@ -51,8 +51,9 @@ CLAIMS = {
     "Figure 8: A booking from an earlier term": {
         "old leader": "leader == S1 and S1.term == 4 and term_at(S5, 2) == 3"
     },
-    "Figure 8: Are three copies enough?": {
-        "three copies": 'copies("book Bob") == 3 and S1.commit_index == 1 and can_win(S5)'
+    "Figure 8: The third copy": {
+        "three copies": 'copies("book Bob") == 3 and S1.commit_index == 1 and can_win(S5)',
+        "replaced": 'leader == S5 and copies("book Bob") == 1 and not committed("book Bob")',
     },
     "Figure 8: An entry of the leader's own term": {
         "committed": 'committed("book Bob") and committed("book Dan")',
@@ -75,7 +76,9 @@ CLAIMS = {
         "restart": "S3.last_log_index == 2 and S1.snapshot_index == 5",
         "installed": 'S3.snapshot_index == 5 and value(S3, "seat 2") == "Bob"',
     },
-    "A follower takes a snapshot": {"snapshot": 'committed("book Bob") and S2.snapshot_index == 2'},
+    "Reserve: A follower takes a snapshot": {
+        "snapshot": 'committed("book Bob") and S2.snapshot_index == 2'
+    },
     "A new server replaces an old one": {
         "learners": "S4.is_learner and voters == 3",
         "second sale": 'value(S3, "seat 1") == "Bob" and value(S1, "seat 1") == "Cy"',
@@ -102,7 +105,7 @@ CLAIMS = {
 
 FIGURE_8 = [
     "Figure 8: A booking from an earlier term",
-    "Figure 8: Are three copies enough?",
+    "Figure 8: The third copy",
     "Figure 8: An entry of the leader's own term",
 ]
 CLIENTS = [
@@ -110,7 +113,6 @@ CLIENTS = [
     "Bob asks a new leader",
     "A stale read",
     "A majority confirms the leader",
-    "A read at a new leader",
 ]
 
 
@@ -131,13 +133,13 @@ def votes():
 
 
 @pytest.mark.parametrize("title", FIGURE_8 + CLIENTS)
-def test_figure_8_and_the_stories_of_clients_end_with_a_diagram(title):
-    assert live(title).diagram_at(live(title).stops[-1])
+def test_figure_8_and_the_stories_of_clients_have_a_diagram(title):
+    assert any(map(live(title).diagram_at, live(title).stops))
 
 
 def test_figure_8_goes_on_where_its_vote_has_ended():
     vote, sequel = live(FIGURE_8[1]), live(FIGURE_8[2])
-    vote.restore(vote.stops[-1])
+    vote.restore(vote.stops[-2])
     sequel.restore(sequel.stops[0])
     terms = [slide.session.moment.state.hosts[5].server.current_term for slide in (vote, sequel)]
     assert terms == [4, 4]
@@ -165,7 +167,7 @@ def test_only_the_slides_with_a_bug_violate_a_property():
 def test_the_right_answers_have_different_letters(votes):
     predictions = [vote.prediction for vote in votes]
     places = [[*asked.question.choices(5)].index(asked.correct) for asked in predictions]
-    assert places == [1, 2, 1, 0, 2, 0, 1, 0]
+    assert places == [2, 2, 1, 0, 2, 0, 1, 0]
 
 
 @pytest.mark.parametrize("index", range(8))
@@ -187,7 +189,7 @@ def test_the_wrong_snapshot_begins_with_the_logs_and_terms_of_its_slide():
         hosts = session.moment.state.hosts.values()
         return [(host.server.current_term, host.server.log.last_index) for host in hosts]
 
-    slide = live("A follower takes a snapshot")
+    slide = live("Reserve: A follower takes a snapshot")
     slide.restore(slide.stops[0])
     assert servers(of_belief(slide.session, "compact_uncommitted").run) == servers(slide.session)
 

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.scenario.condition_parser import Condition
-from raftviz.teaching.classes.class_vote import wrong_vote, wrong_vote_text
+from raftviz.teaching.classes.class_vote import wrong_vote
 from raftviz.teaching.lessons.model.pointing import PointQuestion, ServerTarget, options_of
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -42,8 +42,3 @@ def test_one_of_several_right_servers_is_no_wrong_answer() -> None:
     )
     assert wrong_vote(question, 3, Poll((9, 2, 1, 0)), 0b011) is None
     assert wrong_vote(question, 3, Poll((1, 2, 9, 0)), 0b011).value == 0b100
-
-
-def test_without_a_cluster_only_the_authors_reason_is_given() -> None:
-    vote = wrong_vote(QUESTION, 3, Poll((1, 9, 0)), 0)
-    assert wrong_vote_text(vote, has_cluster=False) == "REASON"

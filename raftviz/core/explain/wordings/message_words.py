@@ -70,7 +70,7 @@ _NO, _REJECTS = MessageWords("no", "no"), MessageWords("no", "rejects")
 
 _REFUSALS_BY_TERM = {
     why.REFUSE_VOTE_STALE_TERM: "I am in term {term}",
-    why.REJECT_STALE_LEADER: "your term is old\nI am in term {term}",
+    why.REJECT_STALE_LEADER: "the term is old\nI am in term {term}",
     extensions.REFUSE_PRE_VOTE_TERM: "I am in term {my_term}",
 }
 

@@ -43,12 +43,12 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
 
 
 def wrong_answer_on_request(slide: PreparedSlide | None) -> tuple[ClassQuestion, float] | None:
-    """Return the answered question, and the wrong answer that the teacher can ask for. The class's own comes first."""
+    """Return the answered question, and the wrong answer that the teacher can ask for."""
     run = slide.run if slide and slide.choices.waits_for_request else None
     asked = asked_question(slide) if run and run.current.question is None else None
     if asked is None or asked.is_open:
         return None
-    value = vote.value if (vote := asked.playable_vote) else asked.worst_answer
+    value = asked.commonest_mistake
     return None if value is None else (asked, value)
 
 

@@ -350,7 +350,7 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", ["A follower returns", "Who may become the leader?"])
+    @pytest.mark.parametrize("slide", ["Reserve: A follower returns", "Who may become the leader?"])
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: str) -> None:
         show = present_slide(person, slide)

@@ -253,10 +253,10 @@ class TestOnRequest:
         assert (before, button.isVisible()) == (False, True)
 
     @pytest.mark.long
-    def test_the_button_shows_the_endings_of_the_classes_own_answer(self, person, tmp_path) -> None:
+    def test_the_button_shows_the_endings_of_the_commonest_mistake(self, person, tmp_path) -> None:
         slide = MOMENT.replace("Mondays", "Mondays `believes: commit_any_term`")
         show = ask(person, tmp_path, slide + ON_REQUEST, presents=True)
-        vote(person, 1, 2, 3)
+        vote(person, 9, 2, 3)
         next_stop(person)
         click(person, "wrong-answer")
         finish_search(show)

@@ -30,7 +30,7 @@ def show(person: Person, request: pytest.FixtureRequest):
 
 @pytest.fixture
 def voting(person: Person):
-    show = present_slide(person, "A new term, a new vote?")
+    show = present_slide(person, "The candidate asks again")
     while not show.detours.is_voting():
         show.forward()
     QApplication.processEvents()
@@ -78,7 +78,7 @@ def test_raft_goes_on_until_the_bar_says_that_nothing_happens(person: Person, sh
 
 
 def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
-    detours = present_slide(person, "Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     with minimized(person.window):
@@ -88,7 +88,7 @@ def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
 
 
 def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None:
-    detours = present_slide(person, "Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     for _ in range(10):
@@ -159,7 +159,7 @@ def test_a_clicked_message_can_be_dropped(person: Person) -> None:
     assert person.state.flights[ticket.id].lost_why == "dropped"
 
 
-@pytest.mark.parametrize("slide", ["An election", "Followers learn of the commit"])
+@pytest.mark.parametrize("slide", ["An election", "Reserve: Followers learn of the commit"])
 def test_space_goes_on_while_a_write_is_on_its_way(person: Person, slide) -> None:
     detours = present_slide(person, slide, -1).detours
     take(person, leader_of(person.state.hosts).id, "Write")
@@ -175,7 +175,7 @@ def test_a_click_chooses_a_server_that_the_bar_lists(person: Person) -> None:
 
 
 def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) -> None:
-    detours = present_slide(person, "Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
     detours.offer_actions()
     click_remote(person, "4", "1")
     run = detours.story.run
@@ -206,7 +206,7 @@ def test_a_client_without_actions_says_so(person: Person) -> None:
 def test_page_down_after_a_write_goes_on_if_its_result_is_shown(
     person: Person, has_arrived
 ) -> None:
-    show = present_slide(person, "A follower takes a snapshot", -1)
+    show = present_slide(person, "Reserve: A follower takes a snapshot", -1)
     take(person, 1, "Write")
     detour = show.detours.current
     end = len(detour.branch)

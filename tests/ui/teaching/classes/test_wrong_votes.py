@@ -7,7 +7,6 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.explain.decisions.decision_text import verdict_text
 from raftviz.core.sim.actions.types import Crash
-from raftviz.teaching.classes.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING
 from tests.teaching.classes.decision_slides import INTRODUCTION, deciding
 from tests.teaching.lessons.sample_ideas import CURE
@@ -196,11 +195,11 @@ def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path
 
 
 @pytest.mark.long
-def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: Path) -> None:
-    ask(person, tmp_path, MOMENT)
+def test_a_vote_that_no_server_follows_gets_its_reason(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, MOMENT.replace("Mondays", "Mondays `because: Raft has no calendar.`"))
     vote(person, 1, 0, 9)
     next_stop(person)
-    assert NOT_PLAYABLE in projected(person)
+    assert "Raft has no calendar." in projected(person)
 
 
 @pytest.mark.long

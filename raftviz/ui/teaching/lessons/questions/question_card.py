@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.core.explain.decisions.decision_text import answer_line
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.classes.class_vote import GOES_ON, wrong_vote, wrong_vote_text
+from raftviz.teaching.classes.class_vote import GOES_ON, wrong_vote
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.model.pointing import lettered_choices, marked_words, targets_of
@@ -415,9 +415,7 @@ class PredictCard(QuestionCard):
         vote = wrong_vote(question, run.lesson.servers, answer.poll, answer.correct.value)
         if vote and vote.is_playable and self._slide_text and not self._slide_text.explains:
             return ""  # The class has watched the effects.
-        is_hidden = self._slide_text is not None and self._slide_text.hides_picture
-        has_cluster = run.lesson.has_cluster and not is_hidden
-        return wrong_vote_text(vote, has_cluster=has_cluster) if vote else ""
+        return without_pointers(question.why_wrong(vote.value)) if vote else ""
 
 
 def _choices(
