@@ -13,12 +13,12 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.links.partition import is_connected
 from raftviz.core.sim.moment_counts import hides_rules, known_cluster, known_variants
-from raftviz.core.sim.quorum_counts import DECIDING_RULES, Counted, count_quorum
+from raftviz.core.sim.quorum_counts import DECIDING_RULES, Counted, count_quorum, would_suffice
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
-from raftviz.raft.quorum import Configuration, is_quorum, quorum_index
+from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.rules import RULES, log_is_up_to_date
 from raftviz.raft.server import Candidate, Leader
 
@@ -171,11 +171,14 @@ def may_finish_commit(
     server = host.server
     if not isinstance(server.role, Leader):
         return False
+    waiting = range(server.commit_index + 1, server.log.last_index + 1)
+    index = next((at for at in waiting if server.log.term_at(at) == server.current_term), None)
+    if index is None:
+        return False
     reached = (other for other in running if is_connected(network, host.id, other.id))
-    own_side = {other.id: server.log.last_index for other in reached if other.can_write}
-    members = moment.history.cluster.configuration_of(server)
-    index = quorum_index({**server.role.match_index, **own_side}, members) or 0
-    return index > server.commit_index and server.log.term_at(index) == server.current_term
+    holders = {other.id for other in reached if other.can_write}
+    holders |= {other for other, match in server.role.match_index.items() if match >= index}
+    return would_suffice(known_cluster(moment, host.id), server, Counted.COPIES, holders)
 
 
 def _may_lead(moment: Moment, host: Host, running: Sequence[Host], members: Configuration) -> bool:
