@@ -137,8 +137,8 @@ class RuleDraft(DiagramDraft):
         culprit = branch[focus].after.server
         self._names_terms = excerpt.names_terms
         self._values = {number_of(*event): text for event, text in excerpt.values.items()}
-        if whole.values:
-            self._values.setdefault(whole.focus, whole.values)
+        if values := story.endings[-1].scope.values:
+            self._values.setdefault(whole.focus, values)
         scope = attrs.evolve(
             whole,
             title="Without this rule",

@@ -5,9 +5,11 @@ import re
 import attrs
 import pytest
 
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.ui.stage.diagram.oracle import check_diagram
@@ -104,3 +106,9 @@ def test_two_tickets_for_one_seat_have_wide_columns_in_a_narrow_ending(endings, 
     table = endings[DOUBLE_SALES[1]][0].table
     shape = grid_for(table, LogsRoom(width, 500, prefers_entries=True, has_narrow_ends=True)).shape
     assert min(shape.column_of(it.entry.index).w for it in table.harm.receipts) >= 4 * shape.small
+
+
+@pytest.mark.slow
+def test_each_ending_says_how_many_copies_its_own_rule_needs():
+    endings = of_changed_rule("commit_needs_all", NO_SECRETS).endings
+    assert [ending.scope.values[-1] for ending in endings] == ["3", "2"]

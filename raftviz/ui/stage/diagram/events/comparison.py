@@ -13,6 +13,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.quorum_counts import DECIDING_RULES
 from raftviz.raft.messages import RequestVoteResponse
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import is_refused_action, outgoing
@@ -41,6 +42,7 @@ def compared(
     past, values = broadcast_of(rafts.end, focus), _values(yours.end, rafts.end, focus, rules)
     if not values and Kind.COMMIT in kinds_of(own) - kinds_of(correct):
         values = missing_copies(rafts, focus)
+    own_values = values and _own_count(yours.end, focus, values)
     tickets = tuple(flight for flight in ClientNotes(yours).torn.values() if flight.cause < focus)
 
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
@@ -53,7 +55,7 @@ def compared(
             past=past,
             tells_harm=bool(yours.violations),
             tickets=tickets,
-            values=values,
+            values=own_values if scope is yours else values,
             shows_disks=scope.shows_disks or shows_disks,
             instead=tuple(changes_of(other)) if is_same_event else None,
             other_end=other_end,
@@ -115,6 +117,15 @@ def broadcast_of(end: Moment, number: int) -> int:
     if flight is None or flight.source < 0 or (decision := decision_of(end, flight)) < 0:
         return number
     return broadcast_of(end, decision) if isinstance(flight.message, RESPONSES) else decision
+
+
+def _own_count(end: Moment, focus: int, values: str) -> str:
+    """Return the count of a changed rule instead of Raft's ``values``, because it needs another number."""
+    decision = decision_at(moment_after(end, focus + 1))
+    changed = next((step for step in decision.steps if step.correct), None) if decision else None
+    if changed is None or not any(changed.rule in rules for rules in DECIDING_RULES.values()):
+        return values
+    return changed.phrase.text if len(changed.phrase.text) <= _LONGEST_VALUES else ""
 
 
 def _values(yours: Moment, rafts: Moment, focus: int, rules: Collection[str]) -> str:
