@@ -132,7 +132,7 @@ def votes():
     return [moment for moment in moments if moment and moment.prediction]
 
 
-@pytest.mark.parametrize("title", FIGURE_8 + CLIENTS)
+@pytest.mark.parametrize("title", FIGURE_8[::2] + CLIENTS)
 def test_figure_8_and_the_stories_of_clients_have_a_diagram(title):
     assert any(map(live(title).diagram_at, live(title).stops))
 

@@ -12,9 +12,10 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
 from tests.core.sim.whiteboards import play
-from tests.teaching.classes.going_on_campaign import PLANS, fault_of, refutation, results
+from tests.teaching.classes.going_on_campaign import fault_of, refutation, results
 from tests.teaching.classes.lost_messages import dropped, final_state
 from tests.teaching.classes.played_stories import played
+from tests.teaching.classes.ready_classes import CLASSES
 
 BOARD = "whiteboard on; elect S1 with S2 S3; copy S1 -> S2 S3 S4 S5"
 CLOCK = "timeout S1; 100"
@@ -163,7 +164,7 @@ def test_the_oracle_refutes_a_wrong_sentence(fault, sentence):
 
 @pytest.mark.long
 @pytest.mark.usefixtures("shipped")
-@pytest.mark.parametrize("plan", PLANS)
+@pytest.mark.parametrize("plan", CLASSES)
 def test_the_clock_confirms_the_end_on_live_slides(plan):
     faults = dict(results(plan, stride=23))
     assert faults

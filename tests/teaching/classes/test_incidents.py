@@ -164,7 +164,9 @@ def check_requests(now: Moment) -> None:
             if isinstance(act, Request):
                 writes += not is_read(act.command)
                 senders.add(record.part)
-            retries += record.has(client.RETRY) if record.part in senders else isinstance(act, Wake)
+            # A story first tells a client with a request on its way to keep waiting.
+            is_woken = isinstance(act, Wake) and not (act.waits and act.target is None)
+            retries += record.has(client.RETRY) if record.part in senders else is_woken
         assert writes <= incident.title.count("write"), incident.title
         assert retries <= incident.title.count("retried"), incident.title
 

@@ -18,6 +18,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
+from raftviz.teaching.lessons.model.step_needs import unneeded_offers
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.context_menu import show_all_actions
 from raftviz.ui.shell.palette.contents import with_offers
@@ -91,7 +92,11 @@ def check_surfaces(person, picked, offers):
     window = person.window
     row = window.context.open_panel("inspector").page.actions_row
     shown = [button.text() for button in row.buttons[:-2] if not button.isHidden()]
-    assert shown == [offer.label for offer in possible(offers) if offer.has_button]
+    run, omitted = window.lessons.run, frozenset()
+    if run and isinstance(picked, selection.PickedServer):
+        omitted = unneeded_offers(run.lesson, run.current.step)
+    buttons = (offer for offer in possible(offers) if offer.has_button)
+    assert shown == [offer.label for offer in buttons if offer.id not in omitted]
     show_all_actions(window.context, window.pos())
     check_open_menu(offers)
     found = {command.title for command in with_offers(COMMANDS, window.context).values()}

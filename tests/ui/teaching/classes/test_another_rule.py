@@ -30,8 +30,17 @@ from raftviz.ui.teaching.classes.what_if.slide_rules import (
     USUAL_CHANGES,
     likely_changes,
 )
+from tests.teaching.classes.prepared_slides import prepared
+from tests.teaching.classes.ready_classes import titled
 from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
-from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present, present_slide
+from tests.ui.teaching.classes.what_if_bar import (
+    choose,
+    click,
+    offered,
+    present,
+    present_slide,
+    present_ticket,
+)
 from tests.ui.user import Person
 
 __all__ = ["one_screen", "person"]
@@ -96,11 +105,14 @@ class TestOnSlides:
         assert show.stop is stop
 
     @pytest.mark.long
-    def test_the_rule_of_a_slide_comes_first(self, person: Person) -> None:
-        show = present_slide(person, "A second candidate")
-        for slide, change in {2: "many_votes", 6: TWO_COPIES, 13: "pipeline_unchecked"}.items():
-            show.open(slide)
-            assert likely_changes(show.shown)[0] == change
+    def test_the_rule_of_a_slide_comes_first(self, person: Person, tmp_path) -> None:
+        assert likely_changes(present_ticket(person, tmp_path).shown)[0] == TWO_COPIES
+        changes = {
+            "A second candidate": "many_votes",
+            "The leader repairs the log": "pipeline_unchecked",
+        }
+        for title, change in changes.items():
+            assert likely_changes(prepared(titled(title)))[0] == change
 
     @pytest.mark.long
     def test_an_action_continues_with_the_changed_rule(self, person: Person) -> None:

@@ -37,7 +37,14 @@ from tests.ui.teaching.classes.class_window import (
     projected,
     resize,
 )
-from tests.ui.teaching.classes.what_if_bar import actions, click, offered, present, present_slide
+from tests.ui.teaching.classes.what_if_bar import (
+    actions,
+    click,
+    offered,
+    present,
+    present_slide,
+    present_ticket,
+)
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.long
@@ -106,16 +113,16 @@ class TestBeginning:
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
-        assert show.progress_text == "Slide 1 of 22 · 2:00 left"
+        assert show.progress_text == f"Slide 1 of {len(show.slides)} · {show.slide.minutes}:00 left"
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
         show = present_slide(person, "A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
-        assert "slide 6" in button.text()
+        assert "slide 7" in button.text()
         button.click()
         assert person.window.presenter.showing
-        assert (show.number, show.stop) == (5, show.shown.stops[1])
+        assert (show.number, show.stop) == (6, show.shown.stops[1])
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")
@@ -275,8 +282,10 @@ class TestIncludedPlans:
             assert button.font().pointSizeF() == pytest.approx(text.pointSizeF(), abs=0.5)
 
     @pytest.mark.usefixtures("discards_window")
-    def test_a_ticket_leaves_the_crown_of_its_sender_visible(self, person: Person) -> None:
-        present_slide(person, "How many copies are enough?", -1)
+    def test_a_ticket_leaves_the_crown_of_its_sender_visible(
+        self, person: Person, tmp_path
+    ) -> None:
+        present_ticket(person, tmp_path)
         resize(person, 1366, 768)
         fix_sizes(person)
         picture = person.window.canvas.picture

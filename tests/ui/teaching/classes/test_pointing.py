@@ -13,7 +13,13 @@ from raftviz.ui.teaching.classes.what_if.bar import VOTE_IS_OPEN
 from raftviz.ui.teaching.classes.what_if.pointing import IDLE_CLIENT
 from tests.ui.minimized import minimized
 from tests.ui.teaching.classes.class_window import click_remote, one_screen, person, projected
-from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present_slide, take
+from tests.ui.teaching.classes.what_if_bar import (
+    actions,
+    bar_of,
+    present_slide,
+    present_ticket,
+    take,
+)
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")]
@@ -148,8 +154,8 @@ def test_after_the_slash_a_digit_acts_and_is_no_vote(person: Person, voting) -> 
     assert sum(voting.shown.run.progress.poll.hands) == 7
 
 
-def test_a_clicked_message_can_be_dropped(person: Person) -> None:
-    present_slide(person, "How many copies are enough?", -1)
+def test_a_clicked_message_can_be_dropped(person: Person, tmp_path) -> None:
+    present_ticket(person, tmp_path)
     canvas = person.window.canvas
     (ticket,) = canvas.picture.tokens
     QTest.mouseClick(

@@ -1,5 +1,7 @@
 """Presents a slide, and operates the buttons with which a teacher tries an action."""
 
+from pathlib import Path
+
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
@@ -12,10 +14,12 @@ from tests.ui.teaching.classes.class_window import click_remote, press
 from tests.ui.user import Person
 
 
-def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
+def present(
+    person: Person, plan: str, slide: int, stop: int = 0, folder: Path | None = None
+) -> SlideShow:
     """Begin a talk at a stop. On one screen, the other slides are prepared only when they open."""
     plans = person.window.class_plans
-    plans.open(str(shipped_folder() / f"{plan}.plan.md"))
+    plans.open(str((folder or shipped_folder()) / f"{plan}.plan.md"))
     plans.show.open(slide, stop)
     press(person, "present")
     if person.window.presenter.console is None:
@@ -28,6 +32,16 @@ def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
 def present_slide(person: Person, title: str, stop: int = 0) -> SlideShow:
     """Begin a talk at a slide of the ready classes. The test needs the fixture ``shipped``."""
     return present(person, *place_of(title), stop)
+
+
+def present_ticket(person: Person, folder: Path) -> SlideShow:
+    """Begin a talk at a stop at which a ticket is on its way. The test needs the fixture ``shipped``."""
+    slide = (
+        "- 1 min: Welcome\n- 2 min: [A commit](lesson:replicating-a-command#how-many-are-enough)\n"
+    )
+    slide += "  ```{stops} current\n  how-many-are-enough answer: S1 commits.\n  ```\n"
+    (folder / "ticket.plan.md").write_text(f"---\ntitle: A\n---\n\n{slide}", encoding="utf-8")
+    return present(person, "ticket", 1, -1, folder)
 
 
 def offered(widget: QWidget) -> list[QPushButton]:
