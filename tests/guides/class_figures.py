@@ -1,4 +1,4 @@
-"""Draw the figures of the first ready class: ``python -m tests.guides.class_figures``.
+"""Draw the figures of the second ready class: ``python -m tests.guides.class_figures``.
 
 Each figure is a page of one PDF file. Plans name the pages by their numbers, so add further pages at the end.
 """

@@ -35,6 +35,8 @@ from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from raftviz.ui.teaching.homework.grading_job import GradingJob
@@ -329,12 +331,25 @@ def two_endings(window: MainWindow) -> QWidget:
     return endings
 
 
+def figure_8(window: MainWindow) -> QWidget:
+    """Show parts (a) to (d) of Figure 8 as one diagram."""
+    open_run(window, "figure-8-moves")
+    window.controller.end()
+    frame, view = QWidget(), DiagramView(window.looks.theme)
+    view.setParent(frame)
+    view.resize(1400, 400)
+    view.show_scopes([DiagramScope(window.controller.session.moment)])
+    assert view.sheet.is_whole
+    frame.resize(view.width(), round(view.sheet.height) + 6)
+    return frame
+
+
 SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
         python_run, real_cluster, terminal,
-        finding, recording, log_report, challenge, case, two_endings,
+        finding, recording, log_report, challenge, case, two_endings, figure_8,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
