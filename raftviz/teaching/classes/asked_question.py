@@ -70,7 +70,7 @@ class ClassQuestion:
         """The wrong answer with the most hands that servers can follow, or else the ``worst_answer``."""
         poll = self.run.progress.polls.get(self.place)
         choices = lettered_choices(self.question, self.run.lesson.servers)
-        hands = dict(zip(choices, poll.hands if poll else (), strict=False))
+        hands = dict(zip(choices, poll.last_counted.hands if poll else (), strict=False))
         chosen = (value for value in hands if hands[value] and self.can_follow(value))
         return max(chosen, key=hands.__getitem__, default=self.worst_answer)
 

@@ -56,8 +56,7 @@ def wrong_vote(
 
     In a tie, a wrong answer wins, because the class sees the right answer afterwards anyway.
     """
-    if not poll.all and poll.first:
-        poll = poll.first
+    poll = poll.last_counted
     if not poll.all or correct is None:
         return None
     most = max(poll.hands)
@@ -78,8 +77,7 @@ def case_vote_text(case: CaseQuestion, poll: Poll) -> str:
     """Say how many students have found the illegal move, and why a more popular move was legal."""
     if case.solution is None:
         return ""
-    if not poll.all and poll.first:
-        poll = poll.first
+    poll = poll.last_counted
     result = poll.words(case.solution.move)
     if (vote := wrong_vote(case, 0, poll, case.value_of(case.solution))) is None:
         return result

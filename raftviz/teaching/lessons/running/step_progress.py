@@ -41,6 +41,11 @@ class Poll:
         """The number of students who answered."""
         return sum(self.hands)
 
+    @property
+    def last_counted(self) -> "Poll":
+        """This vote, or the first one if no hands were counted in the second vote."""
+        return self.first if self.first and not self.all else self
+
     def share(self, at: int) -> float:
         """Return the fraction of students who chose this answer, from 0 to 1."""
         return self.hands[at] / self.all if self.all else 0.0

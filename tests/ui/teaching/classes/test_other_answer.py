@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.asked_question import RIGHT
+from raftviz.teaching.classes.asked_question import RIGHT, asked_question
 from raftviz.teaching.classes.stop_choices import read_choices
+from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
 from raftviz.ui.teaching.classes.what_if.other_answer import other_answer
@@ -243,6 +244,12 @@ class TestOnRequest:
         decide(person, right=1, wrong=2)
         next_stop(person)
         assert (show.wrong_answer.is_active, show.stop.state.revealed) == (False, 1)
+
+    def test_an_uncounted_second_vote_keeps_the_commonest_mistake(self, person, tmp_path) -> None:
+        slide = MOMENT.replace("Mondays", "Mondays `believes: commit_any_term`")
+        asked = asked_question(ask(person, tmp_path, slide + ON_REQUEST).shown)
+        asked.run.progress.polls[asked.place] = Poll((0, 0, 0), first=Poll((1, 2, 3)))
+        assert asked.commonest_mistake == asked.answers[2]
 
     @pytest.mark.long
     def test_the_button_appears_only_after_the_answer(self, person: Person, tmp_path) -> None:
