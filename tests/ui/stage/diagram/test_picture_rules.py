@@ -298,3 +298,14 @@ def test_a_starting_vote_of_an_earlier_term_names_this_term():
 def test_two_results_for_one_request_are_two_tickets():
     labels = labels_of(sheet_of(story_scopes("no_sessions")[0]))
     assert {"Ann: seat 1", "Ann: seat 2"} <= {label.text for label in labels}
+
+
+@pytest.mark.parametrize(
+    ("moves", "terms"),
+    [("elect S1 with S2", []), ("elect S1 with S2; elect S2 with S3", ["term 1", "term 2"])],
+)
+def test_only_several_leaders_end_with_their_terms(moves, terms):
+    sheet = sheet_of(scope_of(board(moves, "3")))
+    right = sheet.panels[0].places.area.at(1, 0)[0]
+    ends = [label.text for label in labels_of(sheet) if label.x > right]
+    assert [text for text in ends if text.startswith("term")] == terms

@@ -35,8 +35,11 @@ class EndDrawing(PanelDrawing):
 
     def _roles(self, right: float, harm: Harm) -> Drawing:
         now, theme, font, left = self.now, self._theme, self._font, self._area.x + self._area.w
+        states = {lane: lane_state(now, lane, now.count) for lane in self._ys}
+        # Without their terms, two leaders would look illegal.
+        has_rivals = sum(state.leads for state in states.values() if state) > 1
         for lane, y in self._ys.items():
-            if (state := lane_state(now, lane, now.count)) is None:
+            if (state := states[lane]) is None:
                 continue
             box = Box(left + 0.4 * font, y - 0.8 * font, right - left - 0.6 * font, 1.6 * font)
             if state.leads:
@@ -49,7 +52,7 @@ class EndDrawing(PanelDrawing):
                 yield from symbols.pill(box, state.role, fill, ink, self._sizes, line)
             else:
                 yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
-            if self._scope.cited and state.term:
+            if state.term and (self._scope.cited or (has_rivals and state.leads)):
                 yield self._text(f"term {state.term}", box.moved(0, 1.3 * font), theme.muted)
             if self._scope.cited and y == min(self._ys.values()):
                 yield self._text("now", box.moved(0, -1.95 * font), theme.text, bold=True)
