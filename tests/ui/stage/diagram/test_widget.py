@@ -1,12 +1,14 @@
 """Tests of selecting the marks and arrows of a diagram, and of their words."""
 
 from functools import cache
+from itertools import product
+from math import ceil
 from pathlib import Path
 
 import attrs
 import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
-from PySide6.QtGui import QKeyEvent, QMouseEvent, QWheelEvent
+from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
@@ -152,6 +154,17 @@ def test_the_wheel_scrolls_a_low_view(view: DiagramView) -> None:
     at, phase = QPointF(9, 9), Qt.ScrollPhase.NoScrollPhase
     view.event(QWheelEvent(at, at, QPoint(), QPoint(0, -120), NO_BUTTON, PLAIN, phase, False))
     assert view.accessible_things()[0].box.y < view.targets[0].box.y
+
+
+def test_a_key_that_does_not_fit_gives_way_whole(view: DiagramView, monkeypatch) -> None:
+    monkeypatch.setattr(view, "hasFocus", lambda: True)  # The row then has a hint.
+    view.resize(1200, 50)
+    sheet, font = view.sheet, view.sheet.sizes.font
+    view.resize(1200, round(sheet.height + 2 * font))
+    image = view.grab().toImage()
+    key = product(range(1000, 1190), range(ceil(sheet.height - font), int(sheet.height)))
+    assert sheet.log_columns
+    assert {image.pixelColor(*at).name() for at in key} == {QColor(LIGHT.surface).name()}
 
 
 def test_the_text_follows_the_text_size(view: DiagramView, monkeypatch: pytest.MonkeyPatch) -> None:

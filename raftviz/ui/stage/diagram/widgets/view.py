@@ -434,9 +434,10 @@ class DiagramView(QWidget):
             0, top, self.width() - margin, min((len(lines) + 0.4) * line.h, self.height() - top)
         )
         if sheet and sheet.panels and sheet.height > top:
-            # No part of a lane may appear below the row.
+            # No part of a lane may appear below the row, and no part of the key above it.
+            end = min(top, _lanes_end(sheet) - self._offset.y())
             yield Figure(
-                rounded(Box(0, top, self.width(), self.height() - top), 0), fill=theme.surface
+                rounded(Box(0, end, self.width(), self.height() - end), 0), fill=theme.surface
             )
         yield Figure(rounded(row, 0.4 * font), fill=fill)
         for number, words in enumerate(lines):
