@@ -35,6 +35,8 @@ message: RequestVote S3 -> S2
 
 DECISION = "[A voter](lesson:voter)"
 
+ON_REQUEST = "\n\n  ```{stops} on-request\n  ```\n"
+
 MOMENT = """**A moment**
 
   ```{moment}

@@ -8,7 +8,15 @@ from PySide6.QtWidgets import QApplication
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.teaching.classes.console import Console
 from tests.ui.minimized import minimized
-from tests.ui.teaching.classes.class_window import begin, one_screen, person, press, projected
+from tests.ui.teaching.classes.class_votes import DECISION, ON_REQUEST, ask, finish_search
+from tests.ui.teaching.classes.class_window import (
+    begin,
+    next_stop,
+    one_screen,
+    person,
+    press,
+    projected,
+)
 from tests.ui.teaching.classes.slide_editing import question_dialog, write_question
 from tests.ui.user import Person
 
@@ -82,6 +90,15 @@ def test_the_right_answer_of_a_lesson_is_the_one_that_follows(person: Person) ->
     press(person, "present-next")
     (answer,) = person.window.lessons.run.current.answers.values()
     assert shown == answer_words(answer.question, answer.correct.value)
+
+
+def test_the_teacher_asks_for_a_wrong_answer_on_their_screen(person: Person, tmp_path) -> None:
+    show = ask(person, tmp_path, DECISION + ON_REQUEST)
+    console = present(person)
+    next_stop(person)
+    QTest.mouseClick(console.bar.buttons["wrong-answer"], Qt.MouseButton.LeftButton)
+    finish_search(show)
+    assert show.wrong_answer.player.endings.isVisibleTo(person.window)
 
 
 def test_with_one_screen_the_note_omits_the_answer(person: Person, one_screen: None) -> None:

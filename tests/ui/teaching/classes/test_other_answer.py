@@ -15,6 +15,7 @@ from tests.teaching.classes.decision_slides import deciding
 from tests.ui.teaching.classes.class_votes import (
     DECISION,
     MOMENT,
+    ON_REQUEST,
     ask,
     decide,
     finish_search,
@@ -40,7 +41,6 @@ __all__ = ["one_screen", "person"]
 
 PAGED = "\n\n  ```{stops} other-answer\n  ```\n"
 AT_ONCE = PAGED.replace("other-answer", "other-ending")
-ON_REQUEST = PAGED.replace("other-answer", "on-request")
 
 
 def reveal(person: Person, folder: Path, slide: str) -> SlideShow:
