@@ -24,7 +24,7 @@ from itertools import pairwise
 from pathlib import Path
 
 LIMIT = 17
-"""In reference tasks. This is about 100 ms on a machine that simulates as fast as performance.md says."""
+"""In reference tasks. The guide performance.md says how many milliseconds this is."""
 
 SCREEN = {"screens": [{"name": "laptop", "x": 0, "y": 0, "width": 1366, "height": 768,
                        "logicalDpi": 96, "logicalBaseDpi": 96, "dpr": 1}]}  # fmt: skip
