@@ -90,8 +90,8 @@ def show_home_page() -> MainWindow:
     window.setWindowTitle("raftviz")
     HomePage(window.preferences, window.progress, window.theme).cover(window)
     window.show()
-    patience = QDeadlineTimer(_EXPOSURE_MS)
-    while not (window.windowHandle().isExposed() or patience.hasExpired()):
+    deadline = QDeadlineTimer(_EXPOSURE_MS)
+    while not (window.windowHandle().isExposed() or deadline.hasExpired()):
         QThread.msleep(1)
         QApplication.processEvents(QEventLoop.ProcessEventsFlag.ExcludeUserInputEvents)
     QApplication.processEvents(QEventLoop.ProcessEventsFlag.ExcludeUserInputEvents)
