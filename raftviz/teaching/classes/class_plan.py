@@ -35,9 +35,18 @@ from raftviz.system.text_file import decode_text, warn_if_guessed
 from raftviz.teaching.classes.stop_choices import STOPS
 from raftviz.teaching.lessons.markup.answer_settings import false_backtick_warning
 from raftviz.teaching.lessons.markup.escapes import escaped, escaped_line, one_line, unescaped
-from raftviz.teaching.lessons.markup.markdown import LINKS, references
+from raftviz.teaching.lessons.markup.markdown import LINKS, block_parser, references
 from raftviz.teaching.lessons.model.ids import id_from
-from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
+from raftviz.teaching.lessons.parsing.directive import (
+    Directive,
+    blaming,
+    color_mistakes,
+    contains_fence,
+    directive_mistake,
+    directive_text,
+    markup_mistakes,
+    missing_end,
+)
 from raftviz.teaching.lessons.parsing.outline import FrontMatter
 
 ENDING = ".plan.md"
@@ -46,6 +55,9 @@ MAX_SLIDES = 200
 MAX_POINTS = 999
 FILE, POOL = "file", "pool"
 QUESTIONS = ("predict", "point", "decide")
+RUNS = ("session", "recording")
+MOMENT_DIRECTIVES = ("moment", *QUESTIONS, *RUNS)
+DIRECTIVES = (*MOMENT_DIRECTIVES, "sliders", STOPS, FILE, POOL)
 
 _SLIDE = re.compile(
     r"\s*+(?:(?:[-–—•*+]|\d{1,3}[.)])\s++)?(?=\d)(?:(?P<minutes>\d{1,3})\s+min(?:utes?)?(?:\s*,\s*(?=\d))?)?"
@@ -82,6 +94,8 @@ CASE_NEEDS_LESSON = (
 )
 
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
+_DIRECTIVE_SIGNS = re.compile(r"[{｛]|[`~'\"’‘‚‛´′“”„]{2}")
+"""A note without these signs has no broken directive, so it needs no Markdown parser."""
 _MARKUP_IN_LINK = r"[\[\]]|\((?=lesson:)"
 _MARKUP_IN_BOLD = r"\*(?=\*|$)|(?<=\])\(|\((?=lesson:)"
 _FALSE_LINK = rf"(?<=\])(?::|\((?!(?:{'|'.join(LINKS)}|https):))|<(?=\S+>)"
@@ -121,6 +135,8 @@ class Slide:
     """The teacher's choice of stops, and their sentences. ``stop_choices.py`` reads it."""
     mistakes: tuple[ScriptError, ...] = ()
     """The lines that probably do not have the effect that the teacher wants. The check reports them."""
+    markup_mistakes: tuple[ScriptError, ...] = ()
+    """Broken directives and color codes. They fail the check, and explain the slide's other errors."""
     has_bullet: bool = True
     """Whether the slide begins with a bullet at the margin. Earlier releases read other slides as notes."""
     pool: Directive | None = None
@@ -133,7 +149,7 @@ class Slide:
     Plans of earlier releases can contain any other form, which they showed as text.
     """
     warnings: tuple[ScriptError, ...] = ()
-    """The pictures, lessons and explanations that have remained plain text. They do not fail the check."""
+    """What has remained plain text, such as pictures. Of these, only ``markup_mistakes`` fail the check."""
     note_source: str = ""
     """The note as it stands in ``source``, with its escapes."""
 
@@ -190,9 +206,10 @@ class Slide:
 
 
 def _note_line(line: str) -> str:
-    """Return a line of a note for the file, where it must not look like a slide."""
+    """Return a line of a note for the file, where it must not look like a slide or a directive."""
     is_like_slide = _SLIDE.match(line) or (_LIST_MARK.match(line) and _AMOUNT.search(line))
-    return escaped_line(line, f"^.|{_FALSE_LINK}" if is_like_slide else _FALSE_LINK)
+    is_markup = is_like_slide or directive_mistake(line, DIRECTIVES)
+    return escaped_line(line, f"^.|{_FALSE_LINK}" if is_markup else _FALSE_LINK)
 
 
 def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | None:
@@ -252,6 +269,11 @@ class ClassPlan:
 def read_plan(data: bytes) -> ClassPlan:
     """Read a class plan from the bytes of its file. Raises ScriptError."""
     lines = decode_text(data, MAX_SIZE, "class plan").splitlines()
+    with blaming(color_mistakes(lines)):
+        return _plan(lines)
+
+
+def _plan(lines: Sequence[str]) -> ClassPlan:
     head = FrontMatter(lines, ("id", "form"))
     if not _ID.fullmatch(own_id := head.words("id", "")):
         raise head.error("“id” must be one word of at most 80 letters, digits and hyphens", "id")
@@ -378,11 +400,25 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     slide = attrs.evolve(
         slide, title=unescaped(slide.title), note=unescaped(note), note_source=note
     )
-    warnings = tuple(_unshown_links("" if picture else title, {line: rest, **notes}, line))
-    warnings += tuple(_false_backticks(directives))
+    unclosed = (block for block in blocks if isinstance(block, ScriptError))
+    broken = *color_mistakes(lines, line), *unclosed, *_broken_directives(notes, line)
+    unshown = _unshown_links("" if picture else title, {line: rest, **notes}, line)
     return attrs.evolve(
-        slide, mistakes=mistakes, has_bullet=has_bullet, pool=pool, warnings=warnings
+        slide,
+        mistakes=mistakes,
+        markup_mistakes=broken,
+        has_bullet=has_bullet,
+        pool=pool,
+        warnings=(*broken, *unshown, *_false_backticks(directives)),
     )
+
+
+def _broken_directives(notes: Mapping[int, str], after: int) -> Iterator[ScriptError]:
+    """Yield an error for each line of a note that is probably meant as a directive."""
+    numbers = range(after + 1, max(notes, default=0) + 1)
+    text = "\n".join(notes.get(number, "").strip() for number in numbers)
+    if _DIRECTIVE_SIGNS.search(text):
+        yield from markup_mistakes(block_parser().parse(text), after, DIRECTIVES, is_note=True)
 
 
 def _picture_link(text: str) -> re.Match[str] | None:
@@ -444,6 +480,8 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
         kind = "question" if directive.name in QUESTIONS else f"“{{{directive.name}}}”"
         if directive.name == FILE:
             continue
+        if directive.rest and directive.name in ("moment", *RUNS):
+            yield directive.error(directive.unused_rest)
         if kind in seen:
             yield directive.error(
                 f"this part already has a {kind} in line {seen[kind]}; begin another part"
@@ -457,11 +495,15 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
         seen[kind] = directive.line
 
 
-def _blocks(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str] | Directive]:
-    """Yield the numbered lines of a note, and the directives between them."""
+def _blocks(
+    lines: Iterable[tuple[int, str]],
+) -> Iterator[tuple[int, str] | Directive | ScriptError]:
+    """Yield the numbered lines of a note, the directives between them, and an error for each unclosed one."""
     directive, indent = None, 0
     for number, line in lines:
         if directive is not None and plain(line).strip() == "```":
+            if contains_fence("\n".join(map(str.strip, directive.lines))):
+                yield missing_end(directive.line)
             directive = None
         elif directive is not None:
             directive.lines.append(line[:indent].lstrip() + line[indent:])
@@ -470,3 +512,5 @@ def _blocks(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str] | Dire
             yield directive
         else:
             yield number, line
+    if directive is not None:
+        yield missing_end(directive.line)

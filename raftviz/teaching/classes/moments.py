@@ -36,7 +36,12 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import CASE_NEEDS_LESSON, QUESTIONS
+from raftviz.teaching.classes.class_plan import (
+    CASE_NEEDS_LESSON,
+    MOMENT_DIRECTIVES,
+    QUESTIONS,
+    RUNS,
+)
 from raftviz.teaching.classes.moment_decisions import predicted_decision
 from raftviz.teaching.classes.stop_choices import stop_name
 from raftviz.teaching.classes.story_steps import STEP_NAME
@@ -75,7 +80,6 @@ SETTINGS = (
     *DIAGRAM_SETTINGS,
     "diagram_at",
 )
-RUNS = ("session", "recording")
 
 SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
 """The values of the setting ``play``, with their speeds. None is the automatic speed."""
@@ -128,16 +132,19 @@ def question_in(directives: Sequence[Directive]) -> Directive | None:
     )
 
 
-def parse_slide_question(directive: Directive, servers: int) -> Question:
-    """Parse the result of ``question_in``. Raises ScriptError."""
+def parse_slide_question(
+    directive: Directive, servers: int, links: dict[tuple[str, str], int] | None = None
+) -> Question:
+    """Parse the result of ``question_in``, and add probable mistakes to ``links``. Raises ScriptError."""
+    links = {} if links is None else links
     if directive.name == "decide":
-        question: Question = parse_decision(directive, servers, {}, Counter())
+        question: Question = parse_decision(directive, servers, links, Counter())
     elif not directive.rest:
         raise directive.error(f"after “{{{directive.name}}}”, add the text of the question")
     elif directive.name == "point":
-        question = parse_point(directive, servers, {})
+        question = parse_point(directive, servers, links)
     else:
-        question = parse_question(directive, servers, (), "", {})
+        question = parse_question(directive, servers, (), "", links)
     return attrs.evolve(
         question, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
     )
@@ -219,8 +226,8 @@ def _check_names(directives: Sequence[Directive]) -> None:
     for directive in directives:
         if directive.name == "case":
             raise directive.error(CASE_NEEDS_LESSON)
-        if directive.name not in (known := ("moment", *QUESTIONS, *RUNS)):
-            raise directive.unknown("directive", directive.name, known)
+        if directive.name not in MOMENT_DIRECTIVES:
+            raise directive.unknown("directive", directive.name, MOMENT_DIRECTIVES)
 
 
 def _diagram(session: Session, moment: Directive, start: Cursor) -> MomentDiagram | None:

@@ -4,9 +4,10 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from raftviz.core.sim.settings import MAX_SERVERS
+from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide, lesson_directive, read_plan, read_plan_bytes
-from raftviz.teaching.classes.moments import reading_moment
+from raftviz.teaching.classes.moments import parse_slide_question, question_in, reading_moment
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slide_pictures import SlidePicture
 from raftviz.teaching.classes.slider_stops import sliders_of
@@ -16,6 +17,7 @@ from raftviz.teaching.lessons.authoring.link_checks import check_links
 from raftviz.teaching.lessons.authoring.slider_checks import check_sliders
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonSource, UnreadableLessonError
+from raftviz.teaching.lessons.parsing.directive import color_mistakes
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
 
 
@@ -37,24 +39,37 @@ def check_lesson_or_plan(source: LessonSource, names: set[str], runs: int = 0) -
 def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> list[LessonFault]:
     """Return the errors in a class plan that is in ``folder``. Links may lead only to the lessons in ``lessons``."""
     try:
-        parts = read_plan(data).slides
+        plan = read_plan(data)
     except ScriptError as error:
         return [LessonFault(error.line, error.message)]
+    # The other errors of a slide with broken markup are probably only effects of it.
+    parts = [part for part in plan.slides if not part.markup_mistakes]
     links = {link: part.line for part in reversed(parts) for link in part.links}
     faults = [*check_links(links, lessons, MAX_SERVERS)]
+    broken = [*color_mistakes(plan.head.splitlines())]
+    broken += (mistake for part in plan.slides for mistake in part.markup_mistakes)
+    faults += (LessonFault(mistake.line, mistake.message) for mistake in broken)
     for part in parts:
         faults += (LessonFault(mistake.line, mistake.message) for mistake in part.mistakes)
         is_moment = part.directives and not lesson_directive(part.directives, part.lesson_name)
         try:
             if sliders := sliders_of(part):
                 faults += check_sliders(read_sliders(sliders), sliders.line)
-                continue
-            for _ in reading_moment(part.directives, folder) if is_moment else ():
-                pass
+            elif is_moment:
+                moment = result_of(reading_moment(part.directives, folder))
+                faults += _question_mistakes(part, moment.session.history.most_servers)
         except ScriptError as error:
             faults.append(LessonFault(error.line, error.message))
     faults += _unreadable_pictures((part for part in parts if part.needs_picture), folder)
     return sorted(faults, key=lambda fault: fault.line)
+
+
+def _question_mistakes(slide: Slide, servers: int) -> list[LessonFault]:
+    """Return the probable mistakes in the question of a slide. Raises ScriptError."""
+    found: dict[tuple[str, str], int] = {}
+    if question := question_in(slide.directives):
+        parse_slide_question(question, servers, found)
+    return [LessonFault(line, text) for (kind, text), line in found.items() if kind == "mistake"]
 
 
 def picture_warnings(path: Path) -> Iterator[LessonFault]:

@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 
 
@@ -71,12 +72,13 @@ def preparing(
     if not slide.lesson and not slide.directives:
         return None
     try:
-        if slide.lesson or sliders_of(slide):
-            prepared = yield from preparing_lesson(
-                slide, [*filter(None, [folder]), *lesson_folders]
-            )
-        else:
-            prepared = prepare_moment(slide, (yield from reading_moment(slide.directives, folder)))
+        with blaming(slide.markup_mistakes):
+            if slide.lesson or sliders_of(slide):
+                folders = [*filter(None, [folder]), *lesson_folders]
+                prepared = yield from preparing_lesson(slide, folders)
+            else:
+                moment = yield from reading_moment(slide.directives, folder)
+                prepared = prepare_moment(slide, moment)
     except ScriptError as error:
         raise SlideError(str(error) if slide.source else error.message) from error
     except LessonNotFoundError as error:

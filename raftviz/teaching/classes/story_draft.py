@@ -26,7 +26,7 @@ from raftviz.core.sim.units import instant_text
 from raftviz.files.session_writer import UnwritableError
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes import moments
-from raftviz.teaching.classes.class_plan import QUESTIONS, Slide
+from raftviz.teaching.classes.class_plan import QUESTIONS, RUNS, Slide
 from raftviz.teaching.classes.lesson_copies import can_take_lesson, with_lesson
 from raftviz.teaching.classes.moment_decisions import decisions_between
 from raftviz.teaching.classes.moment_stops import ADDED_STOPS, bookmark_stops
@@ -268,7 +268,7 @@ class StoryDraft:
         is_branched = run.compared is not None or not all(mark.is_on(run.branch) for mark in marks)
         if is_branched or run.history.hidden_variants or not end.network.is_whiteboard:
             return None
-        others = (other for other in slide.directives if other.name not in moments.RUNS)
+        others = (other for other in slide.directives if other.name not in RUNS)
         slide = attrs.evolve(slide, directives=(*others, moves_directive(run)))
         if all(mark.count <= end.count for mark in marks):
             slide = _with_settings(slide, {"to": ""})
@@ -500,7 +500,7 @@ def _embedding(
         runs = yield from moments.run_directives(run, since_us)
     except (UnwritableError, OSError) as error:
         raise SlideError(str(error)) from error
-    others = (other for other in slide.directives if other.name not in moments.RUNS)
+    others = (other for other in slide.directives if other.name not in RUNS)
     slide = attrs.evolve(slide, directives=(*others, *runs))
     return _with_settings(slide, {"scenario": "", "at": "", "event": "", **settings})
 

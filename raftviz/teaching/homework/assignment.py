@@ -39,6 +39,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
     selection_of,
 )
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.parsing.editions import (
     EXPLANATION,
     OWN_LESSON,
@@ -291,7 +292,8 @@ def read_assignment(data: bytes, *, is_strict: bool = False) -> Assignment:
     homework = (slide for slide in plan.slides if slide.points)
     for slide in sorted(homework, key=lambda slide: not slide.has_bullet):
         try:
-            item = _checked_item(slide, plan, items, lessons)
+            with blaming(slide.markup_mistakes):
+                item = _checked_item(slide, plan, items, lessons)
         except ScriptError:
             if is_strict or slide.has_bullet or not items:
                 raise

@@ -50,6 +50,7 @@ def parse_case(
     reasons = [at for at, line in enumerate(directive.lines) if _REASON.match(line.strip())]
     if len(reasons) > 1:
         raise directive.error(SECOND_REASON, reasons[0])
+    directive.check_colon("rules")
     parser = QuestionParser(with_hyphens(directive), servers, links, _SETTINGS)
     if not FEWEST_MOVES <= len(parser.options) <= MOST_MOVES:
         raise directive.error(

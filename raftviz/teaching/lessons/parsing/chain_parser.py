@@ -10,19 +10,25 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 
 MOST_LEADERS = 6
 
-_LEADER = re.compile(r"(has|lacks)\s+([^\s:][^:]*):?(.*)")
+_LEADER = re.compile(r"(has|lacks)\s+([^\s:：][^:：]*)([:：]?)(.*)", re.IGNORECASE)
+_NAME_AND_NOTE = re.compile(r"(?:[A-Z]?[0-9]+|[B-Z]|\S+\s+\S+)\s+\S")
+"""Words that are probably more than a name, such as “1 commits” and “leader U wins”."""
 _TERM = re.compile(r"[0-9]{1,9}")
 
 
-def read_chain(directive: Directive) -> ViewDirective:
-    """Return the block that shows the chain of a directive. Raises ScriptError."""
+def read_chain(directive: Directive, links: dict[tuple[str, str], int]) -> ViewDirective:
+    """Return the block that shows a chain, and add probable mistakes to ``links``. Raises ScriptError."""
     leaders, sentences = [], []
     other_lines = [""] * len(directive.lines)
     for at, line in enumerate(map(str.strip, directive.lines)):
         if match := _LEADER.fullmatch(line):
-            verb, name, note = map(str.strip, match.groups())
+            verb, name, colon, note = map(str.strip, match.groups())
+            if not colon and _NAME_AND_NOTE.match(name):
+                sentence = f"“{name}” becomes the name of a leader; add a colon after the name, as in “has 2: commits it”"
+                links.setdefault(("mistake", sentence), directive.line_at(at))
             term = int(name) if _TERM.fullmatch(name) else 0
-            leaders.append(ChainLeader(f"term {term}" if term else name, term, verb == "has", note))
+            has_entry = verb.lower() == "has"
+            leaders.append(ChainLeader(f"term {term}" if term else name, term, has_entry, note))
         elif line.startswith("- "):
             sentences.append(line[2:])
         else:

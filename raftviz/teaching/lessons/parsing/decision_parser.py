@@ -28,7 +28,8 @@ def parse_decision(
 
     ``ids`` counts the ids of the lesson's earlier decisions, because several can have the same words.
     """
-    settings = question_settings(directive, _SETTINGS)
+    directive.check_colon("message")
+    settings = question_settings(directive, _SETTINGS, links)
     if "message" not in settings:
         raise directive.error("“{decide}” needs a line such as “message: RequestVote S5 -> S3”")
     message = _message(directive, *settings["message"], servers)

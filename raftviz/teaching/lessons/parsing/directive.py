@@ -1,12 +1,13 @@
 """The directives of a lesson file: code blocks with a word in braces in their first line.
 
-This module also finds parts of a lesson that are probably meant as directives or headings, but that
-Markdown reads as text. Students would not see the task in such a part, or would see the text of a hint at
-once.
+This module also finds parts of a lesson or a class plan that are probably meant as directives or headings, but
+that Markdown reads as text. Students would not see the task in such a part, or would see the text of a hint at
+once. Such a *mistake* fails the check, but the file still opens, because stored homework can contain it.
 """
 
 import re
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
 
 import attrs
 from markdown_it.token import Token
@@ -20,6 +21,11 @@ from raftviz.teaching.lessons.markup.window_marks import in_window, outside_wind
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
 _SETTING = re.compile(r"(\w+)\s*[:：]\s*(.*)")
 
+MISSING_COLON = "add a colon after “{}”"
+COLOR_CODES = (
+    "this line contains invisible color codes of a terminal; delete the line, and type it again"
+)
+
 
 @attrs.define
 class Directive:
@@ -29,8 +35,6 @@ class Directive:
     rest: str
     lines: list[str]
     line: int
-    missing_end: str = ""
-    """If the closing fence seems to be missing, a sentence that says so."""
 
     @property
     def text(self) -> str:
@@ -87,6 +91,8 @@ class Directive:
                 continue
             match = _SETTING.fullmatch(line.strip())
             key = keyword(match[1]) if match else ""
+            if not match and (word := _first_word(line)) in known:
+                raise self.error(MISSING_COLON.format(word), at)
             if not match or key not in known:
                 word = match[1] if match else line.strip()
                 message = f"unknown setting “{word}” in “{{{self.name}}}”"
@@ -98,6 +104,20 @@ class Directive:
             values[key] = (value.strip(), at)
         return values
 
+    def check_colon(self, *keys: str) -> None:
+        """Raise ScriptError if no line sets one of these keys, but a line begins with one."""
+        lines = {at: line for at, line in enumerate(self.lines) if _first_word(line) in keys}
+        if lines and not any(_SETTING.match(keyword(line)) for line in lines.values()):
+            at = min(lines)
+            raise self.error(MISSING_COLON.format(_first_word(lines[at])), at)
+
+    @property
+    def unused_rest(self) -> str:
+        """For a directive that does not read its first line, a sentence about the text in this line."""
+        return self.rest and (
+            f"“{self.rest}” has no effect after “{{{self.name}}}”; move it to a line of its own"
+        )
+
     def is_yes(self, values: dict[str, tuple[str, int]], key: str, default: str) -> bool:
         """Return whether a setting is ``yes``. Raises ScriptError if the setting is not ``yes`` or ``no``.
 
@@ -108,6 +128,10 @@ class Directive:
         if not is_yes and keyword(word) not in ("no", "false", "off"):
             raise self.error(f"“{key}” must be yes or no", at)
         return is_yes
+
+
+def _first_word(line: str) -> str:
+    return re.split(r"[\s:]", keyword(line), maxsplit=1)[0]
 
 
 def directive_text(name: str, lines: Iterable[str], rest: str = "") -> str:
@@ -126,24 +150,28 @@ def read_directive(block: Token, first: int) -> Directive | None:
             message = "write a directive like this: ```{until} A task for the student"
             raise ScriptError(message, first + 1, 1)
         return None
+    return Directive(keyword(match[1]), match[2].strip(), block.content.splitlines(), first + 1)
+
+
+def missing_end(line: int) -> ScriptError:
+    """Return the error for a code block that begins in this line and has no closing fence."""
+    message = f"the closing fence of line {line} is missing; end this block with a line that contains only ```"
+    return ScriptError(message, line, 1)
+
+
+def _is_unclosed(block: Token) -> bool:
+    """Return whether a code block lacks its closing fence. The end of a list or a quote also closes it."""
     assert block.map is not None  # only parts of a line have no map
     begin, end = block.map
-    lines = block.content.splitlines()
-    is_closed = end - begin - 2 == len(lines) and not seems_unclosed(block)
-    problem = "" if is_closed else missing_end(first + 1)
-    return Directive(keyword(match[1]), match[2].strip(), lines, first + 1, problem)
+    has_last_line = block.level > 0 or end - begin - 2 == len(block.content.splitlines())
+    return not has_last_line or contains_fence(block.content, block.markup)
 
 
-def missing_end(line: int) -> str:
-    """Return the error message for a code block that begins in this line and has no closing fence."""
-    return f"the closing fence of line {line} is missing; end this block with a line that contains only ```"
-
-
-def seems_unclosed(block: Token) -> bool:
+def contains_fence(contents: str, opening: str = "```") -> bool:
     """Return whether a code block contains the first line of the next block, or a fence of quotation marks."""
-    fence = re.escape(block.markup)
+    fence = re.escape(opening)
     next_line = rf"^ {{0,3}}(?:{fence}(?!.*{fence}).*\w|[’‘‚‛´′“”„]{{3,}}\s*$)"
-    return bool(re.search(next_line, block.content, re.MULTILINE))
+    return bool(re.search(next_line, contents, re.MULTILINE))
 
 
 _QUOTE_MARKS = "['’‘‚‛´′\"“”„]"
@@ -172,42 +200,66 @@ def heading_mistake(line: str) -> str:
     return f"“{line.strip()}” is not a heading; {right}"
 
 
+def directive_mistake(line: str, directives: Iterable[str]) -> str:
+    """If a line of text is probably meant to begin or end one of the directives, say how to write it."""
+    name = "|".join(directives)
+    word = rf"[\[({{｛]\s*([\w-]+)\s*[\])}}｝]|[{{｛]?({name})(?![\w.-])"
+    pattern = rf"\s*(?:{_FENCE}\s*(?:{word})|[{{｛]\s*({name})\s*[}}｝])"
+    if found := re.match(pattern, line, re.IGNORECASE):
+        right = f"```{{{next(filter(None, reversed(found.groups()))).lower()}}}"
+        return f"“{line.strip()}” is not a directive; write {right} at the beginning of a line"
+    return f"“{line.strip()}” must be three backticks: ```" if _BROKEN_END.fullmatch(line) else ""
+
+
 def markup_mistakes(
-    blocks: Iterable[Token], after: int, directives: Iterable[str]
-) -> Iterator[tuple[str, int]]:
-    """Yield a sentence about each broken directive or heading, and its line number.
+    blocks: Iterable[Token], after: int, directives: Collection[str], *, is_note: bool = False
+) -> Iterator[ScriptError]:
+    """Yield an error for each broken directive or heading.
 
     The blocks begin after the line ``after``. ``directives`` are the names of all directives.
+    In the note of a slide, no block is a directive, headings do not matter, and code ends with the slide.
     """
-    name = "|".join(directives)
-    word = rf"[\[({{｛]\s*([\w-]+)\s*[\])}}｝]|({name})(?![\w.-])"
-    fenced = re.compile(rf"\s*{_FENCE}\s*(?:{word})", re.IGNORECASE)
-    without_fence = re.compile(rf"\s*[{{｛]\s*({name})\s*[}}｝]", re.IGNORECASE)
     for block in blocks:
         if block.map is None or block.type not in ("inline", "code_block", "fence"):
             continue
         first, lines = after + block.map[0] + 1, block.content.split("\n")
         if block.type == "fence":
-            if seems_unclosed(block):
-                yield missing_end(first), first
+            can_stay_open = is_note and not (
+                block.markup == "```" and contains_fence(block.content)
+            )
+            if _is_unclosed(block) and not can_stay_open:
+                yield missing_end(first)
             if block.info.strip():
-                is_directive = not block.level and block.info.strip().startswith("{")
+                is_directive = not (block.level or is_note) and block.info.strip().startswith("{")
                 lines = [] if is_directive else [block.markup + block.info]
             else:
-                first, lines = first + 1, list(filter(without_fence.match, lines[:1]))
+                first += 1
+                lines = lines[:1] if lines[0].lstrip().startswith(("{", "｛")) else []
         # In indented code with several lines, “#” probably begins a comment.
-        can_be_heading = block.type == "inline" or (
-            block.type == "code_block" and "\n" not in block.content.strip()
+        can_be_heading = not is_note and (
+            block.type == "inline"
+            or (block.type == "code_block" and "\n" not in block.content.strip())
         )
         for at, line in enumerate(lines, first):
-            if found := fenced.match(line) or without_fence.match(line):
-                name = next(filter(None, reversed(found.groups()))).lower()
-                right = f"```{{{name}}}"
-                yield (
-                    f"“{line.strip()}” is not a directive; write {right} at the beginning of a line",
-                    at,
-                )
-            elif _BROKEN_END.fullmatch(line):
-                yield f"“{line.strip()}” must be three backticks: ```", at
-            elif can_be_heading and (mistake := heading_mistake(line)):
-                yield mistake, at
+            if mistake := directive_mistake(line, directives) or (
+                heading_mistake(line) if can_be_heading else ""
+            ):
+                yield ScriptError(mistake, at, 1)
+
+
+def color_mistakes(lines: Iterable[str], first: int = 1) -> Iterator[ScriptError]:
+    """Yield an error for each line with a terminal's codes, which hide a heading, a slide or a directive."""
+    for number, line in enumerate(lines, first):
+        if "\x1b" in line:
+            yield ScriptError(COLOR_CODES, number, 1)
+
+
+@contextmanager
+def blaming(mistakes: Iterable[ScriptError]) -> Iterator[None]:
+    """Replace a ScriptError by the first mistake in the markup, because the error is probably its effect."""
+    try:
+        yield
+    except ScriptError as error:
+        for mistake in mistakes:
+            raise ScriptError(mistake.message, mistake.line, 1) from error
+        raise

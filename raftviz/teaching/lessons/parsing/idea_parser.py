@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.parsing.drawn_bug import without_name
 
 MOST_SCENES = 8
 
+_KEYS = ("from", "ending", "check")
 _SETTING = re.compile(r"\w+\s*[:：]")
 
 
@@ -27,8 +28,10 @@ def read_idea(directive: Directive, lesson: ScenarioDraft) -> WrongIdea:
     if POINTER.search(directive.text):
         raise directive.error("“{idea}” cannot contain a link; write plain text")
     lines = [list_item(line.strip()) for line in directive.lines]
+    for key in _KEYS:
+        directive.check_colon(key)
     own = attrs.evolve(directive, lines=[line if _SETTING.match(line) else "" for line in lines])
-    settings = own.settings({"from", "ending", "check"})
+    settings = own.settings(_KEYS)
     if not all(settings.get(key, ("", 0))[0] for key in ("ending", "check")):
         raise directive.error("“{idea}” needs the lines “ending: SENTENCE” and “check: CONDITION”")
     lines = ["" if _SETTING.match(line) else line for line in lines]

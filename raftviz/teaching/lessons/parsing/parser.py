@@ -70,6 +70,8 @@ from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.diagram_settings import DIAGRAM_SETTINGS, read_diagram
 from raftviz.teaching.lessons.parsing.directive import (
     Directive,
+    blaming,
+    color_mistakes,
     heading_mistake,
     markup_mistakes,
     read_directive,
@@ -133,6 +135,15 @@ def read_lesson(
     If students must find one of several bugs, the number ``draw`` determines which one. Raises ScriptError
     if the lesson has an error.
     """
+    mistakes = [*color_mistakes(text.splitlines())]
+    with blaming(mistakes):
+        return _read_lesson(text, name, folder, seed, draw, mistakes)
+
+
+def _read_lesson(
+    text: str, name: str, folder: str, seed: int | None, draw: int, mistakes: list[ScriptError]
+) -> Lesson:
+    """Read a lesson, and add the mistakes in its markup to ``mistakes``."""
     lines = _split_lines(text)
     head, hidden = FrontMatter(lines), ""
     candidates = read_candidates(head)
@@ -140,7 +151,7 @@ def read_lesson(
         hidden = candidates[draw % len(candidates)]
         lines = [with_drawn_name(line, hidden) for line in lines]
         head = FrontMatter(lines)
-    reader = _LessonReader(lines, candidates, hidden)
+    reader = _LessonReader(lines, candidates, hidden, mistakes)
     settings, start = reader.start(head, seed)
     steps = tuple(reader.steps(head.end, _details_of(head)))
     if len(steps) > MAX_STEPS:
@@ -196,6 +207,7 @@ class _LessonReader:
     lines: list[str]
     candidates: tuple[str, ...]
     hidden_variant: str
+    markup_mistakes: list[ScriptError]
     draft: ScenarioDraft = attrs.field(factory=ScenarioDraft)
     """The statements so far. Later statements can use their bookmarks and their names of servers."""
     links: dict[tuple[str, str], int] = attrs.field(factory=dict)
@@ -258,8 +270,9 @@ class _LessonReader:
                 line = first + definition["map"][0]
                 sentence = f"Markdown hides the line “{self.lines[line].strip()}”; write “\\” before its “[”"
                 self.add_mistake(sentence, line + 1)
-        for sentence, line in markup_mistakes(tokens, first, _DIRECTIVES):
-            self.add_mistake(sentence, line)
+        self.markup_mistakes += markup_mistakes(tokens, first, _DIRECTIVES)
+        for mistake in self.markup_mistakes:
+            self.add_mistake(mistake.message, mistake.line)
         parts = [at for at, token in enumerate(tokens) if not token.level and token.nesting >= 0]
         headings = [number for number, at in enumerate(parts) if tokens[at].tag == "h1"]
         if parts and headings[:1] != [0]:
@@ -350,19 +363,13 @@ class _LessonReader:
             message = f"unknown directive “{{{directive.name}}}”"
             raise directive.error(message + did_you_mean(directive.name, _DIRECTIVES))
         make, rest, text = _DIRECTIVES[directive.name]
-        try:
-            if rest and not directive.rest:
-                raise directive.error(f"after “{{{directive.name}}}”, add {rest}")
-            if text and not directive.text.strip():
-                raise directive.error(f"“{{{directive.name}}}” needs {text}")
-            block = make(self, directive)
-        except ScriptError:
-            if directive.missing_end:
-                raise directive.error(directive.missing_end) from None
-            raise
+        if rest and not directive.rest:
+            raise directive.error(f"after “{{{directive.name}}}”, add {rest}")
+        if text and not directive.text.strip():
+            raise directive.error(f"“{{{directive.name}}}” needs {text}")
+        block = make(self, directive)
         if directive.rest and directive.name in ("solution", "watch", "bugfix"):
-            sentence = f"“{directive.rest}” has no effect after “{{{directive.name}}}”; move it to a line of its own"
-            self.add_mistake(sentence, directive.line)
+            self.add_mistake(directive.unused_rest, directive.line)
         if not isinstance(block, Task | PlayedAction | Question):
             return block
         self._check_marks(f"{in_window(directive.rest)}\n{directive.text}", directive.line)
@@ -457,7 +464,7 @@ class _LessonReader:
         return self._text(ProofGoal, directive.whole_text, directive.line)
 
     def chain(self, directive: Directive) -> Block:
-        return read_chain(directive)
+        return read_chain(directive, self.links)
 
     def proof(self, directive: Directive) -> Block:
         if not directive.whole_text:

@@ -45,6 +45,8 @@ def parse_point(
     directive: Directive, servers: int, links: dict[tuple[str, str], int]
 ) -> PointQuestion:
     """Parse a question that students answer on the stage, and add its link to ``links``. Raises ScriptError."""
+    directive.check_colon(*_FORMS)
+    directive.check_colon("where")
     parser = QuestionParser(directive, servers, links, _SETTINGS)
     settings = parser.settings
     if parser.options:

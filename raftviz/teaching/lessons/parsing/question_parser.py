@@ -35,7 +35,7 @@ from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.parsing.bug_questions import code_options, rule_options
-from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.parsing.directive import MISSING_COLON, Directive
 from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
 
 DEFAULT_WITHIN_US = 2 * US_PER_S
@@ -64,6 +64,11 @@ _SETTING_START = re.compile(
     re.IGNORECASE,
 )
 """The beginning of a setting. ``bare`` is the name of a setting without its colon."""
+_SHORT_SETTING = re.compile(
+    r"(you)\s+s\d+|(guess)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
+)
+"""The other optional settings without their colons. Earlier releases accept them as a continued text."""
+_COLON_OR_INDENT = f"{MISSING_COLON}; or, if this line continues the previous one, indent it"
 _AFTER_LOSS = "the message after the lost one"
 _RECEIVES = re.compile(r"(S\d+|leader) receives (\w+)")
 _WRONG_MARK = re.compile(r"\[[^\]]{,3}\]|\(.?\)")
@@ -94,9 +99,11 @@ def parse_question(
     return parser.question()
 
 
-def question_settings(directive: Directive, known: Collection[str]) -> dict[str, tuple[str, int]]:
+def question_settings(
+    directive: Directive, known: Collection[str], links: dict[tuple[str, str], int]
+) -> dict[str, tuple[str, int]]:
     """Return the settings of a question that lists no answers. A setting can have several lines."""
-    return attrs.evolve(directive, lines=_joined_lines(directive)).settings(known)
+    return attrs.evolve(directive, lines=_joined_lines(directive, known, links)).settings(known)
 
 
 def within_us(directive: Directive, settings: Mapping[str, tuple[str, int]]) -> int:
@@ -121,10 +128,13 @@ def with_hyphens(directive: Directive) -> Directive:
     return attrs.evolve(directive, lines=[_ITEM_NUMBER.sub("-", line) for line in directive.lines])
 
 
-def _joined_lines(directive: Directive) -> list[str]:
+def _joined_lines(
+    directive: Directive, known: Collection[str], links: dict[tuple[str, str], int]
+) -> list[str]:
     """Return the lines of the question. If an answer or a setting has several lines, join them.
 
-    An empty line replaces each line that is joined with the previous one.
+    An empty line replaces each line that is joined with the previous one. If such a line looks like one of the
+    ``known`` settings, add a mistake to ``links``.
     """
     joined: list[str] = []
     first = None
@@ -132,16 +142,15 @@ def _joined_lines(directive: Directive) -> list[str]:
         item = list_item(line.strip())
         setting = _SETTING_START.match(line)
         if setting and setting["bare"]:
-            message = (
-                f"add a colon after “{setting['bare']}”; or, if this line continues the previous one, "
-                "indent it"
-            )
-            raise directive.error(message, at)
+            raise directive.error(_COLON_OR_INDENT.format(setting["bare"]), at)
         if setting or _OPTION_START.match(item):
             first = at
         elif not item:
             first = None
         elif first is not None and not item.startswith("```"):
+            short = _SHORT_SETTING.fullmatch(line.lower().rstrip())
+            if short and (key := "".join(short.groups(""))) in known:
+                links.setdefault(("mistake", _COLON_OR_INDENT.format(key)), directive.line_at(at))
             joined[first] += f" {item}"
             item = ""
         joined.append(item)
@@ -183,7 +192,7 @@ class QuestionParser:
         self.servers = servers
         self.links = links
         self.ideas = ideas or {}
-        lines = _joined_lines(directive)
+        lines = _joined_lines(directive, known, links)
         self.options = [(at, line) for at, line in enumerate(lines) if _OPTION_START.match(line)]
         """The lines with the possible answers, and their indexes in the directive."""
         others = ["" if _OPTION_START.match(line) else line for line in lines]
