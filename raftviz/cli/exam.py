@@ -105,6 +105,7 @@ def exam(
     if title is None:
         title = opened.title if opened else exams.TITLE
     # Import Qt only in the commands that need it, because the import is slow.
+    from raftviz.ui.base.theme.missing_font import missing_font_message  # noqa: PLC0415
     from raftviz.ui.qapplication import application  # noqa: PLC0415
     from raftviz.ui.teaching.exams.pages import exam_files, local_paper  # noqa: PLC0415
 
@@ -113,6 +114,8 @@ def exam(
     for file, data in exam_files(drawn, out, paper).items():
         with output.writing(attrs.evolve(file, inputs=[saved] if saved else [])) as path:
             write_atomically(path, data)
+    if warning := missing_font_message(title):
+        output.print_warning(warning)
     if omitted:
         output.print_warning(f"no question is about {', '.join(omitted)}; increase --questions")
     output.print_saved(

@@ -372,7 +372,8 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
             file = OutputFile(out, kind, run.files)
         with output.writing(file) as path:
             application(screen=False)
-            write(path, answers=answers)
+            if warning := write(path, answers=answers):
+                output.print_warning(warning)
     except (ScriptError, SlideError) as error:
         output.exit_with_error(
             f"the handout cannot be created, because {lesson} has an error: {error}"

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from raftviz.core.session.session import Session
     from raftviz.teaching.homework.assignment import Assignment
     from raftviz.ui.teaching.share.picture import PictureContents
+    from raftviz.ui.teaching.share.saving import PaintingExport
 
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
@@ -156,7 +157,8 @@ def screenshot(
         shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout, level, plan
     )
     with writing(file) as path:
-        render_screenshot(still, path)
+        if warning := render_screenshot(still, path):
+            click.echo(warning, err=True)
 
 
 @attrs.frozen
@@ -386,10 +388,7 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     if options.stops:
         title, pages = source.stop_pages()
         pages = [page.without_ring for page in pages] if options.logs_only else pages
-        run_with_progress(
-            "Writing",
-            StopsExport(pages, out, THEMES[options.theme], title, options.size or PAGE_SIZE),
-        )
+        _paint(StopsExport(pages, out, THEMES[options.theme], title, options.size or PAGE_SIZE))
         return f"{counted(len(pages), 'page')}, "
     session = source.session()
     if options.at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
@@ -404,9 +403,13 @@ def _write_picture(page: "PictureContents", title: str, options: _ExportOptions,
     from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
 
     painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
-    run_with_progress("Writing", PictureExport(page, out, painter, title))
-    if warning := painter.font_warning(page):
-        click.echo(warning, err=True)
+    _paint(PictureExport(page, out, painter, title))
+
+
+def _paint(export: "PaintingExport") -> None:
+    run_with_progress("Writing", export)
+    if export.font_warning:
+        click.echo(export.font_warning, err=True)
 
 
 def _run(
@@ -444,7 +447,5 @@ def _save_animation(session: "Session", options: _ExportOptions, out: Path) -> s
 
     go_to(session, options.to_ms)
     times = animation_times(session, options.from_ms or 0, session.time_us / 1_000)
-    run_with_progress(
-        "Writing", AnimationExport(session, times, out, THEMES[options.theme], options.size or SIZE)
-    )
+    _paint(AnimationExport(session, times, out, THEMES[options.theme], options.size or SIZE))
     return f"{duration_ms(times) / 1_000:.1f} seconds, "

@@ -5,7 +5,7 @@ from pathlib import Path
 import attrs
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QPixmap
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.details import USUAL_DETAILS, Details
@@ -16,12 +16,15 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_with_pictures
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.qapplication import application
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.teaching.share.picture import PicturePainter
 
 HEADLESS_MS = 2_000
 """If a screenshot shows a new cluster, raftviz first simulates the cluster for this time in ms."""
@@ -55,8 +58,8 @@ class ScreenshotOptions:
     """The path of a class plan whose slide number ``step`` has no cluster, and covers the session."""
 
 
-def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
-    """Save a screenshot as a PNG file.
+def render_screenshot(options: ScreenshotOptions, out: Path) -> str:
+    """Save a screenshot as a PNG file. Return a warning if a font is missing.
 
     Raises OSError or UnreadableError.
     """
@@ -67,10 +70,18 @@ def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
         _lay_out(window, options)
         window.controller.set_level(options.level)
         window.controller.refresh()
+        warning = _font_warning(window)
     except BaseException:
         dispose(window)
         raise
     save(window, out)
+    return warning
+
+
+def _font_warning(window: MainWindow) -> str:
+    labels = (label.text() for label in window.findChildren(QLabel) if label.isVisibleTo(window))
+    page = shown_page(window.controller.session)
+    return missing_font_message("".join(labels)) or PicturePainter(LIGHT).font_warning(page)
 
 
 def _session(options: ScreenshotOptions) -> MainWindow:

@@ -437,7 +437,6 @@ def play(seed: int, actions: int, folder: Path) -> int:
 
     QFileDialog.getOpenFileName = chosen
     QDesktopServices.openUrl = lambda *_: True  # noqa: TID251
-    QFileDialog.getSaveFileName = lambda *_, **__: (str(folder / "saved.png"), "")
 
     def warned(kind: QtMsgType, _: QMessageLogContext, text: str) -> None:
         if not any(silent in text for silent in SILENT):

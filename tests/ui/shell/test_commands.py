@@ -48,8 +48,7 @@ def fresh(
 
     The windows are not shown, because Qt would then create the visible panels.
     """
-    for ask in ("getSaveFileName", "getOpenFileName"):
-        monkeypatch.setattr(QFileDialog, ask, lambda *_: ("", ""))
+    monkeypatch.setattr(QFileDialog, "getOpenFileName", lambda *_: ("", ""))
     monkeypatch.setattr(BackgroundJob, "begin", lambda *_: None)
     monkeypatch.setattr("raftviz.core.session.event_search.MAX_NEW_EVENTS", 400)
     made: list[MainWindow] = []

@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-from PySide6.QtWidgets import QFileDialog
-
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import RecentMenu
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -28,12 +26,11 @@ def _can_be_copied(context: AppContext) -> bool:
 
 def _save_picture(context: AppContext) -> None:
     """Ask for a file name, and save a screenshot of the window."""
-    window = context.window
-    name, _ = QFileDialog.getSaveFileName(window, "Save screenshot", "raftviz.png", "PNG (*.png)")
-    if not name:
-        return
-    path = Path(name).with_suffix(".png")
-    context.save_file(path, lambda: save_png(window.grab(), path))
+
+    def save(path: Path) -> None:
+        context.save_file(path, lambda: save_png(context.window.grab(), path))
+
+    context.ask_for_new_file("Save screenshot", "PNG (*.png)", "raftviz.png", save)
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

@@ -6,6 +6,9 @@ from PySide6.QtCore import QBuffer, QIODevice
 from PySide6.QtGui import QImage, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
+from raftviz.ui.base.qt.pdf_pages import DPI
+
+_INCHES_PER_METER = 1 / 0.0254
 
 
 def save_png(image: QPixmap, path: Path) -> None:
@@ -14,7 +17,11 @@ def save_png(image: QPixmap, path: Path) -> None:
 
 
 def png_bytes(image: QImage) -> bytes:
-    """Return an image in the format PNG. Raises OSError."""
+    """Return an image in the format PNG, with its resolution. Raises OSError."""
+    dots = round(DPI * image.devicePixelRatio() * _INCHES_PER_METER)
+    image = QImage(image)
+    image.setDotsPerMeterX(dots)
+    image.setDotsPerMeterY(dots)
     buffer = QBuffer()
     buffer.open(QIODevice.OpenModeFlag.WriteOnly)
     if not image.save(buffer, "PNG"):  # type: ignore[call-overload]

@@ -3,14 +3,15 @@
 With this module, commands and controllers do not need to import the main window.
 """
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar, overload
 
 import attrs
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
+from PySide6.QtWidgets import QDialog, QMainWindow, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId, panel_for
 from raftviz.ui.base.preferences import Preferences
@@ -20,6 +21,7 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.modes import Modes
 from raftviz.ui.base.widgets.chunked_task import ChunkedTask
 from raftviz.ui.base.widgets.panel import LazyPanel, View
+from raftviz.ui.base.widgets.save_dialog import Save, SaveDialog
 
 Feature = TypeVar("Feature")
 
@@ -75,25 +77,25 @@ class AppContext:
         ).begin()
 
     def ask_for_new_file(
-        self,
-        title: str,
-        kinds: str,
-        name: str,
-        save: Callable[[Path], object],
-        parent: QWidget | None = None,
-    ) -> QFileDialog:
+        self, title: str, kind: str, name: str, save: Save, parent: QWidget | None = None
+    ) -> None:
         """Ask for the name of a new file, and call ``save`` with its path. ``name`` is a suggestion."""
-        folder = self._saved[-1].parent if self._saved else Path.cwd()
-        dialog = QFileDialog(parent or self.window, title, str(folder), kinds)
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setDefaultSuffix(Path(name).suffix.removeprefix("."))
-        dialog.selectFile(name)
-        dialog.fileSelected.connect(lambda chosen: self._saved.append(Path(chosen)))
-        dialog.fileSelected.connect(lambda chosen: save(Path(chosen)))
-        self.open_dialog(dialog)
-        return dialog
+        self.ask_for_file_and_kind(title, {kind: save}, name, parent)
 
-    def save_file(self, path: Path, write: Callable[[], object]) -> None:
+    def ask_for_file_and_kind(
+        self, title: str, kinds: Mapping[str, Save], name: str, parent: QWidget | None = None
+    ) -> None:
+        """Ask for the name and the type of a new file, and call the function of this type."""
+
+        def remember(save: Save, path: Path) -> None:
+            self._saved.append(path)
+            save(path)
+
+        folder = self._saved[-1].parent if self._saved else Path.cwd()
+        savers = {kind: partial(remember, save) for kind, save in kinds.items()}
+        SaveDialog(parent or self.window, title, savers).open(folder / name)
+
+    def save_file(self, path: Path, write: Callable[[], object], warning: str = "") -> None:
         """Call ``write``, and then show the path of the saved file, or why it could not be saved."""
         try:
             write()
@@ -101,7 +103,7 @@ class AppContext:
             reason = error.strerror or error
             self.controller.show_status(f"The file could not be saved to {path}: {reason}.")
         else:
-            self.controller.show_saved_file(path)
+            self.controller.show_saved_file(path, warning)
 
     def register(self, feature: Feature) -> Feature:
         """Return an object, such as a controller. ``get`` returns the same object by its class."""

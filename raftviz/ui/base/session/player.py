@@ -119,9 +119,12 @@ class SessionPlayer(QObject):
         self.show_status(text)
         self.open_failed.emit(text)
 
-    def show_saved_file(self, path: Path) -> None:
-        """Show the name of a saved file in the status bar, with buttons that open it."""
-        self.file_saved.emit(str(path))
+    def show_saved_file(self, path: Path, warning: str = "") -> None:
+        """Show the name of a saved file in the status bar, with a warning or with buttons that open it."""
+        if warning:
+            self.show_status(f"{path.name} was saved. {warning}")
+        else:
+            self.file_saved.emit(str(path))
 
     def play(self) -> None:
         """Start the playback."""

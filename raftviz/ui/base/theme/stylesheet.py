@@ -152,6 +152,8 @@ QComboBox:hover { border-color: $muted; }
 QComboBox:focus { border: 2px solid $accent; padding: 2px 7px; }
 QComboBox:disabled { color: $muted; }
 QComboBox::drop-down { border: none; width: 18px; }
+QFileDialog QComboBox::down-arrow { width: 0; height: 0; border-top: 5px solid $text;
+    border-left: 4px solid $raised; border-right: 4px solid $raised; }
 QSlider#setting { min-height: 24px; }
 QSlider#setting::groove { height: 4px; background: $link; border-radius: 2px; }
 QSlider#setting::handle { width: 16px; margin: -8px 0; background: $accent; border: 2px solid $surface;

@@ -3,10 +3,9 @@
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QBuffer, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QAction, QPainter
-from PySide6.QtSvg import QSvgGenerator
-from PySide6.QtWidgets import QFileDialog, QGridLayout, QHBoxLayout, QMenu, QToolButton, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QMenu, QToolButton, QWidget
 
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.session import Session
@@ -14,9 +13,11 @@ from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.image_file import save_png
+from raftviz.ui.base.qt.svg_file import svg_bytes
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.indexed_panel import IndexedPage
+from raftviz.ui.base.widgets.save_dialog import SaveDialog
 from raftviz.ui.panels.plots.data_series import PLOTS, Measures, Plot, csv, summary, toggled
 from raftviz.ui.panels.plots.plot_grid import PlotGrid
 
@@ -139,18 +140,13 @@ class PlotsView(IndexedPage[Measures]):
 
     def ask_export(self) -> None:
         """Ask for a file name and save the plots."""
-        dialog = QFileDialog(self, "Export the plots", "plots.png")
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setNameFilters(_FILTERS)
-        dialog.fileSelected.connect(
-            lambda path: self.export(with_ending(Path(path), dialog.selectedNameFilter()))
-        )
-        dialog.open()
+        kinds = dict.fromkeys(_FILTERS, self.export)
+        SaveDialog(self, "Export the plots", kinds).open(Path.cwd() / "plots.png")
 
     def export(self, path: Path) -> None:
         """Save the plots as PNG, SVG or CSV, depending on the extension of the file name."""
-        write = {".svg": self._write_svg, ".csv": self._write_csv}.get(path.suffix, self._write_png)
+        writers = {".svg": self._write_svg, ".csv": self._write_csv}
+        write = writers.get(path.suffix.lower(), self._write_png)
         try:
             write(path)
         except OSError as error:
@@ -171,18 +167,4 @@ class PlotsView(IndexedPage[Measures]):
 
     def _write_svg(self, path: Path) -> None:
         size = self.canvas.viewport().size()
-        drawing, buffer = QSvgGenerator(), QBuffer()
-        drawing.setOutputDevice(buffer)
-        drawing.setSize(QSize(size.width(), size.height()))
-        drawing.setViewBox(QRectF(0, 0, size.width(), size.height()))
-        drawing.setTitle("raftviz")
-        with QPainter(drawing) as painter:
-            self.canvas.render(painter)
-        write_atomically(path, bytes(buffer.data().data()))
-
-
-def with_ending(path: Path, chosen: str) -> Path:
-    """If the path has no supported extension, add the extension of the file type that the user has chosen."""
-    if path.suffix in (".png", ".svg", ".csv"):
-        return path
-    return path.with_name(path.name + chosen.partition("*")[2].rstrip(")"))
+        write_atomically(path, svg_bytes(size, self.canvas.render, "raftviz"))

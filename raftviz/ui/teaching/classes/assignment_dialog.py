@@ -47,6 +47,7 @@ from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.save_dialog import SaveDialog
 from raftviz.ui.teaching.classes.homework_choices import NEEDS_WINDOW, HomeworkChoices, target_of
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.page_choice import PageChoice, page_beside, save_page
@@ -249,7 +250,7 @@ class AssignmentDialog(Dialog):
         """Ask for an assignment or a class plan, and show its slides."""
 
         def ask() -> None:
-            dialog = self._file_dialog("Open assignment or class plan")
+            dialog = QFileDialog(self, "Open assignment or class plan", str(self._folder), _KINDS)
             dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
             dialog.fileSelected.connect(lambda name: self.load(Path(name)))
             self._context.open_dialog(dialog)
@@ -265,17 +266,16 @@ class AssignmentDialog(Dialog):
 
     def ask_to_save(self) -> None:
         """Ask for the name of the file, and save the assignment."""
-        dialog = self._file_dialog("Save your file. The page for students is saved beside it")
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
         is_same = self._opened.has_points and self._title == self._opened.title
-        dialog.selectFile(self.path.name if self.path and is_same else name)
-        dialog.fileSelected.connect(lambda name: self.save(Path(name)))
-        self._context.open_dialog(dialog)
+        title = "Save your file. The page for students is saved beside it"
+        dialog = SaveDialog(self, title, {_KINDS: self.save}, needs_suffix=True)
+        dialog.open(self._folder / (self.path.name if self.path and is_same else name))
 
-    def _file_dialog(self, title: str) -> QFileDialog:
+    @property
+    def _folder(self) -> Path:
         folder = self.path.parent if self.path else self._context.preferences.lesson_folder
-        return QFileDialog(self, title, str(folder or Path.cwd()), _KINDS)
+        return Path(folder or Path.cwd())
 
     @property
     def _title(self) -> str:

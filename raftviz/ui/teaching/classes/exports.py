@@ -1,6 +1,7 @@
 """Saves a whole class plan as a handout, a web page, or a PDF of its stops."""
 
 from collections.abc import Callable, Generator
+from functools import partial
 from pathlib import Path
 
 from raftviz.files.scenario_files import file_name_for
@@ -18,8 +19,6 @@ from raftviz.ui.teaching.share.stop_painter import StopsExport
 
 # Imports inside functions make a class plan open faster.
 # ruff: noqa: PLC0415
-
-_KINDS = ("PDF (*.pdf)", "Only the logs, as PDF (*.pdf)")
 
 
 def _with_slides(
@@ -82,7 +81,7 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
 
 def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:
     """Ask for a file name. Save the stops of the slide in ``row``, or of all slides, as pages of a PDF file."""
-    from raftviz.ui.teaching.share.saving import chosen_theme, run_export
+    from raftviz.ui.teaching.share.saving import chosen_theme, save_painted
 
     pages: list[StopPage] = []
 
@@ -90,19 +89,20 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
         pages.extend((yield from stop_pages(slide.title, prepared)))
 
     def done(title: str) -> None:
-        def save(path: Path) -> None:
-            is_logs_only = dialog.selectedNameFilter() == _KINDS[1]
-            chosen = [page.without_ring for page in pages] if is_logs_only else pages
+        def save(chosen: list[StopPage], path: Path) -> None:
             export = StopsExport(chosen, path, chosen_theme(context), title)
-            run_export(
-                context, "PDF file", export, lambda: context.controller.show_saved_file(path)
-            )
+            save_painted(context, "PDF file", export, path)
 
         has_images = any(page.image for page in pages)
         if has_images or any(page.sides or page.result for page in pages):
             # The plan can have the name of the teacher's own PDF file.
             name = file_name_for(title) + ("-with-raftviz.pdf" if has_images else ".pdf")
-            dialog = context.ask_for_new_file("Export PDF pages", ";;".join(_KINDS), name, save)
+            logs = [page.without_ring for page in pages]
+            kinds = {
+                "PDF (*.pdf)": partial(save, pages),
+                "Only the logs, as PDF (*.pdf)": partial(save, logs),
+            }
+            context.ask_for_file_and_kind("Export PDF pages", kinds, name)
         else:
             context.controller.show_status("Only a slide with a cluster has stops to export.")
 

@@ -16,6 +16,7 @@ from raftviz.teaching.exams.exam_file import exam_path, read_exam
 from raftviz.teaching.exams.question import MOST_GROUPS
 from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.combo_box import ComboBox
@@ -196,8 +197,6 @@ class ExamDialog(Dialog):
 
     def save(self, path: Path) -> None:
         """Save the exam, the sheets and the key. Ask before replacing a file whose sheets do not exist."""
-        if path.suffix.lower() != ".pdf":
-            path = path.with_name(f"{path.name}.pdf")
         assert self.exam is not None
         files = exam_files(self.exam, path, self.paper.currentText())
         existing = [file.path.name for file in files if file.path.exists()]
@@ -222,7 +221,9 @@ class ExamDialog(Dialog):
             self._saved = path
             self._context.preferences.add_recent(str(exam_path(path).absolute()))
             self._show()
-            self._tell(f"Saved {listed(file.path.name for file in files)} in {path.parent}.", "")
+            assert self.exam is not None
+            saved = f"Saved {listed(file.path.name for file in files)} in {path.parent}."
+            self._tell(f"{saved} {missing_font_message(self.exam.title)}".rstrip(), "")
             self._open.show()
 
     def _open_sheets(self) -> None:

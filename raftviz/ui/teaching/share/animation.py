@@ -19,6 +19,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
 from raftviz.ui.base.theme.theme import Theme
@@ -26,6 +27,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.stage.caption.widget import Caption
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.share.model import FRAME_MS, LAST_FRAME_MS
+from raftviz.ui.teaching.share.picture import PicturePainter
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.share.gif_encoder import Pixels
@@ -103,6 +105,8 @@ class AnimationExport:
     ) -> None:
         self.progress = 0.0
         """The finished part of the export, from 0 to 1."""
+        self.font_warning = ""
+        """If a frame has boxes instead of letters, which font to install."""
         # Use a separate session, because the export would otherwise change the displayed time.
         self._session = Session(session.history, session.checker)
         self._session.spoilers.level = session.spoilers.secrecy.shown_details
@@ -122,10 +126,13 @@ class AnimationExport:
         """
         from raftviz.ui.teaching.share.gif_encoder import GifEncoder
 
-        encoder = GifEncoder()
+        encoder, checked_count = GifEncoder(), -1
         with closing(self.frames()) as frames:
             for number, pixels in enumerate(frames, start=1):
                 encoder.add(pixels, FRAME_MS if number < len(self._times) else LAST_FRAME_MS)
+                if not self.font_warning and self._session.moment.count != checked_count:
+                    checked_count, page = self._session.moment.count, shown_page(self._session)
+                    self.font_warning = PicturePainter(self._theme, self._size).font_warning(page)
                 self._advance()
                 yield
         parts = []

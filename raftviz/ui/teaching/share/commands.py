@@ -28,9 +28,9 @@ def _export(kind: str) -> Run:
 
 
 def _copy_picture(context: AppContext) -> None:
-    from raftviz.ui.teaching.share.saving import copy_picture
+    from raftviz.ui.teaching.share.saving import copy_stage
 
-    copy_picture(context)
+    copy_stage(context)
 
 
 def _export_diagram(*, saves: bool) -> Run:
@@ -50,7 +50,7 @@ def _export_diagram(*, saves: bool) -> Run:
         if saves:
             saving.ask_to_save_picture(context, sheet, context.controller.session.title, painter)
         else:
-            saving.copy_picture(context, painter.image(sheet, painter.content(sheet)))
+            saving.copy_picture(context, sheet, painter, painter.content(sheet))
 
     return run
 

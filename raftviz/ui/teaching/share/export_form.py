@@ -94,7 +94,8 @@ class _ImageForm(ExportForm):
     def copy(self) -> None:
         """Copy the picture."""
         self.confirmed.emit()
-        saving.copy_picture(self.context, _cropped(self._page(), self.theme.currentData()))
+        page, painter = self._page(), PicturePainter(self.theme.currentData())
+        saving.copy_picture(self.context, page, painter, painter.content(page))
 
 
 class PictureExportForm(_ImageForm):

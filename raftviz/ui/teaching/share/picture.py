@@ -1,15 +1,14 @@
 """Paints the stage or a message diagram, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
 
-import re
 from collections.abc import Generator
+from functools import partial
 from math import ceil
 from pathlib import Path
 
 import attrs
 import numpy as np
-from PySide6.QtCore import QBuffer, QRect, QRectF, Qt
+from PySide6.QtCore import QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPainter
-from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.sim.history import Moment
@@ -17,7 +16,8 @@ from raftviz.raft.sentences import Text
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
 from raftviz.ui.base.qt.image_file import png_bytes
-from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
+from raftviz.ui.base.qt.pdf_pages import PdfPages
+from raftviz.ui.base.qt.svg_file import painted_text, svg_bytes
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
@@ -79,26 +79,11 @@ class PicturePainter:
             self.paint(painter, page, area)
         return image
 
-    def svg(
-        self, page: PictureContents, area: QRect, title: str = "", description: str = ""
-    ) -> bytes:
-        """Return an area of a page as the contents of an SVG file."""
-        buffer, generator = QBuffer(), QSvgGenerator()
-        generator.setOutputDevice(buffer)
-        generator.setResolution(DPI)
-        generator.setSize(area.size())
-        generator.setViewBox(QRect(0, 0, area.width(), area.height()))
-        generator.setTitle(title)
-        generator.setDescription(description)
-        with QPainter(generator) as painter:
-            self.paint(painter, page, area)
-        return re.sub(
-            rb'(<(?:g|text) [^>]*font-family=")([^"]*)', _with_fallback, bytes(buffer.data().data())
-        )
-
     def font_warning(self, page: PictureContents) -> str:
-        """If a page has boxes instead of letters, return which font to install. Its SVG has all painted texts."""
-        return missing_font_message(self.svg(page, self.whole(page)).decode())
+        """If a page has boxes instead of letters, return which font to install."""
+        area = self.whole(page)
+        text = painted_text(area.size(), lambda painter: self.paint(painter, page, area))
+        return missing_font_message(text)
 
     def paint(self, painter: QPainter, page: PictureContents, area: QRect) -> None:
         """Paint an area of a page. Its top left corner is at the origin of the painter."""
@@ -153,10 +138,12 @@ class PictureExport:
     painter: PicturePainter
     title: str = ""
     progress: float = attrs.field(default=0.0, init=False)
+    font_warning: str = attrs.field(default="", init=False)
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""
         page, area, self.progress = self.page, self.painter.content(self.page), 0.5
+        self.font_warning = self.painter.font_warning(page)
         yield
         encode = {".pdf": self._pdf, ".svg": self._svg}.get(self.path.suffix.lower(), self._png)
         write_atomically(self.path, encode(page, area))
@@ -176,10 +163,5 @@ class PictureExport:
             description = sheet_description(page, self.painter.present)
         else:
             description = " ".join(side.sentence for side in page)
-        return self.painter.svg(page, area, self.title, description)
-
-
-def _with_fallback(font: re.Match[bytes]) -> bytes:
-    """Add a generic font family, because another computer can lack the font of this one."""
-    generic = b"monospace" if b"mono" in font[2].lower() else b"sans-serif"
-    return font[1] + b", ".join(filter(None, (font[2], generic)))
+        paint = partial(self.painter.paint, page=page, area=area)
+        return svg_bytes(area.size(), paint, self.title, description)

@@ -2,9 +2,10 @@
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import Protocol
 
-from PySide6.QtCore import QDir, QMimeData, QStandardPaths, QUrl
-from PySide6.QtGui import QGuiApplication, QImage
+from PySide6.QtCore import QDir, QMimeData, QRect, QStandardPaths, QUrl
+from PySide6.QtGui import QGuiApplication
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.progress_bar import Work
@@ -17,7 +18,13 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
 from raftviz.ui.teaching.share.picture import PictureContents, PictureExport, PicturePainter
 
-_SUFFIXES = (".png", ".svg", ".pdf")
+_PICTURE_KINDS = ("PNG (*.png)", "SVG (*.svg)", "PDF (*.pdf)")
+
+
+class PaintingExport(Work, Protocol):
+    """An export that paints texts. If a font is missing, ``font_warning`` names it afterwards."""
+
+    font_warning: str
 
 
 def chosen_theme(context: AppContext) -> Theme:
@@ -31,7 +38,7 @@ def save_animation(context: AppContext, times: list[float], theme: Theme) -> Non
 
     def save(path: Path) -> None:
         export = AnimationExport(session, times, path, theme)
-        run_export(context, "animation", export, lambda: context.controller.show_saved_file(path))
+        save_painted(context, "animation", export, path)
 
     context.ask_for_new_file("Save animation", "Animated GIF (*.gif)", "raftviz.gif", save)
 
@@ -45,7 +52,8 @@ def copy_animation(context: AppContext, times: list[float], theme: Theme) -> Non
         data.setUrls([QUrl.fromLocalFile(str(path))])
         data.setData("image/gif", path.read_bytes())
         QGuiApplication.clipboard().setMimeData(data)
-        context.controller.show_status("The animation was copied to the clipboard.")
+        message = f"The animation was copied to the clipboard. {export.font_warning}"
+        context.controller.show_status(message.rstrip())
 
     export = AnimationExport(context.controller.session, times, path, theme)
     run_export(context, "animation", export, copy)
@@ -58,33 +66,33 @@ def _copies_folder() -> Path:
     return Path(folder)
 
 
-def copy_picture(context: AppContext, image: QImage | None = None) -> None:
-    """Copy an image, or else the stage with its sentence. A comparison has both stages side by side."""
-    if image is None:
-        page = shown_page(context.controller.session)
-        painter = PicturePainter(chosen_theme(context), SIZE)
-        image = painter.image(page, painter.whole(page))
-    QGuiApplication.clipboard().setImage(image)
-    context.controller.show_status("The picture was copied. Paste it on your slide.")
+def copy_picture(
+    context: AppContext, page: PictureContents, painter: PicturePainter, area: QRect
+) -> None:
+    """Copy an area of a picture."""
+    QGuiApplication.clipboard().setImage(painter.image(page, area))
+    advice = painter.font_warning(page) or "Paste it on your slide."
+    context.controller.show_status(f"The picture was copied. {advice}")
+
+
+def copy_stage(context: AppContext) -> None:
+    """Copy the stage with its sentence. A comparison has both stages side by side."""
+    page = shown_page(context.controller.session)
+    painter = PicturePainter(chosen_theme(context), SIZE)
+    copy_picture(context, page, painter, painter.whole(page))
 
 
 def ask_to_save_picture(
     context: AppContext, page: PictureContents, title: str, painter: PicturePainter
 ) -> None:
     """Ask for a file name, and save a picture."""
-    kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in _SUFFIXES}
 
     def save(path: Path) -> None:
-        if path.suffix.lower() not in _SUFFIXES:
-            path = path.with_name(path.name + kinds[dialog.selectedNameFilter()])
-            if path.exists():  # The dialog has not asked whether to replace this file.
-                context.controller.show_status(f"{path} already exists. Choose another name.")
-                return
-        export = PictureExport(page, path, painter, title)
-        run_export(context, "picture", export, lambda: context.controller.show_saved_file(path))
+        save_painted(context, "picture", PictureExport(page, path, painter, title), path)
 
-    dialog = context.ask_for_new_file("Save picture", ";;".join(kinds), "raftviz.png", save)
-    dialog.filterSelected.connect(lambda kind: dialog.setDefaultSuffix(kinds[kind][1:]))
+    context.ask_for_file_and_kind(
+        "Save picture", dict.fromkeys(_PICTURE_KINDS, save), "raftviz.png"
+    )
 
 
 def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> None:
@@ -106,6 +114,12 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
         )
     else:
         ask()
+
+
+def save_painted(context: AppContext, noun: str, export: PaintingExport, path: Path) -> None:
+    """Run an export. Then name its file, and a font that was missing."""
+    show = context.controller.show_saved_file
+    run_export(context, noun, export, lambda: show(path, export.font_warning))
 
 
 def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], object]) -> None:

@@ -5,6 +5,7 @@ The title is at the top. The texts are below the stage, or beside a picture that
 
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 import attrs
@@ -15,7 +16,9 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.classes.slide_pictures import ExportedPicture
 from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
+from raftviz.ui.base.qt.svg_file import painted_text
 from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
 from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram, paint_sheet
@@ -197,6 +200,8 @@ class StopsExport:
     title: str
     size: tuple[int, int] = PAGE_SIZE
     progress: float = attrs.field(default=0.0, init=False)
+    font_warning: str = attrs.field(default="", init=False)
+    """If a page has boxes instead of letters, which font to install."""
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""
@@ -204,7 +209,10 @@ class StopsExport:
         with PdfPages(self.title, size) as pdf:
             for page in self.pages:
                 pdf.begin_page()
-                _paint_page(pdf.painter, size, page, self.theme)
+                paint = partial(_paint_page, size=size, page=page, theme=self.theme)
+                paint(pdf.painter)
+                if not (self.font_warning or page.image):
+                    self.font_warning = missing_font_message(painted_text(size, paint))
                 self.progress += 1 / len(self.pages)
                 yield
         write_atomically(self.path, pdf.data)

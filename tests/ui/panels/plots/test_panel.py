@@ -21,7 +21,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.panels.plots.data_series import PLOTS
-from raftviz.ui.panels.plots.panel import PlotsView, with_ending
+from raftviz.ui.panels.plots.panel import PlotsView
 from raftviz.ui.panels.plots.plot_grid import Panel, PlotGrid
 from tests.ui.user import Person, SharedWindow
 
@@ -279,12 +279,6 @@ def test_an_unwritable_path_is_reported(person: Person, tmp_path: Path) -> None:
     for ending in (".png", ".svg", ".csv"):
         view(person).export(tmp_path / "nowhere" / f"plots{ending}")
         assert os.strerror(errno.ENOENT) in person.status
-
-
-def test_a_file_name_without_extension_gets_the_selected_extension() -> None:
-    assert with_ending(Path("a"), "CSV table (*.csv)") == Path("a.csv")
-    assert with_ending(Path("a.svg"), "CSV table (*.csv)") == Path("a.svg")
-    assert with_ending(Path("v1.2"), "PNG image (*.png)") == Path("v1.2.png")
 
 
 def test_pyqtgraph_is_imported_when_the_panel_is_first_shown(person: Person) -> None:

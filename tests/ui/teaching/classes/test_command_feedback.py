@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QFileDialog
+from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session import event_search
 from raftviz.ui.base.activities import Activities, Activity
@@ -83,7 +83,6 @@ def return_to_slide(person: Person) -> None:
 class TestOneScreen:
     @pytest.mark.usefixtures("discards_window")
     def test_no_command_is_silent(self, talk: Person, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(QFileDialog, "getSaveFileName", lambda *_: ("", ""))
         monkeypatch.setattr(event_search, "MAX_NEW_EVENTS", 100)
         window, silent = talk.window, []
         for command in COMMANDS:

@@ -18,8 +18,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.theme import missing_font
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
+from raftviz.ui.base.widgets.save_dialog import CANNOT_WRITE
 from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, ask_for_class_handout
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.diagram_picture import (
     MAX_WIDTH,
@@ -30,6 +32,7 @@ from raftviz.ui.teaching.share.diagram_picture import (
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.export_form import ExportForm, RecordingForm
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PicturePainter
+from raftviz.ui.teaching.share.saving import save_animation
 from tests.cli.command_line import raftviz
 from tests.ui.base.files.file_dialogs import choose_file, file_dialog, type_file
 from tests.ui.user import Person, SharedWindow
@@ -220,6 +223,63 @@ def test_a_picture_names_its_missing_font(options, value, is_missing, monkeypatc
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    "command",
+    [
+        "export own.raft a.gif --from 150 --to 170",
+        "export a.plan.md a.pdf --stops --step 3",
+        "lessons handout a.plan.md a.pdf",
+        "lessons handout a.plan.md a.html",
+        "screenshot a.png --session own.raft",
+    ],
+)
+@pytest.mark.parametrize(("value", "is_missing"), [("票", True), ("1", False)])
+def test_each_export_names_the_font_that_a_log_needs(command, value, is_missing, monkeypatch):
+    monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+    add_to_scenario(f"request y={value}\nrun 60ms\n")
+    plan = PLAN.replace("0 ms\n  to: 0 ms", "200 ms\n  to: 200 ms")
+    Path("a.plan.md").write_text(plan, encoding="utf-8")
+    result = raftviz(*command.split())
+    assert (result.exit_code, "Noto Sans CJK" in result.stderr) == (0, is_missing)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "is_painted"),
+    [
+        ("export a.plan.md a.pdf --stops --step 3", True),
+        ("lessons handout a.plan.md a.pdf", True),
+        ("lessons handout a.plan.md a.html", False),
+        ("lessons exam a.pdf --title 座席 --seed 1 --groups 1", True),
+    ],
+)
+def test_a_title_needs_a_font_only_if_raftviz_paints_it(command, is_painted, monkeypatch) -> None:
+    monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+    Path("a.plan.md").write_text(PLAN.replace("The start", "座席"), encoding="utf-8")
+    result = raftviz(*command.split())
+    assert (result.exit_code, "Noto Sans CJK" in result.stderr) == (0, is_painted)
+
+
+def test_an_emoji_needs_its_own_font(monkeypatch) -> None:
+    monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+    assert "Noto Color Emoji" in missing_font.missing_font_message("S1 → ✓ ✅")
+
+
+def test_a_png_is_printed_as_wide_as_the_svg() -> None:
+    image = QImage.fromData(exported("own.raft a.png --diagram"))
+    width = ET.fromstring(exported("own.raft a.svg --diagram")).attrib["width"]
+    png_mm = 1_000 * image.width() / image.dotsPerMeterX()
+    assert png_mm == pytest.approx(float(width.removesuffix("mm")), abs=1)
+
+
+def test_the_visible_letters_of_an_svg_need_no_font() -> None:
+    svg = ET.fromstring(exported("own.raft a.svg --diagram"))
+    texts = svg.findall(".//{*}text")
+    assert {text.attrib["fill-opacity"] for text in texts} == {"0"}
+    assert len(svg.findall(".//{*}use")) == len(texts)
+
+
+@pytest.mark.slow
 def test_the_diagram_of_a_long_period_shows_its_end_and_says_so() -> None:
     add_writes(50)
     assert SHOWS_ONLY_END in raftviz("export", "own.raft", "a.svg", "--diagram").stderr
@@ -359,6 +419,34 @@ class TestTheWindow:
         dialog = QApplication.activeModalWidget()
         dialog.kinds["diagram"].click()
         assert "Noto Sans CJK" in dialog.form.note.text()
+
+    @pytest.fixture
+    def without_font(self, shared_window, monkeypatch) -> Person:
+        monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+        add_to_scenario("request y=票\nrun 60ms\n")
+        session = RunSource.of(["own.raft"]).session()
+        session.go_to_end()
+        return shared_window.open(session)
+
+    def test_a_copied_picture_names_a_missing_font(self, without_font) -> None:
+        without_font.window.command_actions["copy-picture"].trigger()
+        QApplication.clipboard().clear()
+        assert "Noto Sans CJK" in without_font.status
+
+    def test_a_saved_animation_names_a_missing_font(self, without_font, qtbot, tmp_path) -> None:
+        save_animation(without_font.window.context, [200_000], LIGHT)
+        choose_file(without_font, tmp_path / "a.gif")
+        qtbot.waitUntil(lambda: "Noto Sans CJK" in without_font.status)
+
+    def test_a_saved_handout_names_a_missing_font(self, without_font, qtbot, tmp_path) -> None:
+        ask_for_class_handout(without_font.window.context, "A", [HandoutPart("票?", None)])
+        choose_file(without_font, tmp_path / "a.pdf")
+        qtbot.waitUntil(lambda: "Noto Sans CJK" in without_font.status)
+
+    def test_a_picture_is_not_saved_as_jpg(self, person, dialog, tmp_path) -> None:
+        self.save_svg(person, dialog, tmp_path / "mine.jpg")
+        assert QApplication.activeModalWidget().question == CANNOT_WRITE.format(".jpg")
+        assert not [*tmp_path.glob("mine*")]
 
     def test_an_empty_diagram_cannot_be_saved(self, dialog: ExportDialog) -> None:
         dialog.kinds["diagram"].click()

@@ -1,6 +1,8 @@
 """Saves a lesson or a class plan as a handout, in a PDF or HTML file."""
 
+import re
 from collections.abc import Generator, Sequence
+from functools import partial
 from html import escape
 from pathlib import Path
 
@@ -14,6 +16,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageDocument
 from raftviz.ui.teaching.lessons.handouts.handout_content import (
@@ -21,7 +24,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_content import (
     HandoutSection,
     composing,
 )
-from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH
+from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH, stage_descriptions
 
 __all__ = [
     "HandoutPart",
@@ -34,17 +37,16 @@ __all__ = [
 
 _PDF, _PAGE = ".pdf", ".html"
 _FILE_TYPES = {
-    f"PDF (*{_PDF})": (_PDF, False),
-    f"PDF with answers, for teachers (*{_PDF})": (_PDF, True),
-    f"HTML (*{_PAGE})": (_PAGE, False),
-    f"HTML with answers, for teachers (*{_PAGE})": (_PAGE, True),
+    f"PDF (*{_PDF})": False,
+    f"PDF with answers, for teachers (*{_PDF})": True,
+    f"HTML (*{_PAGE})": False,
+    f"HTML with answers, for teachers (*{_PAGE})": True,
 }
-"""For each file type in the dialog: the file extension, and whether the handout includes answers.
-"""
+"""For each file type in the dialog: whether the handout includes answers."""
 _LONG = "Long PDF with a page for each question"
 _LONG_FILE_TYPES = {
-    f"{_LONG} (*{_PDF})": (_PDF, False),
-    f"{_LONG}, and answers (*{_PDF})": (_PDF, True),
+    f"{_LONG} (*{_PDF})": False,
+    f"{_LONG}, and answers (*{_PDF})": True,
 }
 """The additional file types for a class plan, whose other handouts are brief."""
 _MARGIN, _GAP = 56, 14
@@ -66,26 +68,31 @@ section {{ break-inside: avoid; }}
 """
 
 
-def write_handout(lesson: Lesson, path: Path, *, answers: bool) -> None:
+def write_handout(lesson: Lesson, path: Path, *, answers: bool) -> str:
     """Write the handout of a lesson. See ``write_class_handout``."""
-    write_class_handout(lesson.title, _parts_of(lesson), path, answers=answers, is_brief=False)
+    return write_class_handout(
+        lesson.title, _parts_of(lesson), path, answers=answers, is_brief=False
+    )
 
 
 def write_class_handout(
     title: str, parts: Sequence[HandoutPart], path: Path, *, answers: bool, is_brief: bool = True
-) -> None:
-    """Write a handout as PDF or HTML, depending on the file name.
+) -> str:
+    """Write a handout as PDF or HTML, depending on the file name. Return a warning if a font is missing.
 
     With ``answers``, the solutions follow the students' sheets. With ``is_brief``, only the first
     question of each lesson has its text and picture. Raises OSError, or ScriptError if a lesson has an error.
     """
     steps = _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
-    write_atomically(path, result_of(steps))
+    data, warning = result_of(steps)
+    write_atomically(path, data)
+    return warning
 
 
 def handout(lesson: Lesson, *, answers: bool = False) -> str:
     """Return the handout of a lesson as HTML. Raises ScriptError."""
-    return result_of(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
+    data, _ = result_of(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers))
+    return data.decode()
 
 
 def ask_for_handout(context: AppContext, lesson: Lesson) -> None:
@@ -116,37 +123,38 @@ def _ask(
 
     def saving(path: Path, *, answers: bool, is_brief: bool) -> Generator[None, None, None]:
         detailed = [attrs.evolve(part, level=context.controller.level) for part in parts]
-        data = yield from _exporting(
+        data, warning = yield from _exporting(
             title, detailed, path.suffix, answers=answers, is_brief=is_brief
         )
-        context.save_file(path, lambda: write_atomically(path, data))
+        context.save_file(path, lambda: write_atomically(path, data), warning)
 
     def report(error: Exception) -> None:
         message = f"The handout could not be created. The lesson has an error: {error}"
         context.controller.show_status(with_full_stop(message))
 
-    def save(path: Path) -> None:
-        kind = dialog.selectedNameFilter()
-        suffix, answers = kinds[kind]
-        if path.suffix.lower() not in (_PDF, _PAGE):
-            path = path.with_name(f"{path.name}{suffix}")
-        steps = saving(path, answers=answers, is_brief=is_class and kind in _FILE_TYPES)
+    def save(kind: str, path: Path) -> None:
+        steps = saving(path, answers=kinds[kind], is_brief=is_class and kind in _FILE_TYPES)
         context.run_task(
             "Saving the handout …", steps, done=lambda: None, failures=(ScriptError,), failed=report
         )
 
-    dialog = context.ask_for_new_file("Save handout", ";;".join(kinds), f"{name}{_PDF}", save)
-    dialog.setDefaultSuffix("")  # ``save`` adds the suffix of the chosen file type
+    savers = {kind: partial(save, kind) for kind in kinds}
+    context.ask_for_file_and_kind("Save handout", savers, f"{name}{_PDF}")
 
 
 def _exporting(
     title: str, parts: Sequence[HandoutPart], suffix: str, *, answers: bool, is_brief: bool = False
-) -> Generator[None, None, bytes]:
-    """Return the contents of a file with this suffix. Yield often, so that the window can respond."""
+) -> Generator[None, None, tuple[bytes, str]]:
+    """Return the contents of a file with this suffix, and a warning if a font is missing.
+
+    Yield often, so that the window can respond.
+    """
     sections = yield from composing(title, parts, answers=answers, is_brief=is_brief)
-    if suffix.lower() in (_PAGE, ".htm"):
-        return _html(title, sections).encode()
-    return (yield from _printing(title, sections))
+    html = _html(title, sections)
+    if suffix.lower() in (_PAGE, ".htm"):  # The browser draws all texts outside the pictures.
+        return html.encode(), missing_font_message(stage_descriptions(html))
+    data = yield from _printing(title, sections)
+    return data, missing_font_message(re.sub("<[^>]*>", "", html) + stage_descriptions(html))
 
 
 def _html(title: str, sections: Sequence[HandoutSection]) -> str:

@@ -1,5 +1,6 @@
 """Paints the stage for a handout, with the painters of the window."""
 
+import re
 from base64 import b64encode
 from collections.abc import Iterable
 from html import escape
@@ -63,7 +64,12 @@ def picture_html(
 def _image_html(image: QImage, description: str) -> str:
     source = f"data:image/png;base64,{b64encode(png_bytes(image)).decode()}"
     size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
-    return f'<img src="{source}" {size} alt="{escape(description)}">'
+    return f'<img src="{source}" {size} class="stage" alt="{escape(description)}">'
+
+
+def stage_descriptions(html: str) -> str:
+    """Return the descriptions of all images from ``picture_html``. They contain the painted texts."""
+    return " ".join(re.findall(r' class="stage" alt="([^"]*)">', html))
 
 
 def slide_picture_html(picture: ExportedPicture, title: str) -> str:
