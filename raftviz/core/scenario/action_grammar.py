@@ -521,15 +521,15 @@ def act_from_text(
     """Parse an action, such as ``crash S1``, for a cluster with this number of servers.
 
     If a person has typed the action, ``machine`` is the state machine of the cluster, such as ``map``.
-    Then a command that the state machine does not know is an error. Raises ScriptError with the column
+    Then a command that is unknown or looks mistyped is an error. Raises ScriptError with the column
     of the first wrong word. A client can also have its name in ``naming``.
     """
     line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers, machine)
     line.client_names = naming.clients
     act = read_act(line)
     line.end()
-    for warning in line.warnings:
-        raise warning
+    for error in (*line.warnings, *line.typing_errors):
+        raise error
     return act
 
 

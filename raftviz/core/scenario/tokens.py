@@ -11,7 +11,7 @@ from raftviz.core.sim.actions.action import ROLES, MessageSelector, Target
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.core.sim.units import US_PER_S, duration_text
-from raftviz.raft.state_machine import MACHINES, commands_text, standard_command
+from raftviz.raft.state_machine import INVALID_COMMAND, MACHINES, commands_text, standard_command
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES, plain
 from raftviz.system.plurals import counted
@@ -56,7 +56,7 @@ _MISTYPED = re.compile(
     """,
     re.VERBOSE,
 )
-"""Commands that the state machine would execute, but not as the person means."""
+"""Commands that the state machine executes, but probably not as the person means."""
 
 MESSAGE_KINDS = tuple(KIND_WORDS)
 """The names of message types in the language. ``message`` means any type."""
@@ -127,6 +127,8 @@ class TokenStream:
         self.machine = machine
         self.client_names: Mapping[int, str] = {}
         self.warnings: list[ScriptError] = []
+        self.typing_errors: list[ScriptError] = []
+        """The valid commands that look mistyped. A file may contain them, so they are no warnings."""
 
     def error(self, message: str, word: Token | None = None) -> ScriptError:
         """Return an error with the line and column of ``word``. If ``word`` is None, use the next word."""
@@ -487,10 +489,18 @@ class TokenStream:
 
     def check_command(self, word: Token, text: str) -> None:
         """If the state machine does not know a typed command, add a warning that refers to ``word``."""
-        if self.machine and (_MISTYPED.match(text) or not MACHINES[self.machine].knows(text)):
-            found = self.error(f"the state machine does not know the command “{text}”", word)
-            advice = commands_text(self.machine)
-            self.warnings.append(ScriptError(found.cause, found.line, found.column, advice))
+        if not self.machine:
+            return
+        machine, errors = MACHINES[self.machine], self.warnings
+        if machine.knows(text):
+            if not _MISTYPED.match(text):
+                return
+            cause, errors = f"the command “{text}” looks mistyped", self.typing_errors
+        elif machine.execute(text)[1] == INVALID_COMMAND:
+            cause = f"the state machine does not know the command “{text}”"
+        else:
+            cause = f"the command “{text}” changes nothing, because the state machine treats it as “get”"
+        errors.append(ScriptError(cause, self.number, word.column, commands_text(self.machine)))
 
 
 COMMAND_ENDS = ("to", "from", "as")

@@ -9,7 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Request
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.session_writer import SessionWriter, outline_of
-from raftviz.raft.state_machine import MACHINES, commands_text, standard_command
+from raftviz.raft.state_machine import INVALID_COMMAND, MACHINES, commands_text, standard_command
 from raftviz.system.input_errors import ScriptError
 from tests.core.sim.worlds import played
 from tests.files.session_files import FILES
@@ -82,6 +82,34 @@ def test_an_unknown_command_in_a_scenario_is_a_warning_with_its_line() -> None:
     )
     assert player.failures == []
     assert [warning.line for warning in player.scenario.warnings] == [3, 5]
+
+
+def warnings_about(command, machine="map"):
+    text = f'raft 1\ncluster 3 machine={machine}\nuntil leader\nrequest "{command}" to leader'
+    return [warning.sentence for warning in parse_scenario(text).warnings]
+
+
+@pytest.mark.parametrize("machine", MACHINES)
+def test_a_warning_calls_a_command_unknown_exactly_if_it_is_not_executed(machine) -> None:
+    commands = "k==1+1", "x=1;y=2", "get x?", "cas x, 1, 2", "lock C1,", "add 1", "+3", "book Ann"
+    unknown = [text for text in commands if "not know" in "".join(warnings_about(text, machine))]
+    results = {text: MACHINES[machine].execute(text)[1] for text in commands}
+    assert unknown == [text for text in commands if results[text] == INVALID_COMMAND]
+
+
+@pytest.mark.parametrize("line", ['request "k==1+1"', "server S1 term=1 log=1:x+=1"])
+def test_an_unusual_but_valid_command_in_a_scenario_causes_no_warning(line) -> None:
+    assert not parse_scenario(f"raft 1\ncluster 3\n{line}").warnings
+
+
+def test_the_warning_says_that_the_counter_only_reads_for_other_commands() -> None:
+    (warning,) = warnings_about("add 1", "counter")
+    assert "treats it as “get”" in warning
+
+
+def test_a_valid_command_that_a_person_mistypes_is_not_called_unknown() -> None:
+    with pytest.raises(ScriptError, match="looks mistyped"):
+        act_from_text("request x==1", 3, "map")
 
 
 @pytest.mark.parametrize(("log", "lines"), [("1,1", [3]), ("1:,1:+3", []), ("1:", [])])
