@@ -84,6 +84,8 @@ class ServerEvent:
     """The number of lines that show only that a connection ended, and no attempt that failed."""
     is_from_leader: bool = False
     """Whether one of the failed requests is of a kind that only leaders send."""
+    leaders: set[int] = attrs.Factory(set)
+    """The leaders because of which a server refused its vote."""
     longest_us: int = 0
     closing: CitedLine | None = None
     """For an end, the line in which another server first notices a closed or refused connection."""
@@ -386,7 +388,9 @@ class EventFinder:
             if {*event.details} == {"closed"} and line.time_us - event.first.time_us < _STARTUP_US:
                 event.count = 0  # the connection was only renewed
         if candidate := facts.get("refused") or facts.get("pre_refused"):
-            self._repeat("refused", candidate, line, facts.get("why", ""))
+            refusal = self._repeat("refused", candidate, line, facts.get("why", ""))
+            if facts.get("why") == "leader" and (leader := facts.get("leader")):
+                refusal.leaders.add(leader)
 
     def _add(self, kind: EventKind, server: int, line: CitedLine) -> ServerEvent:
         self._events.append(ServerEvent(kind, server, line, line))

@@ -97,7 +97,7 @@ def _event_problems(
             *others, worst = sorted(events, key=lambda event: event.longest_us)
             earlier += (_problem(words, [event]) for event in others)
             yield _problem(words, [worst])
-        elif not is_usual or _is_unresolved(words, events[-1]):
+        elif not is_usual or _is_unresolved(words, events):
             told = _problem(words, events)
             more = f" These lines are from {len(events):,} separate periods."
             yield attrs.evolve(told, text=told.text + more) if events[0].kind in _EPISODIC else told
@@ -133,10 +133,19 @@ def _continues(words: ReportWording, period: Sequence[ServerEvent], event: Serve
     )
 
 
-def _is_unresolved(words: ReportWording, event: ServerEvent) -> bool:
-    """Return whether the logs show no leader after an event."""
+def _is_unresolved(words: ReportWording, refusals: Sequence[ServerEvent]) -> bool:
+    """Return whether the refusals of one candidate are more than a part of a successful election."""
     state = words.account.state
-    return not state.leader and not (state.last and state.last.first.time_us >= event.last.time_us)
+    if any(view.server == refusals[0].server for view in state.views):
+        return True
+    lines = [line for event in refusals for line in (event.first, event.last)]
+    # A leader that only a refusal names is older than this refusal.
+    since = state.last and state.last.first
+    if since and all(line.time_us <= since.time_us and not line.is_same(since) for line in lines):
+        return False
+    return not state.leader or any(
+        event.details.keys() & {"leader", "member"} for event in refusals
+    )
 
 
 def _is_before_start(words: ReportWording, event: ServerEvent) -> bool:
@@ -167,13 +176,9 @@ def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
             more, silent = _silence(words, events)
             text, cited = text + more, [*cited, *silent]
         case "refused":
-            why = Counter(
-                {_WHY[detail]: lines for detail, lines in details.items() if detail in _WHY}
-            )
-            text = f"{writers} refused {name} a vote or pre-vote{when}."
-            if why:
-                is_only = [*why.values()] == [count]
-                text += f" The reason: {min(why)}." if is_only else _among("reasons", why)
+            text = f"{writers} refused {name} a vote or pre-vote{when}.{_reasons(words, events)}"
+            if count < _AGAIN:
+                cited = [line for event in events for line in (event.first, event.last)]
         case "slow_disk":
             text = f"The disk of {name} was slow{when}."
             text += f" A write took {span_text(longest_us)}." if longest_us else ""
@@ -193,6 +198,19 @@ def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
             elif details:
                 text += f" The error: “{min(details)}”"
     return Statement(text, events[0].basis, cited, events[0].server)
+
+
+def _reasons(words: ReportWording, refusals: Sequence[ServerEvent]) -> str:
+    """Return the sentences that say why servers refused their votes, as far as their lines say it."""
+    details = sum((event.details for event in refusals), Counter[str]())
+    why = Counter({_WHY[detail]: lines for detail, lines in details.items() if detail in _WHY})
+    if not why:
+        return ""
+    is_only = [*why.values()] == [sum(event.count for event in refusals)]
+    text = f" The reason: {min(why)}." if is_only else _among("reasons", why)
+    if len(leaders := {leader for event in refusals for leader in event.leaders}) == 1:
+        text += f" The logs name {words.names(leaders)} as the leader of the voters."
+    return text
 
 
 def when_repeated(words: ReportWording, first: CitedLine, last: CitedLine, count: int) -> str:
