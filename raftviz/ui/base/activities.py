@@ -9,7 +9,7 @@ The home page suspends the activity, too. But the parts are put away only when a
 begins, because a real cluster must keep running, and most visits end with the way back.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from enum import Enum
 from itertools import filterfalse
@@ -59,12 +59,14 @@ class Occupation:
     """One use of an activity, such as a certain lesson. Without a title, there is nothing to return to."""
 
     activity: Activity
-    title: str = ""
+    title: str = attrs.field(default="", eq=False)
+    subject: Hashable = None
+    """What identifies the occupation, such as its file. Different occupations can have the same title."""
     keeps_secrets: Callable[[], bool] = attrs.field(default=lambda: False, eq=False)
     """Returns whether the home page and its pages must hide answers about Raft meanwhile."""
 
 
-WRITE_RAFT = Occupation(Activity.EXERCISE, Activity.EXERCISE.value)
+WRITE_RAFT = Occupation(Activity.EXERCISE, Activity.EXERCISE.value, Activity.EXERCISE)
 
 
 @attrs.frozen(eq=False)
@@ -107,7 +109,7 @@ class Activities(QObject):
             unnamed = f"Your run at {duration_words(filing.session.time_us)}"
             return Occupation(Activity.RUN, unnamed if filing.title == UNTITLED else filing.title)
         page = self._context.arrangement.page
-        return Occupation(Activity.PAGE, panel_title(page)) if page else begun
+        return Occupation(Activity.PAGE, panel_title(page), page) if page else begun
 
     @property
     def current(self) -> Activity:

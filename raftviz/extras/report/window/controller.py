@@ -70,7 +70,9 @@ class LogController(QObject):
         sizes = _sizes(names)
 
         def done() -> None:
-            with self._context.get(Activities).within(Occupation(Activity.LOGS, opening.title)):
+            files = frozenset(Path(name).resolve() for name in names)
+            occupation = Occupation(Activity.LOGS, opening.title, files)
+            with self._context.get(Activities).within(occupation):
                 self.follow(follows=False)
                 self._opened, self._pattern, self._sizes = opening, pattern, sizes
                 self._controller.open(opening.session)

@@ -67,8 +67,9 @@ class ClassPlans(QObject):
         self._watcher.changed.connect(self._reread)
         self._activities = context.get(Activities)
         self._activities.add_part(self._suspend)
-        self._listers: dict[str, Resume] = {}
-        """For the title of each suspended class, the function that lists its slides again."""
+        self._occupation = Occupation(Activity.CLASS)
+        self._listers: dict[Occupation, Resume] = {}
+        """For each suspended class, the function that lists its slides again."""
 
     @property
     def folder(self) -> Path | None:
@@ -144,13 +145,13 @@ class ClassPlans(QObject):
                 self.show.open(self.show.number, place.stop)
 
         self.close()
-        self._listers[plan.title] = list_slides
+        self._listers[self._occupation] = list_slides
         return resume
 
     def fetch_suspended(self) -> None:
         """If no plan is open, list the slides of the suspended class beside the run, which can become a slide."""
         if self.show is None and (left := self._activities.last(Activity.CLASS)):
-            self._listers.pop(left.occupation.title)()
+            self._listers.pop(left.occupation)()
 
     def start_cluster(self) -> None:
         """Ask for a new cluster, and play it beside the slides."""
@@ -166,7 +167,7 @@ class ClassPlans(QObject):
         from raftviz.ui.teaching.classes.slide_show import SlideShow
 
         self.plan = plan
-        self._activities.adopt(Occupation(Activity.CLASS, plan.title))
+        self._adopt()
         if self.show is None:
             self.show = SlideShow(
                 self._context, lambda: self.folder, lambda: self.is_presenting, self
@@ -176,6 +177,13 @@ class ClassPlans(QObject):
             self.opened.emit()
         self.show.take(plan.slides, number)
         return self.show
+
+    def _adopt(self) -> None:
+        """Make the open plan the window's occupation. A plan without a file is known by its undo history."""
+        if self.plan is not None:
+            subject = self.path.resolve() if self.path else self.history
+            self._occupation = Occupation(Activity.CLASS, self.plan.title, subject)
+            self._activities.adopt(self._occupation)
 
     def _remember(self, path: Path | None, data: bytes) -> None:
         self.path, self._data = path, data
@@ -325,6 +333,7 @@ class ClassPlans(QObject):
             copy.write()
         write_atomically(path, data)
         self._remember(path, data)
+        self._adopt()
         self._context.preferences.add_recent(str(path))
 
     def _own_path(self) -> list[Path]:

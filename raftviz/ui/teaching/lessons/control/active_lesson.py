@@ -37,10 +37,6 @@ _REST_MS = 1000
 """The student's place is stored when the displayed time has not changed for this long."""
 
 
-def _is_on_slide(run: "LessonRun", text: "LessonText | None") -> bool:
-    return run.is_slide or text is None
-
-
 class ActiveLesson(QObject):
     """The lesson whose session the window shows. Call ``update`` after each change of ``run``."""
 
@@ -153,7 +149,7 @@ class ActiveLesson(QObject):
             data = run.lesson.data
             self._notices[run.number] = missing_font_message(decode_text(data, len(data), "lesson"))
         with self._activities.within(
-            None if _is_on_slide(run, text) else self._occupation_with(run)
+            None if run.is_slide or text is None else self._occupation_with(run, text)
         ):
             self._open(run, text)
 
@@ -170,14 +166,14 @@ class ActiveLesson(QObject):
             self.view.forget(run)
             self.update()
 
-    def _occupation_with(self, run: "LessonRun") -> Occupation:
-        lesson = run.lesson
+    def _occupation_with(self, run: "LessonRun", text: "LessonText") -> Occupation:
+        lesson, subject = run.lesson, text.path.resolve() if text.path else text.name
         if lesson.name == UNSTORED:
-            return Occupation(Activity.PRACTICE, "Practice")
+            return Occupation(Activity.PRACTICE, "Practice", UNSTORED)
         if lesson.is_test:
-            return Occupation(Activity.TEST, lesson.title, lambda: not run.is_finished)
+            return Occupation(Activity.TEST, lesson.title, subject, lambda: not run.is_finished)
         activity = Activity.CHALLENGE if lesson.is_challenge else Activity.LESSON
-        return Occupation(activity, lesson.title, lambda: self.is_open_homework(lesson))
+        return Occupation(activity, lesson.title, subject, lambda: self.is_open_homework(lesson))
 
     def _suspend(self) -> Resume | None:
         run, text = self.run, self.text
@@ -190,7 +186,7 @@ class ActiveLesson(QObject):
             self._open(run, text)
 
         self._put_away()
-        return None if _is_on_slide(run, text) else resume
+        return None if run.is_slide or text is None else resume
 
     def _put_away(self) -> None:
         self.save_place()
