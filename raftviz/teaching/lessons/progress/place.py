@@ -38,6 +38,8 @@ class LessonPlace(NamedTuple):
     """Each wrong answer after which its question stayed open: the id of the question, and the answer."""
     sliders: tuple[tuple[int, int], ...] = ()
     """For each step whose sliders have moved: its index, and their ``positions_number``."""
+    future: tuple[LessonMove, ...] = ()
+    """The way to the end of the run, as one move, if the run has events after the displayed time."""
 
     @property
     def has_work(self) -> bool:
@@ -55,6 +57,8 @@ class LessonPlace(NamedTuple):
             step, draw, moves, way, *rest = json.loads(text)
             (way,) = moves_from_json([way])
             place = msgspec.convert([step, draw, (), way, *rest], cls)
-            return place._replace(moves=moves_from_json(moves), way=way)
+            # The types alone do not check the limits of a move.
+            future = moves_from_json(json.loads(json.dumps(place.future)))
+            return place._replace(moves=moves_from_json(moves), way=way, future=future)
         except (ValueError, TypeError, OverflowError):
             return None

@@ -18,6 +18,7 @@ from raftviz.teaching.lessons.progress.evidence_replay import (
     change_progress,
 )
 from raftviz.teaching.lessons.progress.place import LessonPlace
+from raftviz.teaching.lessons.running.challenge import is_in
 from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.passage_texts import leads_to
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -65,7 +66,25 @@ def place_of(run: LessonRun) -> LessonPlace | None:
             for at, step in steps.items()
             if step.study and step.slider_positions
         ),
+        future=_future(run, log, cursor) if number in steps else (),
     )
+
+
+def _future(run: LessonRun, log: MoveLog, shown: Cursor) -> tuple[LessonMove, ...]:
+    """Return the way to the events that neither the moves nor the displayed time reach, if there are any.
+
+    It ends before an action of the lesson, which would count as the student's own after a replay.
+    """
+    branch, start = shown.branch, max(shown, log.end, key=lambda cursor: cursor.count)
+    if start.count >= len(branch):
+        return ()
+    count = min(len(branch), start.count + MAX_WAY_EVENTS)
+    actions = branch.act_numbers(start.count, count)
+    count = min(
+        (at for at in actions if is_in(at, branch, run.blocks.lesson_events)), default=count
+    )
+    end = Cursor(branch, count, float(branch.time_at(count)))
+    return MoveLog((), start).plus("observe", end, end).moves if count > start.count else ()
 
 
 def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
@@ -90,11 +109,23 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
     elif place.way.events - place.way.kept <= MAX_WAY_EVENTS:
         with suppress(*REPLAY_ERRORS):
             _travel(run, player, place.way)
+            _restore_future(run, player, place)
     run.current.hints = max(0, min(place.hints, len(run.current.step.hints)))
     run.observer.skip_events()
     run.questions.check_assumptions()
     _show_closing_explanation(run)
     return run
+
+
+def _restore_future(run: LessonRun, player: MovePlayer, place: LessonPlace) -> None:
+    """Simulate the events after the displayed time again, and stay at this time."""
+    shown = run.session.cursor
+    try:
+        for move in place.future:
+            if move.kept == len(shown.branch):
+                _travel(run, player, move)
+    finally:
+        run.session.restore_cursor(shown)
 
 
 def _restore_tries(run: LessonRun, place: LessonPlace) -> None:
