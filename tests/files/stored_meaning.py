@@ -195,6 +195,18 @@ def slide_stops(slide: Slide, folder: Path) -> list[Any]:
     return [*found, *(error.message for error in prepared.unknown_stops)]
 
 
+def slide_polls(slide: Slide, folder: Path) -> list[Any]:
+    """Return the kind, the author's options and the correct answer of the question at each stop that asks one."""
+    prepared, found = _with_all_stops(slide, folder), []
+    for stop in prepared.stops:
+        prepared.restore(stop)
+        if stop.state and stop.state.is_asking:
+            question = prepared.run.current.question
+            options = [option.text for option in question.options if question.kind == "choose"]
+            found.append([question.kind, options, prepared.correct_answer(question)])
+    return found
+
+
 def wrong_answer_stops(slide: Slide, folder: Path) -> dict[str, Any]:
     """Return each wrong decision that a slide plays, the positions at its stops, and whether it does harm."""
     prepared, found = _with_all_stops(slide, folder), {}
