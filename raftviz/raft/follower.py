@@ -42,9 +42,8 @@ def handle_append_entries(
     # 3. Delete conflicting entries. 4. Append the new entries (§5.3).
     if request.entries:
         conflict = first_conflict(server.log, request.entries)
-        if not rules.keeps_committed(conflict, server.commit_index):
-            because += explain(why.REJECT_COMMITTED, server.id, index=conflict)
-            return _reject(server, request, because, server.commit_index + 1)
+        if rejection := _rejection_for_conflict(cluster, server, request, because, conflict):
+            return rejection
         old, new = server.log, rules.merge_entries(server.log, request.entries)
         if new is not old:
             server = server.with_log(new)
@@ -81,6 +80,28 @@ def _reject_leader(server: Server, request: AppendEntriesRequest, reason: why.Re
     because = narration.leader_rejected(reason, server, request)
     response = AppendEntriesResponse(server.current_term, success=False)
     return Transition(server, because, ((request.leader_id, response),))
+
+
+def _rejection_for_conflict(
+    cluster: Cluster,
+    server: Server,
+    request: AppendEntriesRequest,
+    because: Because,
+    conflict: int | None,
+) -> Transition | None:
+    """Reject entries if a conflict prevents storing them. In correct Raft, this never happens."""
+    rules, previous = cluster.rules, request.prev_log_index
+    if not rules.keeps_committed(conflict, server.commit_index):
+        because += explain(why.REJECT_COMMITTED, server.id, index=conflict)
+        return _reject(server, request, because, server.commit_index + 1)
+    kept = previous if conflict is None else rules.kept_at_conflict(previous, server.commit_index)
+    if kept == previous:
+        return None
+    # The new entries would follow a gap, so the leader must first send the deleted entries again.
+    server = server.with_log(server.log.truncate_from(kept + 1))
+    values = {"leader": request.leader_id, "index": kept + 1, "conflict": conflict}
+    because += explain(why.DELETE_BEFORE_CONFLICT, server.id, **values)
+    return _reject_entries(cluster, server, request, because)
 
 
 def _reject_entries(

@@ -325,6 +325,15 @@ DELETE_ENTRIES = Reason(
     "allow this.",
     fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
 )
+DELETE_BEFORE_CONFLICT = Reason(
+    "entries_before_conflict_deleted",
+    "§5.3",
+    "{me} deleted {index:entry} and all later entries, although its first conflict with {leader} was at "
+    "{conflict:entry}. Raft does not allow this.",
+    rule="replace-entries",
+    notable=True,
+    fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
+)
 INSTALL = Reason(
     "snapshot_installed",
     "§7",

@@ -217,6 +217,15 @@ def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
     return log.append([entry for entry in entries if entry.index > log.last_index])
 
 
+def kept_at_conflict(prev_log_index: int, commit_index: int) -> int:  # noqa: ARG001 - used by a variant
+    """Return up to which index a follower keeps the entries before a request that has a conflict (§5.3).
+
+    It keeps all of them, because they match the leader's log. They can be committed, although the follower
+    does not know this yet.
+    """
+    return prev_log_index
+
+
 def keeps_committed(conflict: int | None, commit_index: int) -> bool:
     """Return whether a follower can delete conflicting entries, because it has not committed them (§5.4).
 
@@ -478,6 +487,7 @@ class Rules:
     skips_terms: Callable[[bool], bool] = skips_terms
     needs_snapshot: Callable[[int, int], bool] = needs_snapshot
     installed_state: Callable[[Replica, Replica], Replica] = installed_state
+    kept_at_conflict: Callable[[int, int], int] = kept_at_conflict
 
 
 RULES = Rules()

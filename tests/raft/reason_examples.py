@@ -32,6 +32,7 @@ REASONS = {key: value for key, value in vars(why).items() if isinstance(value, R
 
 
 TRUNCATING = Cluster.of_size(3, rules=variant_rules("unconditional_truncate"))
+OVERDELETING = Cluster.of_size(3, rules=variant_rules("conflict_deletes_uncommitted"))
 STRICT = Cluster.of_size(3, rules=variant_rules("vote_needs_better_log"))
 CLEARING = Cluster.of_size(3, rules=variant_rules("snapshot_clears_log"))
 STAYING = Cluster.of_size(3, rules=variant_rules("leader_stays_in_higher_term"))
@@ -66,6 +67,7 @@ ONE_OF_EACH: dict[str, Transition] = {
     "STORE_ENTRIES": receive(THREE, server(4), 2, append(4, (0, 0), (4,))),
     "REPLACE_ENTRIES": receive(THREE, server(4, (1, 2)), 2, append(4, (1, 1), (4,))),
     "DELETE_ENTRIES": receive(TRUNCATING, server(4, (1, 2)), 2, append(4, (0, 0), (1,))),
+    "DELETE_BEFORE_CONFLICT": receive(OVERDELETING, server(4, (1, 2)), 2, append(4, (1, 1), (4,))),
     "REJECT_STALE_LEADER": receive(THREE, server(4), 2, append(3)),
     "REJECT_SECOND_LEADER": receive(THREE, leader(4), 2, append(4)),
     "REJECT_MISSING": receive(THREE, server(4), 2, append(4, (2, 1))),

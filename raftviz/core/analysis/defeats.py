@@ -31,6 +31,7 @@ _RULES_OF_FINAL_VOTES = frozenset({
 _RULES_OF_NEWER_LOGS = frozenset({
     "last_log", "log_is_up_to_date", "accepts_leader", "steps_down", "entry_term", "entries_match",
     "merge_entries", "log_with_new_leader", "compaction_index", "retains_suffix", "needs_snapshot",
+    "kept_at_conflict",
 })  # fmt: skip
 """By these rules, a voter with a newer log refuses until a leader of its term or a later one replaces entries."""
 

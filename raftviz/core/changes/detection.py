@@ -54,7 +54,12 @@ _REASONS = {
     Kind.STOP_ASKING: _FOLLOWING,
     Kind.TERM: (why.STEP_DOWN,),
     Kind.VOTE: (why.GRANT_VOTE,),
-    Kind.DELETION: (why.REPLACE_ENTRIES, why.DELETE_ENTRIES, why.INSTALL),
+    Kind.DELETION: (
+        why.REPLACE_ENTRIES,
+        why.DELETE_ENTRIES,
+        why.DELETE_BEFORE_CONFLICT,
+        why.INSTALL,
+    ),
     Kind.APPEND: (why.LEADER_APPENDS, why.GATHER, extensions.APPEND_CONFIGURATION),
     Kind.COPY: (why.STORE_ENTRIES,),
     Kind.COMMIT: (why.LEADER_COMMITS,),

@@ -77,6 +77,7 @@ VARIANTS: dict[str, Variant] = {
         remembering.snapshot_merged,
         remembering.old_snapshot_installed,
         remembering.snapshot_keeps_conflict,
+        replicating.conflict_deletes_uncommitted,
     )
 }
 """All typical bugs that a user can enable, by name."""

@@ -118,6 +118,25 @@ def unconditional_truncate(log: Log, entries: tuple[Entry, ...]) -> Log:
 
 
 @replaces(
+    "kept_at_conflict",
+    "§5.3",
+    "After a conflict, a follower deletes all entries after its commit index",
+    "leader_completeness",
+)
+def conflict_deletes_uncommitted(prev_log_index: int, commit_index: int) -> int:
+    """Correct: if a new entry conflicts with its log, a follower keeps all entries before the conflict.
+
+    Mistake: the code deletes all entries after the follower's commit index, and lets the leader send
+    them again. But a follower learns of a commit later than the leader does.
+
+    Effect: Leader Completeness is violated. The follower deletes a committed entry, so this entry is no
+    longer on a majority. If the leader crashes before it has sent the entry again, a server without
+    the entry can win an election.
+    """
+    return min(prev_log_index, commit_index)
+
+
+@replaces(
     "entry_term",
     "§5.3",
     "The leader stores a wrong term in new entries",

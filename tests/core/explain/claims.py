@@ -19,6 +19,7 @@ from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.quorum import is_quorum
+from raftviz.raft.reasons import DELETE_BEFORE_CONFLICT
 from raftviz.raft.variants import known_variant
 from raftviz.ui.stage.model.cards.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import stage_state
@@ -186,6 +187,10 @@ CLAIMS = {
     r"because entry (\d+).* was different in their logs|my #(\d+) differs": lambda e, index: (
         e.sender.log.term_at(index) != e.me.log.term_at(index)
     ),
+    r"its first conflict with S\d was at entry (\d+)": lambda e, index: (
+        e.record.before.server.log.last_common_index(e.sender.log) == index - 1
+    ),
+    r"was missing from the log of": lambda e: not e.record.has(DELETE_BEFORE_CONFLICT),
     r"because the logs of .* did not match": lambda e: e.follows("entries_match", "prev_log_term"),
     r"(?:As the leader of|The entry is from the current) term (\d+)": lambda e, term: (
         term == e.me.current_term

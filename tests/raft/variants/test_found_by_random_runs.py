@@ -51,6 +51,7 @@ KNOWN_SEEDS = {
     "snapshot_merged": 11,
     "old_snapshot_installed": 15,
     "snapshot_keeps_conflict": 2,
+    "conflict_deletes_uncommitted": 11,
 }
 """The first seed that finds a bug, if this is not 0. If it no longer does, the test is only slower."""
 

@@ -272,5 +272,9 @@ VIOLATIONS = {
     # S1 has two entries of term 1, and receives a snapshot whose entry 1 has term 2.
     "snapshot_keeps_conflict": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
     "request x=2 to S1\nelect S2 with S3\nrequest x=3 to S2\ncopy S2 -> S3\ncompact S2\ncopy S2 -> S1",
+    # S2 does not know that entry 1 is committed, and deletes it together with the conflicting entry 2.
+    "conflict_deletes_uncommitted": "cluster 5 no_op=off\nwhiteboard on\nelect S1 with S2 S3\n"
+    "request p=1 to S1\nrequest q=1 to S1\ncopy S1 -> S2\ncopy S1 -> S3 up to 1\ncrash S1\n"
+    "elect S3 with S4 S5\nrequest r=1 to S3\ncopy S3 -> S2 but lose response\ncrash S3\nelect S4 with S2 S5",
 }
 """Scenarios for the variants that violate a property and have no script."""

@@ -108,6 +108,8 @@ def replace(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
 
 def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find out why the follower does not have the entry that the leader expects."""
+    if lookup.record.has(why.DELETE_BEFORE_CONFLICT):  # The entry was there until this event.
+        return
     me, leader = values.me, values.leader
     index, last = values.index, values.last_index
     event = lookup.past.entry_event(leader, index, lookup.position_after_cause)
@@ -253,6 +255,7 @@ MAKERS = {
     why.FOLLOWER_COMMITS: follower_commits,
     why.STORE_ENTRIES: store,
     why.REPLACE_ENTRIES: replace,
+    why.DELETE_BEFORE_CONFLICT: replace,
     why.REJECT_MISSING: reject_missing,
     why.REJECT_MISMATCH: reject_mismatch,
     why.IGNORE_REJECTION: ignore_rejection,

@@ -68,6 +68,7 @@ _RESULTS = (
     ("cancels the change", _unless("has_caught_up"), extensions.LEARNER_TOO_SLOW),
     ("accepts", _if(*_APPEND), why.STORE_ENTRIES, why.DELETE_ENTRIES),
     ("accepts", _if("merge_entries", *_APPEND), why.REPLACE_ENTRIES),
+    ("deletes from #{index} on", _by("kept_at_conflict"), why.DELETE_BEFORE_CONFLICT),
     (_REJECTS, _unless(*_APPEND), why.REJECT_STALE_LEADER, why.REJECT_COMMITTED),
     (_REJECTS, _unless(*_APPEND), why.REJECT_MISSING, why.REJECT_MISMATCH),
     ("rejects, because it leads this term", _NO_CHECK, why.REJECT_SECOND_LEADER),

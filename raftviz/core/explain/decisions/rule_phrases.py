@@ -276,6 +276,9 @@ class RulePhrases:
         state = "committed" if conflict <= commit else "not known to be committed"
         return StepPhrase(f"its conflicting #{conflict} is {state}", result, is_detail=result)
 
+    def kept_at_conflict(self, result: int, previous: int, commit: int) -> StepPhrase | None:
+        return StepPhrase(f"keeps {_up_to(result)} at a conflict") if result < previous else None
+
     def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:
         first = log.last_common_index(result) + 1
         changes = [

@@ -271,6 +271,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     why.REJECT_MISSING: _missing,
     why.REJECT_MISMATCH: _conflict,
     why.REPLACE_ENTRIES: _conflict,
+    why.DELETE_BEFORE_CONFLICT: _conflict,
     why.LEADER_COMMITS: _commit,
     why.HOLD_COMMIT: _commit,
     why.FOLLOWER_COMMITS: _commit,

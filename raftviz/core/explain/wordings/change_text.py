@@ -38,7 +38,7 @@ _OF_RESPONSES = why.COUNT_COPY, why.BACK_OFF, why.NOTHING_NEW
 
 _SAYING_MORE = (
     why.STAY_LEADER, why.STEP_DOWN_IN_TERM, why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG,
-    why.DELETE_ENTRIES, why.INSTALL_AND_DELETE, why.GATHER,
+    why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE, why.GATHER,
 )  # fmt: skip
 """The sentences of these reasons say more than the wording of their change, such as what a bug did."""
 

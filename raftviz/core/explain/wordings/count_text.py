@@ -29,7 +29,8 @@ def is_unusual(record: Record, moment: Moment) -> bool:
     """Return whether an event's reasons say more than its changes, such as what a bug did."""
     if record.has(why.LEADER_COMMITS) and not record.has(PANIC) and quorums_at(moment):
         return False
-    return record.has(DECIDED, PANIC, why.DELETE_ENTRIES, why.INSTALL_AND_DELETE) or any(
+    deletions = why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE
+    return record.has(DECIDED, PANIC, *deletions) or any(
         because.reason in (why.WIN_ELECTION, why.LEADER_COMMITS, why.STORE_ENTRIES)
         and because.template in (because.reason.exception, because.reason.alone)
         for because in record.because

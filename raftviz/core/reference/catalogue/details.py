@@ -86,6 +86,11 @@ _SENDING = (
         "entries-match back-off",
         slot("the follower's", {"the leader's": "conflict_term_of_leader"}),
     ),
+    clause(
+        "Of the entries before a conflict, a follower keeps {}.",
+        "replace-entries",
+        slot("all", {"only those up to its commit index": "conflict_deletes_uncommitted"}),
+    ),
 )  # fmt: skip
 
 _TIMERS = (

@@ -105,6 +105,7 @@ SUPPOSITIONS = {
     "match_is_current_len": "a success confirms the whole log",
     "back_by_one_entry": "a leader goes back entry by entry",
     "conflict_term_of_leader": "a rejection names the leader's term",
+    "conflict_deletes_uncommitted": "a conflict drops uncommitted entries",
     "same_timeout_again": "a candidate reuses its last timeout",
     "timer_reset_by_anyone": "refusing a vote resets the timer",
     "heartbeats_one_by_one": "heartbeats wait for a slow follower",

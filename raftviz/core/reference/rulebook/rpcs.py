@@ -39,7 +39,7 @@ APPEND_ENTRIES = Chapter(
             "replace-entries",
             "If an existing entry conflicts with a new entry (same index, different term), delete "
             "the existing entry and all entries after it. Without a conflict, delete nothing.",
-            (rules.first_conflict, rules.merge_entries),
+            (rules.first_conflict, rules.merge_entries, rules.kept_at_conflict),
         ),
         Rule(
             "keep-committed",

@@ -144,9 +144,14 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     why.DELETE_ENTRIES: (
         Rewording(only_secret, "{me} deleted {index:entry} and all later entries."),
     ),
+    why.DELETE_BEFORE_CONFLICT: (Rewording(only_secret, why.DELETE_BEFORE_CONFLICT.fact),),
     why.REJECT_MISSING: (
         Rewording(
             by_own("entries_match"), _REJECTED_BY_RULE + "The log of {me} lacked {index:entry}."
+        ),
+        Rewording(
+            by_own("kept_at_conflict"),  # The server may have deleted the entry in this event.
+            "{me} rejected a request from {leader}, <because> its log now lacks {index:entry}.",
         ),
         Rewording(
             only_secret,

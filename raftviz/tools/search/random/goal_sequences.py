@@ -179,6 +179,34 @@ def _late_snapshot(rng: RandomSource, world: World) -> Move:
     return (*missed, *held, second, *(acts.Timeout(leader), wait_us) * 2, acts.Release(snapshot))
 
 
+def _conflict_after_commit(rng: RandomSource, world: World) -> Move:
+    """Give a follower a conflict directly after an entry that it does not know to be committed.
+
+    Then the leader crashes, and a server without this entry starts an election.
+    """
+    servers = _leader_first(rng, world)
+    if len(servers) < 3:
+        return ()
+    (leader, follower, other, *_), round_us = servers, _round_us(world)
+    first, third = _requests(rng, world, leader, 2)
+    without_other = acts.Partition(((other,),))
+    committed: Move = without_other, first, 2 * round_us, acts.Timeout(follower), 2 * round_us
+    stray: Move = acts.Partition(((follower,),)), *_requests(rng, world, follower), round_us
+    # After a restart, the leader does not know of the commit either, so its heartbeats cannot tell it.
+    elected_again = (
+        acts.Crash(leader),
+        acts.Restart(leader),
+        acts.Timeout(leader),
+        acts.FinishWrite(leader),
+        acts.Deliver(acts.MessageSelector("RequestVote", leader, other)),
+        acts.FinishWrite(other),
+        acts.Deliver(acts.MessageSelector("RequestVoteResponse", other, leader)),
+    )
+    conflict: Move = without_other, acts.Timeout(leader), round_us, third, 2 * round_us
+    election = acts.Crash(leader), acts.Heal(), acts.Timeout(other)
+    return (*committed, *stray, *elected_again, *conflict, *election, round_us)
+
+
 _MEMBERS = ExtensionRun((_change_members, _change_members, _remove_isolated_leader), {})
 _READS = {"reads": "index"}
 
@@ -202,6 +230,7 @@ _BY_RULE: Mapping[str, ExtensionRun] = {
 _RARELY_NEEDED: Mapping[str, ExtensionRun] = {
     "first_write": ExtensionRun((_crash_while_stepping_down,), {"no_op": False}),
     "installed_state": ExtensionRun((_miss_deletion,), {"machine": "map"}),
+    "kept_at_conflict": ExtensionRun((_conflict_after_commit,), {"no_op": False}),
     "needs_snapshot": ExtensionRun((_late_snapshot,), {"chunk": 100_000}),
     "retains_suffix": ExtensionRun(
         (_send_short_snapshot,), {"pipeline": 4, "batch": 1, "chunk": 100_000}

@@ -139,6 +139,16 @@ _ON_THE_WHITEBOARD = {
         elect S3 with S2
         request book Eve to S3
         copy S3 -> S2""",
+    "conflict_deletes_uncommitted": f"""3
+        {_ANN_HAS_A_TICKET}
+        elect S2 with S1
+        request book Cy to S2
+        elect S1 with S3
+        request book Dan to S1
+        copy S1 -> S2 but lose response
+        elect S3 with S2
+        request book Bob to S3
+        copy S3 -> S2""",
     "snapshot_keeps_conflict": """5
         elect S1 with S2 S3
         request book Ann to S1
