@@ -4,6 +4,7 @@ import ast
 import re
 import subprocess
 import sys
+import tomllib
 from collections import defaultdict
 from collections.abc import Iterator
 from graphlib import TopologicalSorter
@@ -101,3 +102,11 @@ def _impurities(file: Path) -> Iterator[str]:
                 continue
         for what in sorted(reached):
             yield f"line {node.lineno}: {what}"
+
+
+def test_the_exceptions_of_the_linter_name_existing_files(clone: Path) -> None:
+    settings = tomllib.loads((clone / "pyproject.toml").read_text(encoding="utf-8"))
+    named = [
+        name for name in settings["tool"]["ruff"]["lint"]["per-file-ignores"] if "*" not in name
+    ]
+    assert [name for name in named if not (clone / name).exists()] == []
