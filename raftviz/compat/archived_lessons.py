@@ -3,6 +3,7 @@
 The archives are in ``assets/progress``. They never change.
 """
 
+from collections.abc import Set
 from functools import cache, lru_cache
 from pathlib import Path
 
@@ -47,6 +48,28 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
         summary.ids
         for summary in sorted(summaries, key=lambda summary: (summary.order, summary.name))
     )
+
+
+def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[str]) -> bool:
+    """Return whether a student lacks only steps that were added before the place where the student continued.
+
+    ``done`` has the ids of today's finished steps, and ``stored`` the ids as each release has stored them.
+    Releases up to 0ecc9d418 did not store the added steps as finished.
+    """
+    missing = {*lesson.steps} - done
+    return lesson.steps[-1] in done and any(
+        stored >= {*order[:at]} and missing <= {*lesson.steps_passed_over(order[at], order)}
+        for name in (lesson.name, *lesson.former_names)
+        for order in _archived_orders(name)
+        for at in range(1, len(order))
+    )
+
+
+@cache
+def _archived_orders(name: str) -> set[tuple[str, ...]]:
+    """Return the ids of a lesson's steps in each archived edition. The first edition stored no places."""
+    texts = {archived_text(edition, name) for edition in (*ARCHIVED[1:], *UNNAMED_EDITIONS)}
+    return {lesson_summary(Path(name), text).ids.steps for text in texts if text}
 
 
 def texts_with_own_clients() -> list[str]:

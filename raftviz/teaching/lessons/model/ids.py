@@ -1,7 +1,8 @@
 """The ids of a lesson, its steps and its questions, under which progress is stored."""
 
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from itertools import takewhile
 
 import attrs
 
@@ -27,6 +28,15 @@ class LessonIds:
         """Return the index of the step to which this id or former id leads, or None."""
         step = self.former_steps.get(step, step)
         return self.steps.index(step) if step in self.steps else None
+
+    def steps_passed_over(self, step: str, former_order: Sequence[str]) -> tuple[str, ...]:
+        """Return the steps that a student never sees who has left a former text at this step, and continues there.
+
+        ``former_order`` has the steps of that text. The others were added before this step, or moved there.
+        """
+        seen = {self.step_index(id_) for id_ in takewhile(lambda id_: id_ != step, former_order)}
+        earlier = self.steps[: self.step_index(step) or 0]
+        return tuple(id_ for at, id_ in enumerate(earlier) if at not in seen)
 
 
 def id_from(text: str) -> str:

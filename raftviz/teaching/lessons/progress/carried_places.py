@@ -37,6 +37,8 @@ class LeftStep:
     """False if the student has only opened the lesson."""
     following: int | None = None
     """If the student has finished the step in another edition, the index of the step to continue with."""
+    passed_over: tuple[str, ...] = ()
+    """The ids of the steps that the lesson has gained before this step. They count as finished."""
 
 
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
@@ -74,8 +76,12 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
             draw = lesson.candidates.index(former.hidden_variant)
     except (LessonNotFoundError, ValueError):
         # In a hunt, a later step could reveal a bug that the student has not searched for.
-        return LeftStep(None if lesson.candidates else number, draw, place.has_work)
-    return LeftStep(number, draw, place.has_work, _following_step(former, place, lesson))
+        if lesson.candidates:
+            return LeftStep(None, draw, place.has_work)
+        return LeftStep(number, draw, place.has_work, None, lesson.ids.steps[: number or 0])
+    following = _following_step(former, place, lesson)
+    passed_over = lesson.ids.steps_passed_over(place.step, former.ids.steps)
+    return LeftStep(number, draw, place.has_work, following, passed_over)
 
 
 def _following_step(former: Lesson, place: LessonPlace, lesson: Lesson) -> int | None:
@@ -85,7 +91,8 @@ def _following_step(former: Lesson, place: LessonPlace, lesson: Lesson) -> int |
         run = resumed_run(former, place)
     if number is None or run is None or not run.current.is_done:
         return None
-    finished = {lesson.ids.step_index(step.step.id) for step in run.steps.values() if step.is_done}
+    own = (step for step in run.steps.values() if step.is_done and not step.is_skipped)
+    finished = {lesson.ids.step_index(step.step.id) for step in own}
     # A step without work is finished as soon as it opens, so the student may not have read it yet.
     while number in finished and lesson.steps[number].has_work and number + 1 < len(lesson.steps):
         number += 1

@@ -8,6 +8,7 @@ from typing import Any
 
 import attrs
 
+from raftviz.compat.archived_lessons import was_finished_across_editions
 from raftviz.compat.progress_tables import give_ids, id_of
 from raftviz.system.text_rules import (
     alphabetical,
@@ -232,10 +233,12 @@ class ProgressStore:
     def _done(self, lesson: LessonIds, student: str) -> frozenset[str]:
         """Return the ids of the finished steps. A removed step counts for the step to which it leads."""
         steps, stored = frozenset(lesson.steps), self._stored_steps(lesson, student)
+        done = steps & {lesson.former_steps.get(id_, id_) for id_ in stored}
         # The steps of a final test never change, and files can mark an unfinished test as finished.
-        if FINISHED in stored and not number_of_test(lesson.name):
-            return steps
-        return steps & {lesson.former_steps.get(id_, id_) for id_ in stored}
+        if done == steps or number_of_test(lesson.name):
+            return done
+        is_finished = FINISHED in stored or was_finished_across_editions(lesson, done, stored)
+        return steps if is_finished else done
 
     def first_unfinished_step(self, lesson: LessonIds) -> int:
         """Return the index of the first step that the student has not finished, or 0."""

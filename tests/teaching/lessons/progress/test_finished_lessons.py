@@ -151,3 +151,22 @@ def test_a_new_student_must_do_a_step_that_a_lesson_has_gained() -> None:
         store.step_done(lesson.name, step)
         store.settle(lesson)
     assert not is_finished(store, lesson)
+
+
+class TestLessonThatWasContinuedInALaterRelease:
+    """The release 0ecc9d418 added steps to lesson 1, and did not store them for a student who was past them."""
+
+    LESSON = TODAY["why-agree"]
+
+    @pytest.fixture
+    def seen(self) -> list[str]:
+        former = {*map(self.LESSON.step_index, archived_steps("eleventh")["why-agree"])}
+        return [step for at, step in enumerate(self.LESSON.steps) if at in former]
+
+    def test_it_is_finished(self, path: Path, seen: list[str]) -> None:
+        assert is_finished(earlier_store(path, {"why-agree": seen}, 13), self.LESSON)
+
+    @pytest.mark.parametrize("skipped", [0, 3, -1])
+    def test_a_skipped_step_keeps_it_open(self, path: Path, seen: list[str], skipped: int) -> None:
+        del seen[skipped]
+        assert not is_finished(earlier_store(path, {"why-agree": seen}, 13), self.LESSON)

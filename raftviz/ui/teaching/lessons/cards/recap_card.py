@@ -7,13 +7,28 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
 from raftviz.system.plurals import counted
+from raftviz.system.word_lists import listed
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+
+SKIPPED = "You have reached the end of this lesson. To finish it, do {steps}, too."
+
+
+def _ending(lesson: LessonIds, store: ProgressStore) -> str:
+    """Return the first sentence, which calls a lesson finished only if the course does."""
+    done = store.standing(lesson).steps
+    skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
+    if skipped and not store.problem:
+        return SKIPPED.format(steps=f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}")
+    ends_course = lesson.name in [*lesson_numbers()][-1:]
+    return f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
 
 
 class RecapCard(StepCard):
@@ -24,12 +39,7 @@ class RecapCard(StepCard):
     ) -> None:
         super().__init__("")
         lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
-        ends_course = lesson.name in [*lesson_numbers()][-1:]
-        self.add(
-            prose(
-                f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
-            )
-        )
+        self.add(prose(_ending(lesson.ids, lessons.progress.store)))
         if lesson.goals:
             links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
             self.add(prose(f"You have learned about: {', '.join(links)}."))

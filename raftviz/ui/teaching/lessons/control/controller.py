@@ -295,6 +295,9 @@ class LessonController(QObject):
         lesson = text.parse()
         ids, at = lesson.ids.steps, lesson.ids.step_index(step)
         notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
+        if left and at in (None, left.number):
+            for passed in left.passed_over:
+                self.progress.store.step_done(lesson.name, passed)
         if not self.active.resume(text, ids if at is None else [ids[at]]):
             first = self._first_step(lesson, left) if at is None else at
             self.active.start(text)

@@ -10,6 +10,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.model.evidence import LessonMove
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.cards.recap_card import SKIPPED
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.control.controller import (
     PLACE_IS_GONE,
@@ -17,7 +18,7 @@ from raftviz.ui.teaching.lessons.control.controller import (
     LessonController,
 )
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, reopen
+from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, reopen, words
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -139,6 +140,15 @@ class TestChangedLesson:
     def test_it_opens_at_the_students_step(self, changed) -> None:
         assert changed.run.number == 2
 
+    def test_the_added_step_before_it_counts_as_finished(self, changed) -> None:
+        assert "added" in changed.progress.store.standing(changed.run.lesson.ids).steps
+
+    def test_a_step_that_the_student_has_skipped_stays_open(self, lessons, path) -> None:
+        lessons.steps.go(1)
+        path.write_text(HEAD + "# Added\n\nA text.\n\n" + CRASH + PREDICTION, encoding="utf-8")
+        ids = reopen(lessons).lesson.ids
+        assert lessons.progress.store.standing(ids).steps == {"added"}
+
     def test_the_panel_says_that_it_has_changed(self, changed) -> None:
         assert shown_notice(changed) == STEP_BEGINS_AGAIN
 
@@ -158,6 +168,22 @@ class TestChangedLesson:
     def test_a_removed_step_gets_a_notice(self, in_step_2, path) -> None:
         path.write_text(HEAD + CRASH + "# Other\n\nA text.\n", encoding="utf-8")
         assert (reopen(in_step_2).number, shown_notice(in_step_2)) == (1, PLACE_IS_GONE)
+
+
+class TestClosingScreen:
+    def closing_words(self, lessons: LessonController) -> str:
+        lessons.run.solve(lessons.run.current.step)
+        lessons.active.update()
+        while not lessons.is_closing:
+            lessons.go_forward()
+        return words(lessons.parent().findChild(LessonPanel))
+
+    def test_it_names_a_skipped_step(self, lessons) -> None:
+        lessons.steps.go(1)
+        assert SKIPPED.format(steps="step 1") in self.closing_words(lessons)
+
+    def test_it_calls_a_whole_lesson_finished(self, in_step_2) -> None:
+        assert "You have finished" in self.closing_words(in_step_2)
 
 
 def shown_notice(lessons: LessonController) -> str:

@@ -1,0 +1,82 @@
+"""A lesson that a student has left in any release is finished when the student plays it to its end."""
+
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.course import course_item
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from tests.course import shipped_lessons
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+FILES = Path(__file__).parents[4] / "files"
+LESSONS = {found.name: found.lesson.ids for found in shipped_lessons()}
+
+
+def stored_progress(release: str, folder: str | Path, student: str = "") -> ProgressStore:
+    """Return a copy of the progress in a folder such as ``homework-11``."""
+    (path,) = [*(FILES / release).glob("progress*.zip")] or [FILES / release / "work.zip"]
+    with zipfile.ZipFile(path) as archive:
+        return ProgressStore(Path(archive.extract("progress.sqlite", folder)), student)
+
+
+def stored_places() -> Iterator:
+    """Yield each half-done lesson. Early releases stored only its finished steps, and no place."""
+    for release in sorted(folder.name for folder in FILES.glob("homework-*")):
+        with TemporaryDirectory() as folder, (store := stored_progress(release, folder)).reading():
+            for student in store.students():
+                store.student = student
+                for name, ids in LESSONS.items():
+                    done = len(store.standing(ids).steps)
+                    if store.shown_steps(ids) or 0 < done < len(ids.steps):
+                        marks = () if name == "why-agree" else pytest.mark.long
+                        yield pytest.param(release, student, name, marks=marks)
+
+
+PLACES = [*stored_places()]
+
+
+def play_to_end(lessons: LessonController) -> None:
+    """Do each open step as its solution does, but as the student's own work."""
+    run = lessons.run
+    for _ in run.lesson.steps:
+        if not run.current.is_done:
+            run.reset(is_exact=True)
+            scripted = len(run.blocks.lesson_events)
+            for _ in run._solver.solving(run.current.step, 0, {}):
+                if run.lesson.is_challenge:  # A challenge counts only the student's actions.
+                    del run.blocks.lesson_events[scripted:], run.blocks.solution_events[:]
+        lessons.active.update()
+        if run.is_finished:
+            lessons.go_forward()
+            return
+        lessons.steps.next()
+    raise AssertionError(f"step {run.number + 1} does not end")
+
+
+@pytest.fixture
+def lessons(shared_window) -> Iterator[LessonController]:
+    lessons = shared_window.open(Session.of_settings(Settings())).window.lessons
+    yield lessons
+    lessons.close()
+
+
+@pytest.mark.parametrize(("release", "student", "lesson"), PLACES)
+def test_the_course_shows_it_as_finished(lessons, tmp_path, release, student, lesson) -> None:
+    store = lessons.progress.store = stored_progress(release, tmp_path, student)
+    assert lessons.resume(lesson)
+    play_to_end(lessons)
+    assert course_item(store, LESSONS[lesson], "A title", 10).state.startswith(
+        ("Finished", "Your best")
+    )
+
+
+def test_each_release_with_places_is_tested() -> None:
+    assert {f"homework-{number}" for number in range(2, 13)} <= {row.values[0] for row in PLACES}
