@@ -18,7 +18,7 @@ from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry, Log
-from raftviz.raft.messages import ClientResponse, message_name
+from raftviz.raft.messages import ClientResponse, ServerMessage, message_name
 from raftviz.raft.state_machine import session_limit
 
 
@@ -146,7 +146,8 @@ def server_info(host: Host, naming: Naming, cache: LogCache) -> ServerInfo:
 def message_info(flight: Flight, naming: Naming) -> MessageInfo:
     """Return the description of a message in flight."""
     message, source, target = flight.message, naming.name(flight.source), naming.name(flight.target)
-    term = None if "term" in flight.unknown else getattr(message, "term", None)
+    is_known = "term" not in flight.unknown
+    term = message.term if is_known and isinstance(message, ServerMessage) else None
     return MessageInfo(message_name(message), source, target, term)
 
 

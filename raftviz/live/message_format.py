@@ -10,7 +10,6 @@ import hmac
 import struct
 from collections.abc import Iterator, Sequence
 from itertools import count
-from operator import attrgetter
 from typing import Any
 
 import attrs
@@ -159,11 +158,6 @@ _KINDS: dict[type, int] = {
 }
 
 
-_FIELDS = attrgetter(
-    "term", "leader_id", "prev_log_index", "prev_log_term", "leader_commit", "round"
-)
-
-
 def frame(kind: int, content: object) -> bytes:
     """Return a frame with this content."""
     body = _ENCODE(content)
@@ -174,7 +168,8 @@ def message_frame(number: int, message: messages.ServerMessage) -> bytes:
     """Return a frame with a message from one server to another. ``number`` is its number on the link."""
     if type(message) is messages.AppendEntriesRequest:
         entries = ENTRIES.to_bytes(message.entries)
-        return frame(FIRST_MESSAGE, (number, *_FIELDS(message), entries))
+        head = message.term, message.leader_id, message.prev_log_index, message.prev_log_term
+        return frame(FIRST_MESSAGE, (number, *head, message.leader_commit, message.round, entries))
     return frame(_KINDS[type(message)], (number, message))
 
 

@@ -245,7 +245,28 @@ MESSAGE_TYPES: dict[str, type[Message]] = {
 """The classes of all messages, by the names that ``message_name`` returns."""
 
 
+def term_of(message: Message) -> int:
+    """Return the term of a message between servers. For a message from or to a client, return 0."""
+    return 0 if isinstance(message, (ClientRequest, ClientResponse, NotLeader)) else message.term
+
+
+def entries_of(message: Message) -> tuple[Entry, ...]:
+    """Return the log entries that a message contains."""
+    return message.entries if isinstance(message, AppendEntriesRequest) else ()
+
+
+def round_of(message: Message) -> int:
+    """Return the number of the heartbeat that a read request waits for, or 0 (dissertation §6.4)."""
+    return message.round if isinstance(message, AppendEntriesRequest | AppendEntriesResponse) else 0
+
+
+def agreement_of(message: Message) -> bool | None:
+    """Return whether a response grants a vote or accepts entries. For other messages, return None."""
+    if isinstance(message, (RequestVoteResponse, PreVoteResponse)):
+        return message.vote_granted
+    return message.success if isinstance(message, AppendEntriesResponse) else None
+
+
 def carries_data(message: Message) -> bool:
     """Return whether a message contains entries, or a part of a snapshot."""
-    has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
-    return has_entries or isinstance(message, InstallSnapshotRequest)
+    return bool(entries_of(message)) or isinstance(message, InstallSnapshotRequest)

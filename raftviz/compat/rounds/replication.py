@@ -3,15 +3,14 @@
 from raftviz.compat.rounds.round_builder import RoundBuilder
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import ACCEPT, COMMIT, DELETE, SAVE, OpenDecision
+from raftviz.raft.messages import AppendEntriesResponse, entries_of
 
 
 def _new_entry(s: RoundBuilder, leader: int, *without: int) -> int:
     """Let a leader send a new entry, for which it needs ``me``. Return its held request."""
     s.side(leader, s.me, without=without)
     s.request(leader)
-    return s.catch(
-        "AppendEntries", leader, where=lambda message: getattr(message, "entries", ()), beats=leader
-    )
+    return s.catch("AppendEntries", leader, where=entries_of, beats=leader)
 
 
 def _with_own_entries(s: RoundBuilder, most: int = 2) -> None:
@@ -96,7 +95,7 @@ def _confirmation(s: RoundBuilder, *, later: int = 0) -> int:
     response = s.catch(
         "AppendEntriesResponse",
         s.a,
-        where=lambda message: getattr(message, "match_index", 0) == last,
+        where=lambda sent: isinstance(sent, AppendEntriesResponse) and sent.match_index == last,
         beats=s.me,
     )
     s.run()

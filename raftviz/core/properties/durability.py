@@ -323,8 +323,8 @@ def write_before_sending(context: CheckContext) -> Breach | None:
     """
     durable = context.after.disk.durable
     for flight in context.flights:
-        early = unsaved_content(flight.message, flight.target, durable, context.naming)
-        if early:
+        message = flight.message
+        if early := unsaved_content(message, flight.target, durable, context.naming):
             me = context.new.id
             target = (
                 say(" to {target}", target=context.naming.mention(flight.target))
@@ -341,7 +341,7 @@ def write_before_sending(context: CheckContext) -> Breach | None:
                 ),
                 frozenset({me} | ({flight.target} if flight.target > 0 else set())),
                 context.last_change(me, "disk.durable"),
-                getattr(flight.message, "match_index", 0),
+                message.match_index if isinstance(message, messages.AppendEntriesResponse) else 0,
                 key=early,
             )
     return None

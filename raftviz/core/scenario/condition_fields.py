@@ -12,6 +12,7 @@ from raftviz.core.scenario.value_types import (
     one_of,
 )
 from raftviz.core.sim.server_fields import SERVER_FIELDS
+from raftviz.raft.messages import ServerMessage
 
 
 def _field(name: str, meaning: str, kind: ValueType = NUMBER) -> Name:
@@ -106,7 +107,8 @@ ENTRY_FIELDS: dict[str, Name] = {
 
 MESSAGE_FIELDS: dict[str, Name] = {
     "term": Name(
-        lambda _, flight: getattr(flight.message, "term", None), "the term in the message"
+        lambda _, sent: sent.message.term if isinstance(sent.message, ServerMessage) else None,
+        "the term in the message",
     ),
     "sender": Name(
         lambda scene, flight: scene.hosts.get(flight.source), "the server that sent it", SERVER

@@ -27,7 +27,7 @@ from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.state_view import StateView, Value
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.cluster import READS
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import entries_of
 from raftviz.raft.variants import VARIANTS
 
 
@@ -68,13 +68,7 @@ def _requests_with_entries(scene: StateView, host: Host | None) -> Value:
     if host is None:
         return None
     messages = (flight.message for flight in scene.flights.values() if flight.target == host.id)
-    return len(
-        {
-            message.entries[0].index
-            for message in messages
-            if isinstance(message, AppendEntriesRequest) and message.entries
-        }
-    )
+    return len({entries[0].index for entries in map(entries_of, messages) if entries})
 
 
 def _has(

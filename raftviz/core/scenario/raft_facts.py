@@ -14,7 +14,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.state_view import StateView, StoredEntry
 from raftviz.raft.extensions.rules import may_start_election
 from raftviz.raft.log import Log
-from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
+from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, ServerMessage
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.rules import log_is_up_to_date, may_vote
 from raftviz.raft.server import Leader
@@ -189,8 +189,10 @@ def _can_win_without(scene: StateView, entry: StoredEntry) -> bool:
 
 def is_stale(scene: StateView, flight: Flight) -> bool:
     """Return whether the term of a message is lower than the current term of its receiver (§5.1)."""
-    receiver, term = scene.hosts.get(flight.target), getattr(flight.message, "term", None)
-    return receiver is not None and term is not None and term < receiver.server.current_term
+    receiver, message = scene.hosts.get(flight.target), flight.message
+    if receiver is None or not isinstance(message, ServerMessage):
+        return False
+    return message.term < receiver.server.current_term
 
 
 def is_rejected(scene: StateView, flight: Flight) -> bool:

@@ -18,6 +18,7 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
+from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.teaching.exams.part_choice import choose_recipes, repeat_recipes
 from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_equal_puzzles, puzzle_part
 from raftviz.teaching.exams.question_part import MOST_ENTRIES, ExamPart, Text, part_of
@@ -135,10 +136,8 @@ def _prepared(decision: OpenDecision, world: World, form: QuestionForm) -> ExamP
     me, flight = decision.server, decision.flight
     after = receive(world.cluster_of(me.id), me, flight.source, flight.message).server
     is_saved = world.hosts[me.id].disk.durable == me.persistent
-    is_too_long = (
-        max(me.log.last_index, getattr(flight.message, "last_new_index", 0)) > MOST_ENTRIES
-    )
-    if is_too_long or not is_saved:
+    last = flight.message.last_new_index if isinstance(flight.message, AppendEntriesRequest) else 0
+    if max(me.log.last_index, last) > MOST_ENTRIES or not is_saved:
         raise UnfitError
     asked = form.asked or decision.name
     return part_of(

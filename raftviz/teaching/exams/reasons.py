@@ -87,7 +87,7 @@ def _in_figure_2(decision: OpenDecision, after: Server, servers: int) -> str:
     me, message = decision.server, decision.flight.message
     if isinstance(message, messages.AppendEntriesResponse) and decision.name == d.COMMIT:
         return _copies(me, after, servers)
-    terms = _compared("term", getattr(message, "term", 0), "currentTerm", me.current_term)
+    terms = _compared("term", messages.term_of(message), "currentTerm", me.current_term)
     if decision.name == d.STEP_DOWN:
         result = "steps down" if decision.case is d.HIGHER_TERM else "remains the leader"
         return f"{terms}, so {name(me.id)} {result}."

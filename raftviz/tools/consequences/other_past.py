@@ -19,7 +19,7 @@ from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
-from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
+from raftviz.raft.messages import RequestVoteRequest, entries_of
 
 _MOST_EVENTS, _MOST_REQUESTS = 200, 2
 """How far back another past can begin."""
@@ -102,6 +102,5 @@ def _last_requests(end: Cursor, decision: OpenDecision) -> Iterator[tuple[Cursor
 
 
 def _brings_news(flight: Flight) -> bool:
-    message = flight.message
-    has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
-    return flight.lost_us is None and (has_entries or isinstance(message, RequestVoteRequest))
+    is_news = bool(entries_of(flight.message)) or isinstance(flight.message, RequestVoteRequest)
+    return flight.lost_us is None and is_news

@@ -7,6 +7,7 @@ from raftviz.core.sim.clients.client import IGNORE_HINT, RETRY, WAIT_FOR_LEADER,
 from raftviz.core.sim.events import Delivered, Lost, Woke
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.phrases import entries_up_to
@@ -182,8 +183,9 @@ def compact(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
 def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that created the snapshot, and the events that delivered its earlier parts."""
     me, leader = values.me, values.leader
-    facts, flight = lookup.past.facts, lookup.flight
-    index = getattr(flight.message, "last_included_index", 0) if flight is not None else 0
+    facts, message = lookup.past.facts, lookup.flight.message if lookup.flight else None
+    kinds = messages.InstallSnapshotRequest, messages.InstallSnapshotResponse
+    index = message.last_included_index if isinstance(message, kinds) else 0
     taken = facts.first_reaching(("snapshot", leader), index, 0, lookup.position_after_cause)
     yield lookup.cause(
         -1 if taken is None else taken,

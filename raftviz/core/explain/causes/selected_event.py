@@ -14,7 +14,7 @@ from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
-from raftviz.raft.messages import PreVoteRequest, RequestVoteRequest
+from raftviz.raft.messages import PreVoteRequest, RequestVoteRequest, term_of
 from raftviz.raft.server import PreCandidate
 
 
@@ -82,9 +82,7 @@ def _of_vote(causality: CausalityIndex, moment: Moment, vote: PickedVote) -> int
         event = record.event
         if isinstance(event, Lost) or (isinstance(event, Delivered) and not event.waits):
             flight = event.flight
-            is_request = (
-                type(flight.message) is kind and getattr(flight.message, "term", 0) == vote.term
-            )
+            is_request = type(flight.message) is kind and term_of(flight.message) == vote.term
             if is_request and (flight.source, flight.target) == (vote.candidate, vote.voter):
                 return number
     return began

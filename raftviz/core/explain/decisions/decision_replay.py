@@ -27,7 +27,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.timeouts import Timeouts
-from raftviz.raft import inputs
+from raftviz.raft import inputs, messages
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step
 from raftviz.raft.messages import VOTE_REQUESTS, Message
@@ -333,12 +333,23 @@ def _has_sent(record: Record, sent: Sequence[tuple[Address, Message]]) -> bool:
 
 
 def _has_content(flight: Flight, message: Message) -> bool:
-    decided = ("term", "vote_granted", "success", "installed", "conflict_index", "conflict_term")
-    return all(
-        getattr(flight.message, field, None) == getattr(message, field, None)
-        for field in decided
-        if field not in flight.unknown
-    )
+    differences = _decided_fields(flight.message) - _decided_fields(message)
+    return all(field in flight.unknown for field, _ in differences)
+
+
+def _decided_fields(message: Message) -> set[tuple[str, int]]:
+    """Return the names and values of the fields of a message that a decision determines."""
+    fields = {("term", messages.term_of(message))}
+    match message:
+        case messages.RequestVoteResponse() | messages.PreVoteResponse():
+            fields.add(("vote_granted", message.vote_granted))
+        case messages.InstallSnapshotResponse():
+            fields.add(("installed", message.installed))
+        case messages.AppendEntriesResponse(
+            success=success, conflict_index=index, conflict_term=term
+        ):
+            fields |= {("success", success), ("conflict_index", index), ("conflict_term", term)}
+    return fields
 
 
 def _replay_restart(moment: Moment, record: Record, before: Host) -> DecisionReplay | None:

@@ -15,7 +15,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import carries_data
+from raftviz.raft.messages import VOTE_REQUESTS, carries_data, entries_of
 from raftviz.raft.server import Candidate, Leader
 
 _NONE = UNKNOWN, UNKNOWN
@@ -60,7 +60,8 @@ def compared_entries(lookup: RootLookup, change: Change) -> frozenset[tuple[int,
 
 def _last_index(lookup: RootLookup, change: Change, server: int) -> int:
     if server == change.source and lookup.flight:
-        return getattr(lookup.flight.message, "last_log_index", 0)
+        message = lookup.flight.message
+        return message.last_log_index if isinstance(message, VOTE_REQUESTS) else 0
     return lookup.server(server).log.last_index
 
 
@@ -217,7 +218,7 @@ def _heartbeat(lookup: RootLookup, change: Change, values: ExplanationValues) ->
     """Tell why a leader sends entries again, or else what its heartbeats announce."""
     flights = [flight for flight in lookup.record.flights if carries_data(flight.message)]
     for flight in flights if change.kind is Kind.RESEND else ():
-        for entry in getattr(flight.message, "entries", ())[:1]:
+        for entry in entries_of(flight.message)[:1]:
             fault, created = lookup.absence(entry, [sent.target for sent in flights])
             since = max(created.events, default=lookup.number)
             return _in_order(fault or lookup.losses(flight.target, [values.me], since), created)

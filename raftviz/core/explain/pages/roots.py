@@ -25,6 +25,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.extensions.reasons import START_AFTER_PRE_VOTES
 from raftviz.raft.log import Entry
+from raftviz.raft.messages import entries_of
 from raftviz.raft.sentences import Phrase, as_phrase, joined, needing, say
 from raftviz.raft.server import Candidate, Follower, Leader, Server
 
@@ -140,7 +141,7 @@ class RootLookup(CauseLookup):
             )
             if number is None or not isinstance(lost := self.event_at(number), Lost):
                 return
-            carried = getattr(lost.flight.message, "entries", ())
+            carried = entries_of(lost.flight.message)
             if lost.why != "untold" and (entry is None or entry in carried or lost.why in _LASTING):
                 yield number, lost
                 return

@@ -242,7 +242,7 @@ def _append_request(
 
 def _confirms_leader(moment: Moment, flight: Flight) -> bool:
     """Return whether a heartbeat was sent because a read waits for it (dissertation §6.4)."""
-    decision = _decision(moment, flight) if getattr(flight.message, "round", 0) else None
+    decision = _decision(moment, flight) if raft.round_of(flight.message) else None
     if decision is None or not isinstance(decision.after, Host):
         return False
     role = decision.after.server.role
@@ -274,7 +274,7 @@ def _answers_stale_term(moment: Moment, flight: Flight) -> bool:
     asked = decision.event.flight if decision and isinstance(decision.event, Delivered) else None
     if asked is None or "term" in asked.unknown or "term" in flight.unknown:
         return False
-    return 0 < getattr(asked.message, "term", 0) < getattr(flight.message, "term", 0)
+    return 0 < raft.term_of(asked.message) < raft.term_of(flight.message)
 
 
 def _plain_refusal(message: raft.Message) -> MessageWords:
@@ -285,7 +285,7 @@ def _plain_refusal(message: raft.Message) -> MessageWords:
 
 
 def _refusal(moment: Moment, flight: Flight) -> MessageWords:
-    plain, term = _plain_refusal(flight.message), getattr(flight.message, "term", 0)
+    plain, term = _plain_refusal(flight.message), raft.term_of(flight.message)
     by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.hides_explanations else _decision(moment, flight)
     for because in decision.because if decision else ():

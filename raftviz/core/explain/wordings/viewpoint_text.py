@@ -12,6 +12,7 @@ from raftviz.core.sim.secrecy.viewpoint import (
     has_confirmed,
     is_without_logs,
 )
+from raftviz.raft.messages import entries_of
 
 
 def seen_server_text(moment: Moment, number: int) -> str:
@@ -47,7 +48,7 @@ def seen_entry_text(moment: Moment, number: int, index: int) -> str:
     host, flight = moment.state.hosts[number], asked_flight(moment)
     log = host.server.log
     if index > log.last_index:
-        coming = getattr(flight.message, "entries", ()) if flight and not host.unknown else ()
+        coming = entries_of(flight.message) if flight and not host.unknown else ()
         terms = [entry.term for entry in coming if entry.index == index]
         return f"The request brings entry {index}, term {terms[0]}." if terms else ""
     if not host.unknown or index <= log.snapshot_index or log[index].command is UNKNOWN_COMMAND:

@@ -9,7 +9,7 @@ from raftviz.raft.commit import advance_commit_index
 from raftviz.raft.election import count_vote, start_election
 from raftviz.raft.follower import handle_append_entries, step_down
 from raftviz.raft.leader import become_leader, send_heartbeats
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import entries_of
 from raftviz.raft.replication_requests import append_entries_request, next_requests
 from raftviz.raft.replication_responses import (
     backtrack_next_index,
@@ -126,10 +126,7 @@ LEADERS = Chapter(
             "Send each follower all log entries from the index nextIndex on. Also send the index and the term of "
             "the entry before them.",
             (append_entries_request, rules.prev_log_term, next_requests, rules.last_to_send),
-            seen_in=lambda record: any(
-                isinstance(flight.message, AppendEntriesRequest) and flight.message.entries
-                for flight in record.flights
-            ),
+            seen_in=lambda record: any(entries_of(flight.message) for flight in record.flights),
             section="§5.3",
         ),
         Rule(

@@ -23,6 +23,7 @@ from raftviz.raft.messages import (
     AppendEntriesResponse,
     InstallSnapshotRequest,
     RequestVoteRequest,
+    ServerMessage,
 )
 from raftviz.raft.server import Leader, Persistent, Server
 
@@ -87,9 +88,9 @@ def asked_flight(moment: Moment) -> Flight | None:
 
 def named_index(flight: Flight) -> int | None:
     """Return the index of the previous or last entry that a request names. For a response, return None."""
-    if isinstance(flight.message, RequestVoteRequest):
-        return flight.message.last_log_index
-    return getattr(flight.message, "prev_log_index", None)
+    if isinstance(message := flight.message, RequestVoteRequest):
+        return message.last_log_index
+    return message.prev_log_index if isinstance(message, AppendEntriesRequest) else None
 
 
 def has_confirmed(host: Host) -> bool:
@@ -101,8 +102,8 @@ def _other(number: int, me: Server, flight: Flight | None, *, omits_logs: bool) 
     """Return what a message tells about its sender, and what a leader knows about a follower."""
     message = flight.message if flight and flight.source == number else None
     server, unknown = Server(number), {*OF_HOST, LATER_ENTRIES}
-    if (term := getattr(message, "term", None)) is not None:
-        server = replace(server, current_term=term)
+    if isinstance(message, ServerMessage):
+        server = replace(server, current_term=message.term)
         unknown.remove("current_term")
     if isinstance(message, RequestVoteRequest) and not omits_logs:
         server = server.with_log(_ending(message.last_log_index, message.last_log_term, LAST))
@@ -120,7 +121,7 @@ def _other(number: int, me: Server, flight: Flight | None, *, omits_logs: bool) 
     elif isinstance(me.role, Leader) and not omits_logs:
         match = me.role.match_index.get(number, 0)
         if isinstance(message, AppendEntriesResponse) and message.success:
-            match = max(match, message.match_index * (term == me.current_term))
+            match = max(match, message.match_index * (message.term == me.current_term))
         if match and match >= me.log.snapshot_index:
             server = server.with_log(me.log.truncate_from(match + 1))
             unknown.remove("log")

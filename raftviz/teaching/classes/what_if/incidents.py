@@ -333,9 +333,7 @@ def _late_entries(run: Recovery) -> str:
     _current_leader(run)
     run.write()
     followers = run.peers(run.leader)
-    late = _intercept(
-        run, lambda f: f.target in followers and bool(getattr(f.message, "entries", ()))
-    )
+    late = _intercept(run, lambda f: f.target in followers and bool(messages.entries_of(f.message)))
     return _deliver_late(run, late, "AppendEntries")
 
 

@@ -45,7 +45,8 @@ class PastMessage:
             operation = client.operation if isinstance(client, Client) else None
             is_awaited = operation is not None and operation.command.serial == message.serial
             return operation.command if operation and is_awaited else None
-        return getattr(message, "command", None)
+        kinds = messages.ClientRequest, messages.ReadIndexRequest, messages.ReadIndexResponse
+        return message.command if isinstance(message, kinds) else None
 
     @property
     def kind(self) -> str:

@@ -55,7 +55,7 @@ def neutral_title(move: PlayedMove) -> str:
     reach = act.reach
     sender, receivers = naming.name(reach.sender), naming.names(reach.receivers)
     sent = (flight.message for _, record in move.records for flight in record.flights)
-    if isinstance(act, acts.Copy) and all(map(_carries_nothing, sent)):
+    if isinstance(act, acts.Copy) and not any(map(messages.carries_data, sent)):
         title = f"{sender} sends a heartbeat to {receivers}"
     elif isinstance(act, acts.Copy):
         title = f"{sender} copies{f' up to #{act.up_to}' if act.up_to else ''} to {receivers}"
@@ -67,12 +67,6 @@ def neutral_title(move: PlayedMove) -> str:
         return title
     is_each = reach.receivers[1:] and reach.mishap not in OF_RESULT
     return f"{title}; {'for each, ' if is_each else ''}{reach.mishap.clause}"
-
-
-def _carries_nothing(message: messages.Message) -> bool:
-    if isinstance(message, messages.AppendEntriesRequest):
-        return not message.entries
-    return not isinstance(message, messages.InstallSnapshotRequest)
 
 
 def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:

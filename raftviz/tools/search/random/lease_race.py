@@ -13,7 +13,7 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.raft.messages import VOTE_REQUESTS, AppendEntriesRequest
+from raftviz.raft.messages import VOTE_REQUESTS, entries_of
 from raftviz.tools.search.random.random_user import RandomSource
 
 _FAST_US = (ms(1), ms(2))
@@ -87,8 +87,7 @@ def _hold_requests(
             is_moving = not isinstance(flight, HeldFlight)
             if is_moving and flight.source == leader and flight.target in receivers:
                 message = flight.message
-                has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
-                if isinstance(message, VOTE_REQUESTS) or (holds_entries and has_entries):
+                if isinstance(message, VOTE_REQUESTS) or (holds_entries and entries_of(message)):
                     perform(world, acts.Hold(selector_of(flight)))
     world.run_until(end_us)
 

@@ -34,28 +34,26 @@ REQUESTS = frozenset({"vote", "stack", "dot", "pre_vote", "box", "crown", "lens"
 REFUSALS = frozenset({"refused", "rejected", "pre_refused", "hint"})
 """The kinds of responses that say no."""
 
-_SHAPES_OF: dict[type, tuple[str, Shape, Shape]] = {
-    raft.AppendEntriesRequest: ("entries", "stack", "dot"),
-    raft.AppendEntriesResponse: ("success", "accepted", "rejected"),
-    raft.RequestVoteRequest: ("", "vote", "vote"),
-    raft.RequestVoteResponse: ("vote_granted", "granted", "refused"),
-    raft.PreVoteRequest: ("", "pre_vote", "pre_vote"),
-    raft.PreVoteResponse: ("vote_granted", "pre_granted", "pre_refused"),
-    raft.InstallSnapshotRequest: ("", "box", "box"),
-    raft.InstallSnapshotResponse: ("", "received", "received"),
-    raft.TimeoutNowRequest: ("", "crown", "crown"),
-    raft.ReadIndexRequest: ("", "lens", "lens"),
-    raft.ReadIndexResponse: ("", "lens_answer", "lens_answer"),
-    raft.ClientRequest: ("", "ask", "ask"),
-    raft.ClientResponse: ("", "done", "done"),
-    raft.NotLeader: ("", "hint", "hint"),
+_SHAPES_OF: dict[type, tuple[Shape, ...]] = {
+    raft.AppendEntriesRequest: ("stack", "dot"),
+    raft.AppendEntriesResponse: ("accepted", "rejected"),
+    raft.RequestVoteRequest: ("vote",),
+    raft.RequestVoteResponse: ("granted", "refused"),
+    raft.PreVoteRequest: ("pre_vote",),
+    raft.PreVoteResponse: ("pre_granted", "pre_refused"),
+    raft.InstallSnapshotRequest: ("box",),
+    raft.InstallSnapshotResponse: ("received",),
+    raft.TimeoutNowRequest: ("crown",),
+    raft.ReadIndexRequest: ("lens",),
+    raft.ReadIndexResponse: ("lens_answer",),
+    raft.ClientRequest: ("ask",),
+    raft.ClientResponse: ("done",),
+    raft.NotLeader: ("hint",),
 }
-"""For each type of message: the field that determines its shape, the shape if this field is true or not
-empty, and the shape otherwise.
-"""
+"""The shapes of each type of message. A second shape is for a heartbeat or a refusal."""
 
 
 def shape_of(message: raft.Message) -> Shape:
     """Return the shape of a message's symbol."""
-    field, shape, other = _SHAPES_OF[type(message)]
-    return shape if not field or getattr(message, field) else other
+    shapes = _SHAPES_OF[type(message)]
+    return shapes[0] if raft.entries_of(message) or raft.agreement_of(message) else shapes[-1]

@@ -16,7 +16,7 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.raft.addresses import Address
-from raftviz.raft.messages import message_name
+from raftviz.raft.messages import message_name, term_of
 from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
 from raftviz.ui.stage.model.state import StageState, is_shown
 
@@ -75,7 +75,7 @@ def has_tag(state: StageState, flight: Flight, receiver: Host | None) -> bool:
 
     If a student decides about the message, it always names its term. Otherwise, the tag would be a hint.
     """
-    term = getattr(flight.message, "term", 0)
+    term = term_of(flight.message)
     if not term or receiver is None or "term" in flight.unknown:
         return False
     return state.moment.secrecy.hides_cluster or term < shown_term(receiver)
@@ -104,7 +104,7 @@ def message_state(
         scale = 1 / max(0.01, sent.position(sent.lost_us))
     if has_passed := sent.lost_us is None and _is_torn(state, *link):
         start, scale = CUT_PLACE, 1 / (1 - CUT_PLACE)
-    term = 0 if "term" in flight.unknown else getattr(flight.message, "term", 0)
+    term = 0 if "term" in flight.unknown else term_of(flight.message)
     if term and state.details.isdisjoint(("terms", "roles")):  # All servers have the first color.
         term = 1
         if words:

@@ -60,9 +60,9 @@ def item_details(state: StageState, time_us: float, picked: selection.Picked) ->
     if isinstance(picked, selection.PickedMessage):
         flight, name = state.cluster.flights[picked.flight_id], state.moment.naming.name
         ends = f"from {name(flight.source)} to {name(flight.target)}"
-        term = getattr(flight.message, "term", None)
-        if term is not None and "terms" in state.details and "term" not in flight.unknown:
-            ends += f", term {term}"
+        shows_term = "terms" in state.details and "term" not in flight.unknown
+        if shows_term and isinstance(flight.message, messages.ServerMessage):
+            ends += f", term {flight.message.term}"
         return [f"{messages.message_name(flight.message)} {ends}", *lines[1:]]
     return lines[1:] if isinstance(picked, selection.PickedServer) else lines
 

@@ -21,7 +21,7 @@ from raftviz.core.sim.links.partition import Groups, groups_of
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Naming
-from raftviz.raft.messages import AppendEntriesRequest, Message
+from raftviz.raft.messages import AppendEntriesRequest, Message, entries_of, term_of
 from raftviz.ui.base.theme.event_codes import (
     ROLE_WORDS,
     MessageCode,
@@ -263,11 +263,11 @@ class TimelineIndex(BranchIndex):
         self.has_clients = self.has_clients or kind is MessageCode.CLIENT_REQUEST
         due, held = flight.due_us, isinstance(flight, HeldFlight)
         ends = max(0, flight.source), max(0, flight.target)
-        term = getattr(flight.message, "term", 0)
+        term = term_of(flight.message)
         part = round(_part(flight, since) * WHOLE_WAY) if flight.sent_us < since else 0
         leg = (flight.id, *ends, kind, term, since, due, flight.arrives_us, part, number)
         changed = type(record.event) is Acted and isinstance(record.event.act, MessageAction)
-        load = len(getattr(flight.message, "entries", ()))
+        load = len(entries_of(flight.message))
         row = self._flying[flight.id] = self.legs.append(
             *leg, NEVER, MessageFate.FLYING, due, held, changed, load
         )

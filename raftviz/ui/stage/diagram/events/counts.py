@@ -6,7 +6,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at, hides_rules
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
-from raftviz.raft.messages import AppendEntriesRequest, PreVoteRequest, RequestVoteRequest
+from raftviz.raft.messages import PreVoteRequest, RequestVoteRequest, entries_of, round_of, term_of
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -44,16 +44,16 @@ def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, i
     counts = counts_at(after, host)
     if isinstance(message, PreVoteRequest):
         count = counts.get(Counted.PRE_VOTES)
-    elif getattr(message, "term", 0) != host.server.current_term:
+    elif term_of(message) != host.server.current_term:
         count = None
     elif isinstance(message, RequestVoteRequest):
         count = counts.get(Counted.VOTES)
-    elif isinstance(message, AppendEntriesRequest) and message.entries:
+    elif entries := entries_of(message):
         count = counts.get(Counted.COPIES)
-        count = count if count and count.number <= message.entries[-1].index else None
+        count = count if count and count.number <= entries[-1].index else None
     else:
         count = counts.get(Counted.READ)
-        count = count if count and count.number <= getattr(message, "round", 0) else None
+        count = count if count and count.number <= round_of(message) else None
     if count is None or count.is_reached or not count.is_plain:
         return None
     if not (words := count_words(count, scope)):

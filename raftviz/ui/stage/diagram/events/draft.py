@@ -23,6 +23,7 @@ from raftviz.raft.messages import (
     AppendEntriesResponse,
     PreVoteRequest,
     RequestVoteResponse,
+    agreement_of,
     carries_data,
 )
 from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
@@ -255,13 +256,12 @@ class DiagramDraft:
 
     def _add_answer(self, spot: Spot, request: MessageArrow, response: Flight) -> None:
         """Show the answer to a heartbeat or a retry, or one for which a recording has no reason."""
-        message = response.message
         mark = (
             self._marks.get(spot)
             or self._maker.mark(spot[0], response)
             or EventMark(*spot, Kind.DETAIL)
         )
-        agrees = getattr(message, "success", getattr(message, "vote_granted", None))
+        agrees = agreement_of(response.message)
         is_known = agrees is not None and not response.unknown & DECIDING_FIELDS
         if is_known and all(sign.form in ("symbol", "term") for sign in mark.signs):
             answer = _agreement(request) if agrees else LaneSign("no", "no")

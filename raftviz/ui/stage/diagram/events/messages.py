@@ -40,7 +40,7 @@ def serves_read(message: raft.Message, leader: Part | None, follower: int) -> bo
     role = leader.server.role if isinstance(leader, Host) else None
     if not (isinstance(role, Leader) and role.tasks.reads):
         return False
-    confirmed, sent = role.tasks.confirmed.get(follower, 0), getattr(message, "round", 0)
+    confirmed, sent = role.tasks.confirmed.get(follower, 0), raft.round_of(message)
     return any(confirmed < read.round <= sent for read in role.tasks.reads)
 
 
@@ -120,7 +120,7 @@ class MessageIndex:
 
     def _term_of(self, flight: Flight) -> int:
         is_known = self._end.secrecy.shows_terms and "term" not in flight.unknown
-        return getattr(flight.message, "term", 0) if is_known else 0
+        return raft.term_of(flight.message) if is_known else 0
 
     def _label(self, flight: Flight, term: int, arrival: int | None) -> str:
         """Return what a message says. It names its term if it asks for votes, or if this term is over."""

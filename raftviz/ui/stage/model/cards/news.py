@@ -13,7 +13,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.core.sim.secrecy.viewpoint import asked_flight, has_confirmed, named_index
-from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck
@@ -153,7 +153,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
         for host in hosts.values()
         if has_confirmed(host)
     }
-    counts_votes = flight is None or isinstance(flight.message, RequestVoteResponse)
+    counts_votes = flight is None or isinstance(flight.message, raft.RequestVoteResponse)
     if counts_votes and (votes := votes_of(hosts[you].server)):
         for what, count in counts_at(state.moment, hosts[you]).items():
             verb = "voted" if what is Counted.VOTES else "would vote"
@@ -161,7 +161,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
             news |= dict.fromkeys(votes.refused, ("✗ refused",))
             news[you] = (f"{counted(len(count.agreed), what.value)} so far",)
     if flight and flight.source in hosts:
-        is_vote = isinstance(flight.message, RequestVoteResponse)
+        is_vote = isinstance(flight.message, raft.RequestVoteResponse)
         earlier = news.get(flight.source, ()) if is_vote else ()
         news[flight.source] = *earlier, *_message_lines(state, flight)
     me, viewpoint = hosts[you].server, state.moment.secrecy.viewpoint
@@ -179,7 +179,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
 def _read_news(leader: Server, flight: Flight) -> dict[int, Lines]:
     """Return which responses a leader has for its oldest read."""
     tasks = leader.role.tasks if isinstance(leader.role, Leader) else None
-    if not (tasks and tasks.reads and isinstance(flight.message, AppendEntriesResponse)):
+    if not (tasks and tasks.reads and isinstance(flight.message, raft.AppendEntriesResponse)):
         return {}
     read = tasks.reads[0]
     confirmed = (server for server, number in tasks.confirmed.items() if number >= read.round)
@@ -195,12 +195,11 @@ def _message_lines(state: StageState, flight: Flight) -> Lines:
     text, values = words.text, words.values
     if (index := named_index(flight)) is not None:
         # The tiles show the entries of a request, and the one that its first value names.
-        is_vote = isinstance(flight.message, RequestVoteRequest)
+        is_vote = isinstance(flight.message, raft.RequestVoteRequest)
         kind = "asks for your vote" if is_vote else "no new entries"
-        has_entries = getattr(flight.message, "entries", ())
-        return *(() if has_entries else (kind,)), *values[bool(index) :]
-    if isinstance(flight.message, RequestVoteResponse):
+        return *(() if raft.entries_of(flight.message) else (kind,)), *values[bool(index) :]
+    if isinstance(flight.message, raft.RequestVoteResponse):
         text = f"vote: {text}"
-    elif isinstance(flight.message, AppendEntriesResponse) and not flight.message.success:
+    elif isinstance(flight.message, raft.AppendEntriesResponse) and not flight.message.success:
         text = "no: rejected"
     return (f"sends “{text}”",)
