@@ -30,14 +30,18 @@ def trace_of(name: str) -> str:
 def main() -> None:
     """Write all of them."""
     from tests.core.explain.explained_run import explanations
+    from tests.core.reason_words.reason_forms import reason_forms
+    from tests.core.reason_words.told_runs import told_runs
     from tests.core.scenario.invalid_scenarios import messages
     from tests.core.sim.secrecy.rule_table import rule_table
 
     texts = {name: trace_of(name) for name in GOLDEN}
     texts |= {
         "explanations": explanations(),
+        "reasons": reason_forms(),
         "scenario-errors": messages(),
         "secrecy": rule_table(),
+        "told-runs": told_runs(),
     }
     for name, text in texts.items():
         golden_path(name).write_text(text, encoding="utf-8", newline="\n")
