@@ -141,10 +141,8 @@ def _append_lost(lookup: CauseLookup, leader: int, me: int, since: int, index: i
     """Return the last event after ``since`` in which a message with this entry was lost, or -1."""
     for event in lookup.lost_between(leader, me, max(since, 0)):
         lost = lookup.past.branch[event].event
-        message = lost.flight.message if isinstance(lost, Lost) else None
-        if isinstance(message, AppendEntriesRequest) and any(
-            entry.index == index for entry in message.entries
-        ):
+        entries = messages.entries_of(lost.flight.message) if isinstance(lost, Lost) else ()
+        if any(entry.index == index for entry in entries):
             return event
     return -1
 

@@ -345,10 +345,8 @@ def _decided_fields(message: Message) -> set[tuple[str, int]]:
             fields.add(("vote_granted", message.vote_granted))
         case messages.InstallSnapshotResponse():
             fields.add(("installed", message.installed))
-        case messages.AppendEntriesResponse(
-            success=success, conflict_index=index, conflict_term=term
-        ):
-            fields |= {("success", success), ("conflict_index", index), ("conflict_term", term)}
+        case messages.AppendEntriesResponse(success=ok, conflict_index=index, conflict_term=term):
+            fields |= {("success", ok), ("conflict_index", index), ("conflict_term", term)}
     return fields
 
 

@@ -13,10 +13,10 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
-    AppendEntriesRequest,
     AppendEntriesResponse,
     ClientRequest,
     RequestVoteResponse,
+    entries_of,
 )
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.text_rules import for_display
@@ -110,10 +110,8 @@ def _responses_after_crash(
 def _false_confirmations(before: Moment, after: Moment) -> Iterator[tuple[int, EventClause]]:
     """Tell why a follower confirms an entry although it keeps another one at this index."""
     for number, flight, old, new in _arrivals(before, after):
-        request, follower = flight.message, (flight.target,)
-        if not isinstance(request, AppendEntriesRequest):
-            continue
-        sent = next((entry for entry in request.entries if _has_rival(new, entry)), None)
+        entries, follower = entries_of(flight.message), (flight.target,)
+        sent = next((entry for entry in entries if _has_rival(new, entry)), None)
         if sent is None or not any(
             response.success and response.match_index >= sent.index
             for response in _responses(flight, after, number, after.count)

@@ -33,6 +33,7 @@ from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
     InstallSnapshotRequest,
+    entries_of,
     message_name,
 )
 from raftviz.raft.phrases import members_phrase
@@ -228,8 +229,7 @@ class _StoryTeller:
     def _failed_copy(self, move: acts.Copy) -> Iterator[EventClause]:
         """Tell requests of a leader that add no entry to a log."""
         messages = [flight.message for _, record in self._records for flight in record.flights]
-        requests = (message for message in messages if isinstance(message, AppendEntriesRequest))
-        sent = {entry.index: entry for request in requests for entry in request.entries}
+        sent = {entry.index: entry for message in messages for entry in entries_of(message)}
         what = "{entries}" if sent else "a heartbeat"
         if any(isinstance(message, InstallSnapshotRequest) for message in messages):
             what = "{its} snapshot and {entries}" if sent else "{its} snapshot"

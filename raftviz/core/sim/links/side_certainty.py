@@ -17,7 +17,7 @@ from raftviz.core.sim.quorum_counts import DECIDING_RULES, Counted, count_quorum
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, entries_of
 from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.rules import RULES, log_is_up_to_date
 from raftviz.raft.server import Candidate, Leader
@@ -68,9 +68,8 @@ def _arriving_members(moment: Moment, running: Sequence[Host]) -> Iterator[Confi
     """Yield the configurations in the messages that have passed the barrier."""
     for flight in arriving_flights(moment, [host.id for host in running]):
         message = flight.message
-        if isinstance(message, AppendEntriesRequest):
-            yield from (entry.configuration for entry in message.entries if entry.configuration)
-        elif isinstance(message, InstallSnapshotRequest) and message.configuration:
+        yield from (entry.configuration for entry in entries_of(message) if entry.configuration)
+        if isinstance(message, InstallSnapshotRequest) and message.configuration:
             yield message.configuration
 
 
