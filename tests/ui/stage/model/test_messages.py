@@ -6,8 +6,9 @@ import pytest
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.messages import ClientRequest
 from raftviz.teaching.lessons.running.open_questions import secrecy_of
-from raftviz.ui.stage.model.messages import lost_message
+from raftviz.ui.stage.model.messages import lost_message, message_state
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.traffic import TrafficTracker
 from tests.core.sim.worlds import played
@@ -58,3 +59,12 @@ def test_a_cross_stays_until_a_later_message_has_arrived_on_its_link(wait, has_c
     loss = next(at for at in range(moment.count) if isinstance(moment.branch[at].event, Lost))
 
     assert bool(lost_message(stage_state(moment), loss, has_words=True)) == has_cross
+
+
+def test_a_field_term_in_a_request_of_a_client_does_not_color_its_token(monkeypatch):
+    world = played("cluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 1ms").world
+    state = stage_state(now(world))
+    (flight,) = (sent for sent in world.flights.values() if type(sent.message) is ClientRequest)
+    monkeypatch.setattr(ClientRequest, "term", 7, raising=False)
+
+    assert message_state(state, flight, has_words=True).term == 0
