@@ -5,6 +5,7 @@ Unlike ``python3 -m raftviz``, it never installs packages or changes to another 
 
 import os
 import sys
+from contextlib import redirect_stdout
 
 from raftviz.cli.exit_codes import exit_on_any_error, exit_on_errors_in_qt
 from raftviz.cli.open_window import need_libraries
@@ -26,7 +27,8 @@ def main() -> None:
         sys.exit(_show(sys.argv[2]))
     from raftviz.cli.commands import main as commands
 
-    commands.main(prog_name="raftviz")
+    with redirect_stdout(sys.stderr):  # Only raftviz's own warnings reach the standard output.
+        commands.main(prog_name="raftviz", obj=sys.__stdout__)
 
 
 def _show(name: str) -> int:

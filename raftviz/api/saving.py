@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import warnings
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import IO
@@ -143,11 +144,13 @@ def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
         with _start([*command, str(copy), str(out), *options], errors) as process:
             try:
                 end_with_this_process(process.pid)
-                process.communicate()
+                printed, _ = process.communicate()
             finally:
                 process.kill()  # after Ctrl+C, the process may still run
         if process.returncode:
             raise _failure(process.returncode, errors)
+        for warning in printed.decode(errors="replace").splitlines():
+            warnings.warn(warning, stacklevel=4)  # the line that called the ``Simulation``
         return out.read_bytes()
 
 

@@ -157,8 +157,7 @@ def screenshot(
         shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout, level, plan
     )
     with writing(file) as path:
-        if warning := render_screenshot(still, path):
-            click.echo(warning, err=True)
+        _warn(render_screenshot(still, path))
 
 
 @attrs.frozen
@@ -408,8 +407,13 @@ def _write_picture(page: "PictureContents", title: str, options: _ExportOptions,
 
 def _paint(export: "PaintingExport") -> None:
     run_with_progress("Writing", export)
-    if export.font_warning:
-        click.echo(export.font_warning, err=True)
+    _warn(export.font_warning)
+
+
+def _warn(warning: str) -> None:
+    """Print a warning, if any, to stderr, or to the stream that the caller gave click as ``obj``."""
+    if warning:
+        click.echo(warning, click.get_current_context().obj, err=True)
 
 
 def _run(

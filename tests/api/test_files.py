@@ -205,3 +205,25 @@ def test_logs_of_etcd_do_not_claim_that_a_log_is_empty(tmp_path):
     (tmp_path / "n1.log").write_text(text)
     sim = raftviz.open(tmp_path / "n1.log")
     assert (sim.servers[sim.leader].term, sim.servers[sim.leader].log) == (2, None)
+
+
+WITHOUT_FONTS = """
+import sys
+from raftviz.ui.base.theme import missing_font
+
+missing_font.can_draw = str.isascii
+print("qt.qpa.fonts: noise", file=sys.stderr)
+"""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("ending", ["png", "svg"])
+def test_saving_warns_only_about_the_missing_font(sim, tmp_path, monkeypatch, ending):
+    (tmp_path / "sitecustomize.py").write_text(WITHOUT_FONTS)
+    monkeypatch.syspath_prepend(tmp_path)  # The process that draws the run imports this file.
+    sim.do("request x=漢\nrun 100ms")
+
+    with pytest.warns(UserWarning, match="Noto Sans CJK") as warned:
+        sim.save(tmp_path / f"run.{ending}")
+
+    assert [warning.filename for warning in warned] == [__file__]
