@@ -23,6 +23,7 @@ from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions,
 from raftviz.teaching.lessons.authoring.templates import start_of
 from raftviz.teaching.lessons.markup.escapes import escaped, one_line, unescaped
 from raftviz.teaching.lessons.model.ids import id_from
+from raftviz.teaching.lessons.model.pointing import MOST_TARGETS
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
@@ -98,7 +99,9 @@ def read_question(slide: Slide) -> Question | None:
     directive = question_of(slide)
     if directive is None:
         return None
-    question = parse_slide_question(directive, MAX_SERVERS)
+    # Without the run, the size of the cluster is unknown. So assume the largest that is allowed.
+    is_all = any([*map(keyword, line.split(":"))] == ["servers", "all"] for line in directive.lines)
+    question = parse_slide_question(directive, MOST_TARGETS if is_all else MAX_SERVERS)
     if len(slide.directives) == 1 and not question.is_marked:
         raise directive.error("a question with a condition needs a “{moment}”")
     return question

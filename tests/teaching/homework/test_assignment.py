@@ -210,3 +210,28 @@ def test_a_written_question_is_read_as_it_was_typed() -> None:
     written = WrittenQuestion("Wer führt?", answers, "See §5.2.", is_shuffled=False, id="q")
     slide = Slide(0, "Q", directives=(written.directive(),), points=1)
     assert WrittenQuestion.of(read_plan((TOP + slide.text).encode()).slides[0]) == written
+
+
+POINTING = """- 2 points: **Leader**
+  ```{moment}
+  scenario: own
+  at: 90 ms
+  ```
+  ```{point} Click the leader.
+  servers: %s
+  where: it == leader
+  because: It has the votes.
+  ```
+"""
+
+
+@pytest.mark.parametrize(
+    ("servers", "listed", "targets"), [(3, "all", 3), (3, "All", 3), (31, "S1, S31", 2)]
+)
+def test_an_own_question_can_point_at_the_servers_of_its_run(tmp_path, servers, listed, targets):
+    (tmp_path / "own.raft").write_text(f"raft 1\ncluster {servers}\ntimeout S1\nrun 100ms\n")
+    plan = read_plan((TOP + POINTING % listed).encode())
+
+    (item,) = read_assignment(packed(plan, tmp_path, ()).text.encode()).items
+
+    assert len(LessonRun(item.lesson_for("1")).current.question.targets) == targets
