@@ -5,6 +5,8 @@ from itertools import count
 
 import attrs
 
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.running.against_raft import same_stops_with_raft
 from raftviz.tools.consequences.consequence import Continuation
@@ -29,6 +31,17 @@ def first_played(moves: Sequence[StoryMove], least_moves: int = LEAST_MOVES) -> 
     """Return the index of the move with which the story of a verdict begins. The earlier ones are its past."""
     first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))
     return max(0, min(first, len(moves) - least_moves))
+
+
+def last_moves(
+    run: Session, moves: Sequence[StoryMove], texts: Sequence[str]
+) -> ContinuationSession:
+    """Return the last moves of a verdict's story, one for each text. ``run`` shows the end of the story."""
+    counts = [0, *(move.end for move in moves[:-1])][-len(texts) :]
+    stops = [Cursor(run.branch, count, run.branch.time_at(count)) for count in counts]
+    played = ContinuationSession(run.checker, [*stops, run.cursor], texts, run.spoilers.secrecy)
+    played.harms += tuple(violation.property for violation in run.violations[-1:])
+    return played
 
 
 def scope_of(run: ContinuationSession, first_number: int = 1) -> DiagramScope:

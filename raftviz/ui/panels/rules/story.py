@@ -1,6 +1,6 @@
 """The story of a verdict: its moves, and its diagrams or the rows after the selected move.
 
-The panel *Rules* covers the stage. So it draws the story itself, instead of using a ``StoryPlayer``.
+The panel *Rules* covers the stage, on which a ``StoryPlayer`` plays. So it shows still pictures.
 """
 
 from html import escape
@@ -17,8 +17,6 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.core.session.session import Session
-from raftviz.core.session.undo import Cursor
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
 from raftviz.tools.search.verdict.story import open_story
 from raftviz.ui.base.qt.menu_keys import keep_keys
@@ -39,8 +37,8 @@ from raftviz.ui.stories.ending_diagrams import (
     WITH_YOUR_RULE,
     beside_raft,
     first_played,
+    last_moves,
 )
-from raftviz.ui.stories.session import ContinuationSession
 
 _BAR, _GAP, _PADDING = 3, 6, 2
 """In pixels: the width of a term's bar, the space between terms, and above and below a text."""
@@ -236,27 +234,19 @@ class StoryView(QWidget):
         if story is self._story:
             return
         self._story, run, tables = story, open_story(story), []
-        stops = [Cursor(run.branch, 0, 0)]
         for move in story.moves:
             run.seek_event(move.end - 1)
-            stops.append(run.cursor)
             tables.append(still_table(run))
         self.picture.tables = tables
         self.view.updateGeometry()
-        self._first_drawn = first_played(story.moves)
+        self._first_drawn = first = first_played(story.moves)
         self.moves.show_moves(story.moves)
-        self._draw(story, run, stops)
-        self.moves_link.setVisible(is_solution)
-        self._fold()
-
-    def _draw(self, story: HarmStory, run: Session, stops: list[Cursor]) -> None:
-        first = self._first_drawn
-        texts = [move.text for move in story.moves[first:]]
-        played = ContinuationSession(run.checker, stops[first:], texts, run.spoilers.secrecy)
-        played.harms += tuple(violation.property for violation in run.violations[-1:])
+        played = last_moves(run, story.moves, [move.text for move in story.moves[first:]])
         _, (changed, rafts) = beside_raft(played, first + 1)
         scopes = (
             attrs.evolve(changed, title=WITH_YOUR_RULE, tone="broken"),
             attrs.evolve(rafts, title=WITH_RAFTS_RULE, tone="good"),
         )
         self.view.show_scopes(scopes)
+        self.moves_link.setVisible(is_solution)
+        self._fold()

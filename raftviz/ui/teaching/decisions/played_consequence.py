@@ -33,6 +33,7 @@ from raftviz.ui.stories.ending_diagrams import (
     beside_raft,
     decision_scope,
     first_played,
+    last_moves,
 )
 from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
 from raftviz.ui.stories.session import ContinuationSession
@@ -135,13 +136,8 @@ def of_changed_rule(
         statements, ending = _WITHOUT_STORY[variant]
         text, moves = f"raft 1\n{statements}\n", ()
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
-    first = first_played(moves, least_moves)
-    counts = [0, *(move.end for move in moves[:-1])][first:]
-    stops = [Cursor(broken.branch, count, broken.branch.time_at(count)) for count in counts]
     texts = [f"{move.text} {move.in_raft}".strip() if names_raft else move.text for move in moves]
-    texts = texts[first:] or [ending]
-    run = ContinuationSession(broken.checker, [*stops, broken.cursor], texts, secrecy)
-    run.harms += tuple(violation.property for violation in broken.violations[-1:])
+    run = last_moves(broken, moves, texts[first_played(moves, least_moves) :] or [ending])
     _, scopes = beside_raft(run)
     tables = harm_tables(run, correct)
     endings = (
