@@ -7,11 +7,11 @@ from raftviz.core.offers.offer import leaves
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.staging import ONLY_WATCHING, Permissions, Staging
-from raftviz.teaching.lessons.authoring.reworded_quotes import quotes_reworded_text
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette.dialog import CommandPalette
+from raftviz.ui.stage.model.former_words import quotes_lost_words
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 
 
@@ -67,7 +67,7 @@ def test_a_refused_action_in_the_past_opens_no_branch(switch, action):
     ],
 )
 def test_a_lesson_may_point_at_the_former_title_of_a_button(words, is_former):
-    assert quotes_reworded_text(read_pointer(f"button:{words}", 5)) == is_former
+    assert quotes_lost_words("button", read_pointer(f"button:{words}", 5).words) == is_former
 
 
 @pytest.mark.slow

@@ -16,7 +16,6 @@ from PySide6.QtWidgets import QApplication
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault, PointerWarning
-from raftviz.teaching.lessons.authoring.reworded_quotes import quotes_reworded_text
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.markup.pointer_marks import FACT, pointers_in
 from raftviz.teaching.lessons.model.blocks import ProofLine
@@ -28,6 +27,7 @@ from raftviz.ui.base.widgets.markdown import pointers_in_html
 from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.model.former_words import quotes_lost_words
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
 
@@ -186,7 +186,7 @@ class PointerCheck:
         # Earlier releases drew the seat of a harm even on servers that had not sold it.
         table = self._window.stage.logs.table
         is_harmed_key = table and pointer.words and pointer.words == table.harm.key
-        if is_harmed_key or quotes_reworded_text(pointer):
+        if is_harmed_key or quotes_lost_words(pointer.kind, pointer.words):
             advice = "raftviz may have reworded this text, so quote what the picture says now"
             return PointerWarning(line, f"{sentence}; {advice}")
         return LessonFault(line, sentence)

@@ -19,6 +19,7 @@ from raftviz.ui.stage.model.detail_words import (
     repeat_wordings,
     value_text,
 )
+from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.servers import Surroundings
 
 DetailId = (
@@ -52,9 +53,9 @@ class KeptDetails(msgspec.Struct, frozen=True):
             return False
         if self._is_needed(detail):
             return True
-        quotes = secrecy.quotes
-        labels = map(spaced, self._wordings(detail)) if quotes else ()
-        return any(label in quote or quote in label for label in labels for quote in quotes)
+        pairs = ((text, quote) for quote in secrecy.quotes for text in self._wordings(detail))
+        labels = ((spaced(it), quote) for text, quote in pairs for it in wordings_of(text, quote))
+        return any(label in quote or quote in label for label, quote in labels)
 
     def _is_needed(self, detail: DetailId) -> bool:
         keeps = self.moment.secrecy.keeps

@@ -19,7 +19,6 @@ from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.system.wide_text import with_word_gaps
-from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
 from raftviz.teaching.lessons.model.highlights import named_servers
 from raftviz.teaching.lessons.model.pointers import TextPointer
 from raftviz.ui.base.theme.entry_tile import TileLook
@@ -36,14 +35,15 @@ from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
+from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import Sign
 from raftviz.ui.stage.widget import Stage
 
+_WHOLE_LOOKS = TileLook, pieces.CapsuleLook, pieces.BandLook
 _CAPSULES = {
     "ticket": ("receipt", "harm"),
     "button": ("button", "link", "slot", "offer", "pointed"),
@@ -221,21 +221,14 @@ class _StageSearch:
         return kind == "text" and not is_key
 
     def _in_piece(self, piece: pieces.Piece) -> Iterator[Box]:
-        kind, words = self._pointer.kind, self._pointer.words
-        labels = _labels(draw_look(piece.look, piece.box, self._theme, self._typeface))
+        kind, words, look = self._pointer.kind, self._pointer.words, piece.look
+        labels = _labels(draw_look(look, piece.box, self._theme, self._typeface))
         text = " ".join(label.text for label in labels)
         if kind == "button":
-            look = piece.look
             title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
-            if _is_title(words, title):
+            if any(_is_title(words, wording) for wording in wordings_of(title, words)):
                 yield piece.box
-        elif isinstance(piece.look, pieces.BandLook):
-            last = self._logs.table.committed.last_index if self._logs.table else 0
-            if _contains(text, words) or is_former_commit_label(words, last):
-                yield piece.box
-        elif (kind == "value" and words) or (
-            kind == "text" and not isinstance(piece.look, TileLook | pieces.CapsuleLook)
-        ):
+        elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
             yield from _places_of(words, labels)
         elif kind == "count":
             if labels and _contains(text, words):
@@ -272,25 +265,22 @@ class _StageSearch:
 
     def _signs(self, picture: ClusterPicture) -> Iterable[Sign]:
         servers = [sign for sign in picture.servers if sign.id == self._server]
+        quote = self._pointer.words
         match self._pointer.kind:
             case "card" | "server":
                 return servers
             case "timer":
                 return [sign for sign in servers if sign.timer is not None]
             case "client":
-                name = self._pointer.words
-                return [sign for sign in picture.clients if _is_title(name, sign.client.name)]
+                return [sign for sign in picture.clients if _is_title(quote, sign.client.name)]
             case "message":
                 return [sign for sign in picture.messages if self._is_named_message(sign.id)]
             case "text" if not self._server:
-                return filter(self._quotes_usual_label, picture.tokens)
+                # A small request shows only “?” instead of its label.
+                small = (it for it in picture.tokens if it.face.is_request and not it.face.text)
+                labelled = ((sign, sign.way.look.words) for sign in small)
+                return [it for it, words in labelled if words and _contains(words.label, quote)]
         return ()
-
-    def _quotes_usual_label(self, sign: MessageSign) -> bool:
-        """Return whether a link quotes “vote?”, for example, although this token says “vote S2?” or “?”."""
-        usual, quote = sign.way.look.words, self._pointer.words
-        is_quoted = usual is not None and _contains(usual.label, quote)
-        return is_quoted and sign.face.is_request and not _contains(sign.face.text, quote)
 
     def _is_named_message(self, flight_id: int) -> bool:
         flight = self._moment.state.flights.get(flight_id)
@@ -322,10 +312,9 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
 
 
 def _contains(text: str, words: str) -> bool:
-    """Return whether a text contains whole words. For example, “x=10” does not contain “x=1”."""
-    text, words = with_word_gaps(text), with_word_gaps(words)
-    pattern = rf"(?<!\w){re.escape(words)}(?!\w)"
-    return not words or re.search(pattern, " ".join(text.split()), re.IGNORECASE) is not None
+    """Return whether a text or a former wording contains whole words. So “x=10” does not contain “x=1”."""
+    pattern = re.compile(rf"(?<!\w){re.escape(with_word_gaps(words))}(?!\w)", re.IGNORECASE)
+    return not words or any(map(pattern.search, wordings_of(with_word_gaps(text), words)))
 
 
 def _is_title(words: str, title: str) -> bool:

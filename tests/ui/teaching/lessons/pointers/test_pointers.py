@@ -14,11 +14,15 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.authoring.lesson_fault import PointerWarning
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.folding import PassageFolder
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
+from raftviz.ui.stage.model import former_words
+from raftviz.ui.stage.model.cards import news, storage
 from raftviz.ui.teaching.lessons.handouts.handout import handout
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
 from raftviz.ui.teaching.share.page_html import text_tree
 
@@ -163,6 +167,35 @@ def warning(window, lesson):
 def test_quotes_of_former_labels_of_commits_point_at_the_committed_log(window, lesson):
     quotes = links("text:committed to #2", "text:to #2", "text:committed this")
     assert check_pointers(window, lesson(quotes)) == []
+
+
+def add_rewording(monkeypatch, former, successor):
+    monkeypatch.setattr(former_words, "REWORDED", (*former_words.REWORDED, (former, successor)))
+
+
+def test_a_line_in_the_table_keeps_the_links_to_a_reworded_text(window, broken, monkeypatch):
+    quotes = ["text:S2 disk", "text:S2 on disk"]
+    body = block("watch", "show: memory") + links(*quotes)
+    assert broken(body) == []
+    monkeypatch.setitem(storage._TITLES, "disk", ("safely kept", "kept"))
+    assert broken(body) == quotes
+    add_rewording(monkeypatch, "on disk", "safely kept")
+    assert broken(body) == []
+    former, successor = (
+        pointed_places(read_pointer(f"text:S2 {words}", 3), window.stage)
+        for words in ("on disk", "safely kept")
+    )
+    assert former == successor != []
+
+
+def test_a_quote_of_former_words_keeps_their_note_on_the_card(broken, monkeypatch):
+    script = "partition S1\nrequest y=1 to S1\nrun 20ms\ntimeout S2\nrun 100ms\nheal\nuntil S1.last_log_term == 2"
+    body = block("do", script) + links("text:S1 deleted y=1")
+    assert broken(body) == []
+    monkeypatch.setattr(news, "entries_words", lambda entries: f"entry {entries[0].index}")
+    assert broken(body) == ["text:S1 deleted y=1"]
+    add_rewording(monkeypatch, "deleted {key}={value}", "deleted entry {index}")
+    assert broken(body) == []
 
 
 def test_a_folded_fact_may_become_false(broken):
