@@ -7,8 +7,8 @@ To learn the algorithm, read the modules in this order: ``server``, ``election``
 ``algorithm``. The functions for requests have the same steps in the same order as Figure 2 of the paper. The
 single conditions that they check are in ``rules``.
 
-Each decision names its reason. The sentences are in ``reasons`` and ``phrases``, and ``narration`` collects
-their values. You need none of these three modules to understand what a server does.
+Each decision names one of the ``reasons``, and ``narration`` collects its values. You need neither module to
+understand what a server does.
 
 In this project, "the paper" is Ongaro and Ousterhout, *In Search of an Understandable Consensus
 Algorithm* (extended version, 2014). "The dissertation" is Ongaro, *Consensus: Bridging Theory and

@@ -55,7 +55,7 @@ def timed_out(reason: Reason, before: Server, term: int, *, early: bool) -> Beca
     """Explain an election timeout. A follower has waited for a heartbeat, and a candidate for a winner."""
     (because,) = explain(reason, before.id, term=term, exception=early)
     is_retry = not early and not isinstance(before.role, Follower)
-    return (because.with_wording(reason.retry) if is_retry else because,)
+    return (because.with_wording("retry") if is_retry else because,)
 
 
 def vote_request_handled(reason: Reason, server: Server, request: RequestVoteRequest) -> Because:
@@ -73,7 +73,7 @@ def vote_request_handled(reason: Reason, server: Server, request: RequestVoteReq
         theirs = {"their_index": request.last_log_index, "their_term": request.last_log_term}
         return explain(reason, me, other=other, **mine, **theirs)
     (granted,) = explain(reason, me, other=other, term=term, exception=not is_up_to_date)
-    return (granted if may_vote(server.voted_for, other) else granted.with_text("fact"),)
+    return (granted if may_vote(server.voted_for, other) else granted.marked("fact"),)
 
 
 def vote_counted(

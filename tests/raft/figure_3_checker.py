@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import (
     AppendEntriesResponse,
@@ -52,7 +53,7 @@ class PropertyChecker:
             kind = because.reason.id, tuple(because.values)
             if kind not in self.explained:
                 self.explained.add(kind)
-                _demand(bool(because.sentence), "a decision without an explanation")
+                _demand(bool(reason_sentence(because)), "a decision without an explanation")
         _demand(after.current_term >= before.current_term, "a term went back")
         _demand(after.commit_index >= before.commit_index, "the commit index went back")
         _demand(after.commit_index <= after.log.last_index, "committed what is not there")

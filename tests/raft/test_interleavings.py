@@ -149,7 +149,7 @@ def test_simulations_with_all_optimizations_use_batches_snapshots_and_back_off()
     reasons: set[str] = set()
 
     def look(_: Server, transition: Transition) -> None:
-        reasons.update(because.reason.sentence for because in transition.because)
+        reasons.update(because.reason.id for because in transition.because)
 
     for seed in range(60):
         play(Cluster.of_size(3, MANY_OPTIONS["all optimizations"]), seed, 400, look)
@@ -163,7 +163,7 @@ def test_simulations_with_all_optimizations_use_batches_snapshots_and_back_off()
         why.SNAPSHOT_KNOWN,
         why.BACK_OFF,
     ):
-        assert wanted.sentence in reasons, wanted
+        assert wanted.id in reasons, wanted
 
 
 @pytest.mark.parametrize("options", MANY_OPTIONS.values(), ids=MANY_OPTIONS)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence, say_about, words_for
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.inputs import ApplyDue, TimerFired
@@ -69,7 +70,7 @@ def test_a_reason_uses_its_exception_sentence_after_a_bug_or_a_manual_action(key
         explanation for explanation in EXCEPTIONS[key].because if explanation.reason is REASONS[key]
     )
     assert because.values["exception"]
-    assert because.sentence == because.format(REASONS[key].exception)
+    assert reason_sentence(because) == str(say_about(because, words_for(REASONS[key]).exception))
 
 
 def test_a_leader_with_half_of_the_votes_has_no_majority() -> None:
@@ -81,7 +82,9 @@ def test_a_leader_with_half_of_the_votes_has_no_majority() -> None:
 
 
 def test_each_reason_with_an_exception_sentence_has_an_example_in_this_file() -> None:
-    assert {key for key, reason in REASONS.items() if reason.exception} == EXCEPTIONS.keys()
+    assert {
+        key for key, reason in REASONS.items() if words_for(reason).exception
+    } == EXCEPTIONS.keys()
 
 
 @pytest.mark.parametrize("key", EXCEPTIONS)

@@ -5,6 +5,7 @@ from string import Formatter
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence, words_for
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import name, names
 from raftviz.raft.cluster import Cluster
@@ -38,7 +39,7 @@ def test_a_reason_has_an_id_a_section_and_a_complete_sentence(key: str) -> None:
     assert re.fullmatch("[a-z]+(_[a-z]+)*", reason.id)
     section = r"(dissertation )?§\d+(\.\d+)*"
     assert re.fullmatch(f"{section}(, {section})*", reason.section)
-    for sentence in filter(None, (reason.sentence, reason.exception)):
+    for sentence in filter(None, (words_for(reason).sentence, words_for(reason).exception)):
         assert sentence.endswith(".")
         assert "  " not in sentence
 
@@ -59,7 +60,9 @@ def test_the_names_of_servers_and_clients_start_with_s_and_c() -> None:
 
 
 def _fields(reason: Reason) -> set[str]:
-    return {field for _, field, _, _ in Formatter().parse(reason.sentence) if field}
+    return {
+        field for _, field, _, _ in Formatter().parse(words_for(reason).template("usual")) if field
+    }
 
 
 def _check_sentences(transition: Transition) -> None:
@@ -69,7 +72,7 @@ def _check_sentences(transition: Transition) -> None:
 
 
 def _check_sentence(because: Explanation) -> None:
-    sentence = because.sentence
+    sentence = reason_sentence(because)
     assert not re.search(r"[{}]|None|frozenset|\(\)", sentence), sentence
     assert sentence[0].isupper(), sentence
     # Servers are S1 … and never bare numbers where a name belongs.
@@ -104,7 +107,7 @@ def test_each_event_has_the_expected_reason_and_a_complete_sentence(key: str) ->
 def test_the_sentence_about_a_missing_first_chunk_contains_no_offset() -> None:
     (because,) = ONE_OF_EACH["CHUNK_MISSING"].because
     assert because.values["offset"] == 0
-    assert "0" not in because.sentence
+    assert "0" not in reason_sentence(because)
 
 
 def test_one_entry_is_not_described_as_several() -> None:
@@ -113,10 +116,10 @@ def test_one_entry_is_not_described_as_several() -> None:
         receive(THREE, leader(4, (4,)), 2, append_success(4, 1)),
         compact(THREE, server(4, (1,), commit=1)),
     ):
-        sentences = [because.sentence for because in first.because]
+        sentences = [reason_sentence(because) for because in first.because]
         assert any("entry 1" in sentence for sentence in sentences)
         assert not any("all entries" in sentence for sentence in sentences)
-    several = compact(THREE, server(4, (1, 2), commit=2)).because[0].sentence
+    several = reason_sentence(compact(THREE, server(4, (1, 2), commit=2)).because[0])
     assert "all entries up to entry 2" in several
 
 

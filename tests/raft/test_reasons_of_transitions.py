@@ -33,7 +33,7 @@ def told(transition: Transition, reason: Reason) -> Explanation:
 
 
 def is_exception(transition: Transition, reason: Reason) -> bool:
-    return told(transition, reason).template != reason.sentence
+    return told(transition, reason).form != "usual"
 
 
 def with_rule(cluster: Cluster, **rule: object) -> Cluster:

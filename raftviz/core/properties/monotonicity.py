@@ -2,6 +2,7 @@
 
 from raftviz.core.properties.check_context import Breach, CheckContext
 from raftviz.core.properties.commit_terms import deleted_commits, must_keep
+from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.core.sim.host import begins_with_part
 from raftviz.raft.log import Log
@@ -189,7 +190,10 @@ def no_panic(context: CheckContext) -> Breach | None:
     if because is None:
         return None
     return Breach(
-        because.phrase, frozenset({context.new.id}), context.record.cause, key=context.number
+        reason_phrase(because),
+        frozenset({context.new.id}),
+        context.record.cause,
+        key=context.number,
     )
 
 

@@ -8,8 +8,10 @@ import attrs
 from raftviz.core.properties.data_losses import LOSSES
 from raftviz.core.properties.leases import CLOCKS
 from raftviz.core.properties.properties import LINEARIZABILITY, BrokenAssumption, Property
+from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted
+from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.settings import Settings
 
@@ -89,8 +91,8 @@ def bug_suspects(history: History, actions: Actions) -> Iterator[Suspect]:
 def decision_suspects(branch: Branch, actions: Actions) -> Iterator[Suspect]:
     """Yield each decision in which a server has followed the user instead of Raft."""
     for number, act in actions.items():
-        for wrong in branch[number].because if isinstance(act, acts.Decide) else ():
-            name = wrong.format("your decision for {me} to {did}, where Raft would {raft}")
+        if isinstance(act, acts.Decide) and (wrong := branch[number].find(DECIDED)):
+            name = str(say_about(wrong, words_for(DECIDED).cases["suspect"]))
             yield Suspect(name, frozenset({number}))
 
 

@@ -3,6 +3,7 @@
 import json
 from functools import cache
 
+from raftviz.core.reason_words.table import say_about
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.disks.disk_image import encode_disk
 from raftviz.raft.addresses import Naming
@@ -20,7 +21,7 @@ def reason_id_of(
     """
     for reason, template in _old_sentences().get((rule, section), ()):
         try:
-            if Explanation(reason, values, naming).format(template) == sentence:
+            if str(say_about(Explanation(reason, values, naming), template)) == sentence:
                 return reason.id
         except KeyError:
             continue  # this event lacks a value that the template needs, so try the next template

@@ -5,15 +5,16 @@ reader finds a reason by its id, or else by its sentence. If it finds no reason,
 and the values only if the id is not one of raftviz's reasons.
 """
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.early_versions import reason_id_of
 from raftviz.core.recordings.field_converters import Told
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM
 from raftviz.core.sim.all_reasons import ALL_REASONS
-from raftviz.core.sim.wordings.table import as_recorded
+from raftviz.core.sim.wordings.table import REWORDINGS
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.reasons import Explanation, Reason, SentenceForm
 from raftviz.raft.sentences import as_template
 
 _BY_ID = {reason.id: reason for reason in ALL_REASONS}
@@ -41,7 +42,7 @@ def reason_out(because: Explanation) -> Told:
     """Convert the reason for an event to JSON data."""
     reason = because.reason
     told: Told = {"id": reason.id} if reason.id else {}
-    told |= {"section": reason.section, "sentence": because.sentence}
+    told |= {"section": reason.section, "sentence": reason_sentence(because)}
     if reason.notable:
         told["notable"] = True
     values = because.values
@@ -81,17 +82,27 @@ def _read(told: Told, naming: Naming) -> Explanation:
         known_id = reason_id or reason_id_of(rule, section, sentence, values, naming)
         if known_id in _BY_ID:
             known = Explanation(_BY_ID[known_id], values, naming)
-            if usual := _usual_sentence(known):
-                return known if usual == sentence else as_recorded(known, sentence)
+            if usual := _sentence(known):
+                return known if usual == sentence else _as_recorded(known, sentence)
     is_own = bool(reason_id) and reason_id not in _BY_ID
-    template = as_template(sentence)
-    return Explanation(Reason(reason_id, section, template, notable), values if is_own else {})
+    # Without a statement, the reason could equal a known one, whose sentence needs the missing values.
+    statement = as_template(sentence) or "[]"
+    reason = Reason(reason_id, section, notable=notable, statement=statement)
+    return Explanation(reason, values if is_own else {})
 
 
-def _usual_sentence(because: Explanation) -> str:
+def _as_recorded(because: Explanation, sentence: str) -> Explanation:
+    """Return an explanation in the form whose sentence a recording has, if there is one."""
+    forms: list[SentenceForm] = ["retry", "unsent"]
+    forms += (rewording.form for rewording in REWORDINGS.get(because.reason, ()))
+    others = map(because.with_wording, forms) if sentence else ()
+    return next((other for other in others if _sentence(other) == sentence), because)
+
+
+def _sentence(because: Explanation) -> str:
     """Return the sentence of a reason, or "" if the recording lacks a value that it needs."""
     try:
-        return because.sentence
+        return reason_sentence(because)
     except KeyError:
         return ""
 

@@ -12,6 +12,7 @@ second to find the start of each branch. It shows each branch as a separate exec
 import json
 from collections.abc import Iterator, Mapping
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.scenario.trace_text import event_text
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import NETWORK, Branch, History, Record
@@ -39,7 +40,7 @@ def shiviz_lines(history: History) -> Iterator[str]:
         for record, clock in clocks(branch):
             ms, us = divmod(record.time_us, US_PER_MS)
             yield f"{ms}.{us:03d} {_on_one_line(event_text(record.event, history.naming))}"
-            yield _on_one_line(" ".join(because.sentence for because in record.because))
+            yield _on_one_line(" ".join(reason_sentence(because) for because in record.because))
             counts = {name(process): count for process, count in sorted(clock.items())}
             yield f"{name(record.part)} {json.dumps(counts)}"
 

@@ -7,6 +7,7 @@ that a recording gives to its servers.
 
 from collections.abc import Collection, Iterator
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.events import Applied, Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Branch, Record
@@ -137,7 +138,9 @@ def record_lines(
             yield f"           {server_text(after.server, naming)}"
     for because in record.because:
         reason = because.reason
-        text = f"{reason.section}: {because.sentence}" if explained else _reason_text(because)
+        text = (
+            f"{reason.section}: {reason_sentence(because)}" if explained else _reason_text(because)
+        )
         yield f"           {text}"
 
 

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from raftviz.core.sim.fault_reasons import OWN_RULE
+from raftviz.core.sim.wordings.marks import as_fact
 from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.rules import Rules
@@ -78,9 +79,5 @@ class OwnRules:
             for name, (result, expected) in self._differences.items()
         )
         self._differences.clear()
-        facts = (
-            explanation.with_text("fact")
-            for explanation in because
-            if explanation.reason not in wrong
-        )
+        facts = (as_fact(explanation) for explanation in because if explanation.reason not in wrong)
         return (*differences, *facts)

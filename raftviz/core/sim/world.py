@@ -70,6 +70,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.timeouts import Timeouts
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US, RunningMove
+from raftviz.core.sim.wordings.marks import as_alone, as_fact
 from raftviz.core.sim.wordings.table import reworded
 from raftviz.core.sim.wordings.unsent import unless_sent
 from raftviz.raft.addresses import Address
@@ -491,7 +492,7 @@ class World(ClientSimulator):
         except VARIANT_ERRORS as error:
             return self.panic(event, cause, host, error)
         if isinstance(event, Acted) and transition == Transition(host.server, transition.because):
-            event = Acted(event.act, note=str(transition.because[-1].phrase.clause))
+            event = Acted(event.act, note=str(transition.because[-1].statement.clause))
         return self.apply_transition(event, cause, host, transition)
 
     def panic(self, event: Event, cause: int, host: Host, error: Exception) -> Record:
@@ -562,7 +563,7 @@ class World(ClientSimulator):
             host = self._with_pending_applies(host)
         because = transition.because
         if self._is_single:
-            because = tuple(explanation.with_text("alone") for explanation in because)
+            because = tuple(map(as_alone, because))
         return self.record(event, cause, server, host, because)
 
     def _with_pending_applies(self, host: Host) -> Host:
@@ -714,6 +715,6 @@ class World(ClientSimulator):
         if not (variants := network.all_variants):
             return because
         if history.is_bug_hunt:
-            because = tuple(explanation.with_text("fact") for explanation in because)
+            because = tuple(map(as_fact, because))
         is_secret = history.is_bug_hunt or not history.hidden_variants.isdisjoint(variants)
         return tuple([reworded(told, self.hosts, network, is_secret=is_secret) for told in because])

@@ -14,6 +14,7 @@ from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.message_words import decision_of, message_words
+from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
@@ -35,7 +36,9 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         yield "caption", number, milestone_headline(moment, milestone).sentence
         yield "caption", explained_count(moment) - 1, moment_headline(moment, ()).sentence
         page = ask_why(causality, moment, PickedEvent(number))
-        yield from (("why", number, because.phrase) for because in titled_reasons(moment.last))
+        yield from (
+            ("why", number, reason_phrase(because)) for because in titled_reasons(moment.last)
+        )
         yield from (("why", number, check.text) for check in page.sentences[-1:])
         yield from (
             ("cause", number, cause.words) for cause in causes_of(causality, number, moment.last)
@@ -184,13 +187,13 @@ CLAIMS = {
     r"replaced entry (\d+).* and all later entries": lambda e, first: all(
         e.has(e.sender.log, index) for index in range(first, e.me.log.last_index + 1)
     ),
-    r"because entry (\d+).* was different in their logs|my #(\d+) differs": lambda e, index: (
+    r"because S\d's entry (\d+).* was different|my #(\d+) differs": lambda e, index: (
         e.sender.log.term_at(index) != e.me.log.term_at(index)
     ),
     r"its first conflict with S\d was at entry (\d+)": lambda e, index: (
         e.record.before.server.log.last_common_index(e.sender.log) == index - 1
     ),
-    r"was missing from the log of": lambda e: not e.record.has(DELETE_BEFORE_CONFLICT),
+    r"because S\d lacked entry": lambda e: not e.record.has(DELETE_BEFORE_CONFLICT),
     r"because the logs of .* did not match": lambda e: e.follows("entries_match", "prev_log_term"),
     r"(?:As the leader of|The entry is from the current) term (\d+)": lambda e, term: (
         term == e.me.current_term

@@ -5,6 +5,7 @@ import pytest
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.events.outcomes import headline
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
 from tests.core.explain.answer_texts import answer_lines, ask_why
@@ -63,7 +64,7 @@ def test_two_writes_without_a_crash_violate_nothing():
 
 def test_the_first_write_says_what_a_crash_would_leave():
     (because,) = board(BETWEEN_WRITES, TWO_WRITES).moment.last.because
-    assert "restarts in term 1 without a vote" in because.sentence
+    assert "restarts in term 1 without a vote" in reason_sentence(because)
 
 
 def test_the_steps_of_a_decision_show_the_separate_write():

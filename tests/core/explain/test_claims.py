@@ -4,14 +4,13 @@ import attrs
 import pytest
 
 from raftviz.core.properties.properties import APPLIED_IN_ORDER
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim import world
-from raftviz.core.sim.wordings.table import REWORDINGS
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import filled
 from raftviz.tools.search.verdict.stored import _stored_verdicts
 from tests.core.explain.card_claims import false_notes
 from tests.core.explain.claims import false_claims, texts
@@ -71,7 +70,7 @@ def test_a_right_and_a_wrong_commit_have_the_same_words_while_the_bug_is_secret(
     moves = f"{OLD_ENTRY}; request x=3 to S1; copy S1 -> S3"
     records = on_whiteboard("commit_any_term", moves, is_secret=True).branch.records()
     wrong, right = filter(None, (record.find(why.LEADER_COMMITS) for record in records))
-    assert wrong.template == right.template
+    assert wrong.form == right.form
 
 
 @named_and_secret
@@ -110,13 +109,9 @@ def test_other_words_do_not_change_the_checksum_of_a_run(is_secret, monkeypatch)
 def test_a_recording_keeps_the_words(is_secret):
     for record in on_whiteboard("last_index_off_by_one", EQUAL_LOGS, is_secret).branch.records():
         for because in record.because:
-            assert Reasons().reason(reason_out(because)).sentence == because.sentence
-
-
-def test_each_other_text_marks_its_terms():
-    for rewordings in REWORDINGS.values():
-        for rewording in rewordings:
-            assert "term" not in str(filled(rewording.text, len, "").without("terms"))
+            assert reason_sentence(Reasons().reason(reason_out(because))) == reason_sentence(
+                because
+            )
 
 
 def test_different_entries_of_two_leaders_in_one_term_are_not_called_the_same():

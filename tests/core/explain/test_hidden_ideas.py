@@ -2,6 +2,7 @@
 
 import re
 from random import Random
+from typing import get_args
 
 import attrs
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.reason_words.table import reason_title, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
@@ -17,7 +19,7 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
-from raftviz.raft.reasons import explain
+from raftviz.raft.reasons import SentenceForm, explain
 from raftviz.raft.sentences import filled
 from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.session.sample_runs import played
@@ -41,7 +43,7 @@ def moments(seed, secrecy=NO_SECRETS):
 
 @pytest.mark.parametrize("reason", ALL_REASONS, ids=lambda reason: reason.id)
 def test_a_reason_marks_its_terms(reason):
-    for template in (reason.sentence, reason.exception, reason.alone, reason.fact, reason.retry):
+    for template in map(words_for(reason).template, get_args(SentenceForm)):
         assert not re.search(WORDS["terms"], str(filled(template, len, "").without("terms")))
 
 
@@ -84,7 +86,7 @@ def test_no_page_of_an_event_names_a_hidden_term(seed):
 
 def test_a_change_of_members_knows_the_members():
     (because,) = explain(APPEND_CONFIGURATION, 1, index=2, members="S1 S2 + learner S4")
-    assert because.title.servers == {1, 2, 4}
+    assert reason_title(because).servers == {1, 2, 4}
 
 
 @pytest.mark.slow

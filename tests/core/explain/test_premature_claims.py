@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.explain.captions.point import wave_point
 from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.waves import ends_wave, wave_at
@@ -60,7 +61,7 @@ def test_a_request_that_waits_for_the_disk_is_not_called_sent(script, reason, cl
 
 def test_a_recording_keeps_that_a_request_waits_for_the_disk():
     (because,) = run(HELD_PRE_VOTES).moment.last.because
-    assert "must wait for its disk" in Reasons().reason(reason_out(because)).sentence
+    assert "must wait for its disk" in reason_sentence(Reasons().reason(reason_out(because)))
 
 
 @pytest.mark.slow

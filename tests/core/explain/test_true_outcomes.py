@@ -113,5 +113,5 @@ def test_only_a_follower_times_out_because_it_misses_a_heartbeat(pre_vote, reaso
     history = played(f"raft 1\ncluster 3 pre_vote={pre_vote}\ncrash S2\ncrash S3\nrun 1s").history
     if is_recorded:
         history = read_history(write_recording(history))
-    first, *later = (it.find(reason).template for it in history.root.records() if it.has(reason))
-    assert (first, {*later}) == (reason.sentence, {reason.retry})
+    first, *later = (it.find(reason).form for it in history.root.records() if it.has(reason))
+    assert (first, {*later}) == ("usual", {"retry"})

@@ -7,6 +7,7 @@ from random import Random
 import pytest
 
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.split_vote import split_votes
@@ -102,7 +103,7 @@ def test_a_refused_vote_names_each_last_term_before_the_index():
         "their_index": 3,
         "their_term": 1,
     }
-    words = str(Explanation(REFUSE_VOTE_LOG_BEHIND, values).say(REFUSE_VOTE_LOG_BEHIND.sentence))
+    words = reason_sentence(Explanation(REFUSE_VOTE_LOG_BEHIND, values))
     assert (
         "S2 ended in term 1 with entry 3, and the log of S1 ended in term 2 with entry 1" in words
     )

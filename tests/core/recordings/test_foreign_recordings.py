@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Lost, Noted, TimedOut
 from raftviz.core.sim.fault_reasons import LOST
@@ -357,7 +358,7 @@ def test_an_explanation_can_be_a_sentence() -> None:
         {**note("S1"), "reasons": ["It felt {like} it.", {"sentence": "So.", "section": "§9"}]}
     )
 
-    assert [b.sentence for b in found.records[0].because] == ["It felt {like} it.", "So."]
+    assert [reason_sentence(b) for b in found.records[0].because] == ["It felt {like} it.", "So."]
     assert found.records[0].because[1].reason.section == "§9"
 
 

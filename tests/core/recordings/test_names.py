@@ -9,6 +9,7 @@ import pytest
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.report import host_line
@@ -105,7 +106,11 @@ def test_two_recordings_that_are_read_in_turns_keep_their_names(monkeypatch):
     assert len(list(zip_longest(*(reader.read() for reader in readers)))) > 1
 
     north, south = (
-        " ".join(why.sentence for record in reader.history.root.records() for why in record.because)
+        " ".join(
+            reason_sentence(why)
+            for record in reader.history.root.records()
+            for why in record.because
+        )
         for reader in readers
     )
     assert set(re.findall(r"\b(S|north|south)\d", north)) == {"north"}
@@ -127,7 +132,7 @@ def test_violations_have_the_names_of_the_recording(two_leaders):
 def test_a_simulation_has_the_standard_names_beside_a_recording(two_leaders):
     record = played("cluster 3\ntimeout S1\n").history.root[0]
 
-    assert record.because[0].sentence.startswith("S1")
+    assert reason_sentence(record.because[0]).startswith("S1")
 
 
 def test_the_checksum_of_a_recording_with_named_members_is_that_of_earlier_versions() -> None:

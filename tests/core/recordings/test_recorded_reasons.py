@@ -6,6 +6,7 @@ from string import Formatter
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence, say_about, words_for
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.raft.reasons import Explanation
@@ -166,7 +167,9 @@ def test_each_reason_has_one_id_and_ids_never_change() -> None:
 
 def test_a_recorded_reason_is_recognized_by_its_id_if_its_sentence_has_changed() -> None:
     for reason in ALL_REASONS:
-        because = Explanation(reason, _values_of(reason.sentence, reason.exception))
+        because = Explanation(
+            reason, _values_of(*map(words_for(reason).template, ("usual", "exception")))
+        )
         recorded = json.loads(json.dumps(reason_out(because)))
         assert (
             Reasons().reason({**recorded, "sentence": "Former words.", "section": "§1"}) == because
@@ -175,7 +178,7 @@ def test_a_recorded_reason_is_recognized_by_its_id_if_its_sentence_has_changed()
 
 def test_a_reason_without_the_values_of_its_sentence_keeps_the_recorded_sentence() -> None:
     because = Reasons().reason({"id": "vote_granted", "sentence": "A vote was granted."})
-    assert because.sentence == "A vote was granted."
+    assert reason_sentence(because) == "A vote was granted."
     assert Reasons().reason(reason_out(because)) == because
 
 
@@ -193,7 +196,10 @@ def test_a_reason_without_an_id_is_recognized_by_its_old_sentence(reason_id: str
     old = OLD[reason_id]
     because = Explanation(reason, _values_of(*old["sentences"]))
     for sentence in old["sentences"]:
-        recorded = reason_out(because) | {"rule": old["rule"], "sentence": because.format(sentence)}
+        recorded = reason_out(because) | {
+            "rule": old["rule"],
+            "sentence": str(say_about(because, sentence)),
+        }
         del recorded["id"]
         assert Reasons().reason(recorded | {"section": old["section"]}) == because
 

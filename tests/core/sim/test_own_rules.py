@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import MONOTONIC_COMMIT_INDEX, NO_PANIC
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim.fault_reasons import OWN_RULE
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.settings import Settings
@@ -59,7 +60,7 @@ def explanations(world: World, reason: Reason) -> list[str]:
         for record in world.branch.records()
         if any(because.reason is reason for because in record.because)
     ]
-    return [because.sentence for because in events[-1]]
+    return [reason_sentence(because) for because in events[-1]]
 
 
 def test_the_explanation_of_a_wrong_vote_names_the_wrong_rule() -> None:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.clients.client import RETRY
 from raftviz.core.sim.events import Delivered, Lost, TimedOut
@@ -152,7 +153,7 @@ def test_explanations_in_random_runs_agree_with_the_state_of_the_servers(seed: i
     for record in history.root.records():
         facts.note(record)
         untrue = [
-            explanation.sentence
+            reason_sentence(explanation)
             for explanation in record.because
             if not is_true(facts, record, explanation)
         ]
@@ -188,7 +189,7 @@ def test_a_server_that_ignores_a_damaged_disk_starts_with_an_empty_state() -> No
 def test_the_explanation_of_a_repeated_command_differs_from_a_repeated_registration() -> None:
     """If a client repeats the request that opens a session, the servers can open several sessions."""
     command, registration = (
-        Explanation(RETRY, {"me": -1, "other": 1, "command": text}).sentence.split(". ")[1]
+        reason_sentence(Explanation(RETRY, {"me": -1, "other": 1, "command": text})).split(". ")[1]
         for text in ("x=1", "register 2")
     )
     assert command != registration

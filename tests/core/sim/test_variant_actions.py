@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import NO_PANIC
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.runner import ScenarioRunner
@@ -109,7 +110,7 @@ def test_actions_enable_and_disable_a_variant() -> None:
 
 def test_the_explanation_of_an_enabled_variant_contains_its_title() -> None:
     because = do(a_world(), f"variant-on {ONE}").because
-    assert VARIANTS[ONE].title in because[0].sentence
+    assert VARIANTS[ONE].title in reason_sentence(because[0])
     assert because[0].reason.notable
 
 
@@ -214,11 +215,11 @@ def test_a_server_stops_after_an_exception_in_the_algorithm_and_reports_it(
     while not any(host.status is Status.CRASHED for host in world.hosts.values()):
         world.step()
 
-    assert "there is no such entry" in panicked(world).sentence
+    assert "there is no such entry" in reason_sentence(panicked(world))
     assert isinstance(world.watcher, Checker)
     (violation,) = world.watcher.violations
     assert violation.property is NO_PANIC
-    assert violation.explanation == panicked(world).sentence
+    assert violation.explanation == reason_sentence(panicked(world))
 
 
 def test_a_server_that_stopped_after_an_exception_can_be_restarted(

@@ -6,6 +6,7 @@ import attrs
 import pytest
 
 from raftviz.core.properties.checker import Checker
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.sim.events import Delivered
 from raftviz.extras.check.playing_times import FLIGHT_US
@@ -50,7 +51,7 @@ def test_each_finding_has_a_short_recording_that_ends_with_its_sentence(name):
     finding = finding_in(name)
     records, _ = opened(finding)
     assert len(records) <= MOST_EVENTS
-    assert [because.sentence for because in records[-1].because] == [finding.sentence]
+    assert [reason_sentence(because) for because in records[-1].because] == [finding.sentence]
 
 
 @pytest.mark.long
@@ -143,4 +144,4 @@ def test_impossible_numbers_do_not_spoil_the_recording(number):
 
 def test_a_program_that_crashes_at_once_has_a_recording():
     finding = with_requests([])
-    assert opened(finding)[0][-1].because[0].sentence == finding.sentence
+    assert reason_sentence(opened(finding)[0][-1].because[0]) == finding.sentence

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions import reasons as why
@@ -278,7 +279,7 @@ def test_a_server_that_deletes_a_change_says_which_members_it_uses_now() -> None
         if because.reason is REPLACE_ENTRIES
     )
     assert replaced.values["members"] == "S1 S2 S3"
-    assert members_words("S1 S2 S3") in replaced.sentence
+    assert members_words("S1 S2 S3") in reason_sentence(replaced)
 
 
 @pytest.mark.parametrize("servers", [2, 3, 5])
@@ -336,7 +337,7 @@ def test_a_rejected_change_has_no_effect_and_a_note(new: str) -> None:
     do(world, "members S1 S2 S3 S4" if new == "S1 S2" else "heal")
     record = do(world, f"members {new}")
     assert note_of(record)
-    assert record.because[0].sentence == f"{note_of(record)}."
+    assert reason_sentence(record.because[0]) == f"{note_of(record)}."
 
 
 def test_a_new_leader_first_commits_an_entry_of_its_own_term() -> None:
@@ -356,7 +357,7 @@ def test_a_rejected_change_names_the_entry_that_must_be_committed_first() -> Non
         for changing_leader in (unfinished, elected)
     ]
     assert [because.reason for (because,) in rejected] == [why.CHANGE_TOO_EARLY] * 2
-    assert rejected[0][0].sentence != rejected[1][0].sentence
+    assert reason_sentence(rejected[0][0]) != reason_sentence(rejected[1][0])
 
 
 def test_a_server_that_needs_its_own_old_vote_can_start_an_election() -> None:

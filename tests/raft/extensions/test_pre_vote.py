@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_TERM
@@ -80,9 +81,9 @@ def test_a_rejected_pre_vote_names_the_earlier_vote_or_the_higher_term() -> None
     ahead = receive(THREE, server(7, me=1, voted_for=2), 3, PreVoteRequest(2, 3, 0, 0))
     (because_of_vote,), (because_of_term,) = voted.because, ahead.because
     assert because_of_vote.reason is because_of_term.reason is REFUSE_PRE_VOTE_TERM
-    assert "S2" in because_of_vote.sentence
-    assert "S2" not in because_of_term.sentence
-    assert "7" in because_of_term.sentence
+    assert "S2" in reason_sentence(because_of_vote)
+    assert "S2" not in reason_sentence(because_of_term)
+    assert "7" in reason_sentence(because_of_term)
 
 
 def test_a_server_with_a_leader_gives_no_pre_vote() -> None:

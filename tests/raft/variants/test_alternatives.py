@@ -5,6 +5,7 @@ import inspect
 import pytest
 
 from raftviz.core.explain.findings.receipts import receipts_at
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.reference.variant_pages import description_parts, sources_of
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.rules import RULES
@@ -78,7 +79,7 @@ def test_a_leader_stays_in_its_old_or_in_the_higher_term(name, term):
 )
 def test_a_crash_says_what_the_server_has_never_saved(change, lost):
     session = board(f"{BOOKED}; crash S2", f"3\nvariant {change}")
-    assert lost in session.moment.last.because[0].sentence.partition("crashed and lost")[2]
+    assert lost in reason_sentence(session.moment.last.because[0]).partition("crashed and lost")[2]
 
 
 def test_a_crashed_server_has_no_vote_on_its_disk_if_it_never_saves_one():
@@ -117,7 +118,7 @@ def test_a_safe_change_violates_only_the_property_that_restates_rafts_rule(chang
 @pytest.mark.parametrize("change", ["vote_never_saved", "log_never_saved"])
 def test_a_restart_does_not_claim_what_the_server_has_never_saved(change):
     session = board(f"{BOOKED}; crash S2; restart S2", f"3\nvariant {change}")
-    assert session.moment.last.because[0].sentence.startswith(
+    assert reason_sentence(session.moment.last.because[0]).startswith(
         "S2 restarted with what its disk had."
     )
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_template, words_for
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.raft import reasons as why
@@ -40,7 +41,7 @@ def test_a_conflicting_entry_that_a_snapshot_replaces_does_not_count_as_applied(
 def test_no_reason_says_that_a_follower_needed_an_outdated_snapshot() -> None:
     records = played("old_snapshot_installed").branch.records()
     *_, installation = (record for record in records if record.has(why.INSTALL))
-    assert installation.because[-1].template == why.INSTALL_AND_DELETE.fact
+    assert reason_template(installation.because[-1]) == words_for(why.INSTALL_AND_DELETE).fact
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ import ast
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.inputs import Persisted
@@ -198,7 +199,7 @@ def test_up_to_date_sees_both_logs_and_the_commit_index(commit: int, *, is_grant
 def test_a_candidate_can_win_with_its_own_vote() -> None:
     after = step(cluster_with("wins: votes >= 1"), candidate(4), Persisted(4, 0))
     assert isinstance(after.server.role, Leader)
-    assert "without the votes of a majority" in after.because[0].sentence
+    assert "without the votes of a majority" in reason_sentence(after.because[0])
 
 
 def test_wins_must_hold_for_the_old_and_the_new_members() -> None:
@@ -271,7 +272,7 @@ def test_a_leader_commits_the_highest_index_at_which_the_condition_holds(
 def test_a_refusal_by_a_condition_has_a_true_reason(
     change: str, before: Server, message: Message, words: str
 ) -> None:
-    assert words in receive(cluster_with(change), before, 2, message).because[-1].sentence
+    assert words in reason_sentence(receive(cluster_with(change), before, 2, message).because[-1])
 
 
 def test_the_reasons_of_a_pre_vote_name_no_majority_under_a_condition() -> None:
@@ -280,7 +281,7 @@ def test_the_reasons_of_a_pre_vote_name_no_majority_under_a_condition() -> None:
         cluster, fire(cluster, server(4)).server, 2, PreVoteResponse(5, vote_granted=True)
     )
     assert after.server.current_term == 5
-    assert not any("majority" in because.sentence for because in after.because)
+    assert not any("majority" in reason_sentence(because) for because in after.because)
 
 
 def test_a_number_directly_before_a_word_causes_no_warning(recwarn):

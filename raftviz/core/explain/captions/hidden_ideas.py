@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
-from raftviz.core.sim import fault_reasons
+from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
 
@@ -23,11 +23,6 @@ _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
 
 _UNTOLD_HARM = "A guarantee is violated."
-
-_PLAIN = {
-    fault_reasons.CRASH: "{me} crashed.",
-    fault_reasons.RESTART: "{me} restarted with the commands from its disk.",
-}
 
 
 def shown_headline(told: Headline, moment: Moment) -> Headline:
@@ -87,8 +82,8 @@ def _whole_without_terms(text: Text) -> Phrase:
 def _bare_event(record: Record, moment: Moment) -> Phrase:
     """Say only what happened in an event."""
     for because in record.because:
-        if because.reason in _PLAIN:
-            return because.say(_PLAIN[because.reason])
+        if template := words_for(because.reason).cases.get("without_terms"):
+            return say_about(because, template)
     return event_sentence(record, moment.naming).without("terms")
 
 

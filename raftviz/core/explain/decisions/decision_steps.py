@@ -12,10 +12,11 @@ from msgspec.structs import replace
 
 from raftviz.core.changes.detection import HEARTBEAT_IDS
 from raftviz.core.explain.decisions.decision_replay import DecisionReplay, RuleCall, replay_decision
-from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
+from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, Checks
 from raftviz.core.explain.decisions.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.explain.findings.guarantees import has_secret_bug
 from raftviz.core.explain.wordings.clauses import subject_name
+from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.moment_counts import known_cluster
@@ -131,7 +132,7 @@ def decision_at(moment: Moment, headline_reason: why.Reason | None = None) -> De
     steps = [step for step in _steps(replay, moment) if step.rule not in later]
     if not steps:
         return None
-    results = [because for because in replay.because if because.reason.id in RESULT_WORDS]
+    results = [because for because in replay.because if because.reason.id in RESULT_CHECKS]
     check, outcome = _deciding_check(steps, results, moment.naming, headline_reason)
     if (
         headline_reason in _CHECKED_IN_WORDS
@@ -167,7 +168,7 @@ def decider_prefix(server: int, phrase: Phrase, naming: Naming) -> str:
 
 def deciding_rule(record: Record) -> str:
     """Return the id of the rule in the rule book that decided an event, or ""."""
-    reasons = [because.reason for because in record.because if because.reason.id in RESULT_WORDS]
+    reasons = [because.reason for because in record.because if because.reason.id in RESULT_CHECKS]
     if why.REPLACE_ENTRIES in reasons:
         return why.REPLACE_ENTRIES.rule  # The headline tells a deletion before a commit.
     results = [reason.rule for reason in reversed(reasons) if reason not in _AFTER_STEP_DOWN]
@@ -181,7 +182,7 @@ def _marked(phrase: StepPhrase) -> str:
 def _steps(replay: DecisionReplay, moment: Moment) -> Iterator[DecisionStep]:
     cluster = known_cluster(moment, replay.server.id)
     phrases = RulePhrases(replay.server, replay.happened, moment.naming, cluster)
-    results = {because.reason for because in replay.because if because.reason.id in RESULT_WORDS}
+    results = {because.reason for because in replay.because if because.reason.id in RESULT_CHECKS}
     for call in replay.calls:
         phrase = correct = phrases.of(call.name)(call.result, *call.arguments)
         if call.expected is not call.result and call.expected != call.result:
@@ -262,4 +263,5 @@ def _result(results: list[Explanation], naming: Naming) -> str:
 
 
 def _result_words(result: Explanation, naming: Naming) -> str:
-    return Explanation(result.reason, result.values, naming).format(RESULT_WORDS[result.reason.id])
+    named = Explanation(result.reason, result.values, naming)
+    return str(say_about(named, words_for(result.reason).result))

@@ -10,11 +10,12 @@ from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.count_text import concludes, is_unusual
 from raftviz.core.explain.wordings.entry_words import MOST_NAMED
 from raftviz.core.explain.wordings.field_text import log_size
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.actions.servers import unsaved_state_text
 from raftviz.core.sim.actions.types import Wipe
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.fault_reasons import RESTART
+from raftviz.core.sim.fault_reasons import RESTART, WIPE
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft import reasons as why
@@ -59,7 +60,9 @@ def band_sentence(milestone: Milestone, moment: Moment) -> Text:
         case MilestoneKind.ACTION if record.has(RESTART):
             return _restart(milestone.number, moment)
         case MilestoneKind.ACTION if isinstance(event, Acted) and isinstance(event.act, Wipe):
-            wiped = say("{me} lost all data on its disk.", me=moment.naming.mention(record.part))
+            wiped = say(
+                words_for(WIPE).cases["without_terms"], me=moment.naming.mention(record.part)
+            )
             return "" if event.note or moment.secrecy.shows_terms else wiped
         case MilestoneKind.ACTION | MilestoneKind.RETRY | MilestoneKind.CATCH_UP:
             is_told = False
@@ -93,16 +96,16 @@ def _restart(number: int, moment: Moment) -> Text:
     if not (isinstance(before, Host) and isinstance(after, Host)) or before.unknown | after.unknown:
         return ""
     again: Text = ""
+    templates = words_for(RESTART).cases
     kept = after.server.persistent
     is_repeated = min(before.server.last_applied, kept.log.last_index) > kept.log.snapshot_index
     if is_repeated and concludes(moment) and secrecy.shows_terms:
-        again = say("It applies its entries again when it learns that they are <committed>.")
+        again = say(templates["applies_again"])
     if not unsaved_state_text(before.server.persistent, kept):
-        template = "{me} restarted with the <term>, the <vote> and the log from its disk."
-        return again and paragraph(say(template, me=me), again)
+        return again and paragraph(say(templates["all_saved"], me=me), again)
     whom = "itself" if kept.voted_for == after.id else moment.naming.mention(kept.voted_for)
     left = say(
-        "{me} restarted with only what its disk had: <term> {term}, {vote} and {entries}.",
+        templates["some_lost"],
         me=me,
         term=kept.current_term,
         vote=say("a <vote> for {whom}", whom=whom) if kept.voted_for else say("no <vote>"),

@@ -1,6 +1,6 @@
 """The title and the headline of an event: short texts that say what happened.
 
-Both consist of the first sentences of the reasons for the event (``Reason.sentence``).
+Both consist of the first sentences of the reasons for the event (``reason_title``).
 """
 
 from collections.abc import Iterable
@@ -38,6 +38,7 @@ from raftviz.core.explain.wordings.retry_text import client_retry_sentence, retr
 from raftviz.core.explain.wordings.sent_requests import announced_commit
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
+from raftviz.core.reason_words.table import reason_phrase, reason_template, reason_title, words_for
 from raftviz.core.scenario.action_grammar import link_words
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
@@ -121,13 +122,13 @@ def outcome(record: Record, naming: Naming) -> Phrase:
     Some reasons are not about a server or a client, but about the network or a disk. Then the
     description of the event says more, for example which link was cut.
     """
-    told = [because.title.clause for because in own_reasons(record)]
+    told = [reason_title(because).clause for because in own_reasons(record)]
     return join_clauses(told) if told else event_sentence(record, naming).clause
 
 
 def own_reasons(record: Record) -> list[Explanation]:
     """Return the main reasons of an event whose sentences begin with a value, such as the server."""
-    return [because for because in _without_minor(record) if because.template[:1] == "{"]
+    return [because for because in _without_minor(record) if reason_template(because)[:1] == "{"]
 
 
 def is_minor(record: Record) -> bool:
@@ -152,10 +153,10 @@ def headline(record: Record, naming: Naming) -> Headline:
         return Headline(_link_change(record, naming) or event_sentence(record, naming), "")
     because = _main_reason(record)
     if because.reason is why.GRANT_VOTE and _compares_no_entries(record):
-        because = because.with_text("fact")
+        because = because.marked("fact")
     section = _section(because)
     if because.reason.id == MISTAKE:
-        return Headline(because.phrase, section)
+        return Headline(reason_phrase(because), section)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
     if because.reason is why.HEAR_HEARTBEAT and (known := known_entries(record)):
@@ -167,7 +168,7 @@ def headline(record: Record, naming: Naming) -> Headline:
     ):
         return sent
     return Headline(
-        say("{title}.", title=_with_content(because.title.clause, record)).of_kind(
+        say("{title}.", title=_with_content(reason_title(because).clause, record)).of_kind(
             because.reason.id
         ),
         section,
@@ -314,7 +315,7 @@ def event_headline(moment: Moment) -> Headline:
     parted = record.find(PARTITION)
     if parted and "exception" not in parted.values and (sentence := _changed_quorums(moment)):
         return Headline(
-            "The network is partitioned." if moment.secrecy.hides_conclusions else sentence, ""
+            words_for(PARTITION).plain if moment.secrecy.hides_conclusions else sentence, ""
         )
     if record.has(why.SEND_HEARTBEAT) and (retry := retry_sentence(moment, moment.count - 1)):
         return Headline(retry, "§5.1")
@@ -364,7 +365,7 @@ def _with_needed_votes(moment: Moment, record: Record) -> Record:
     if not (vote and count and count.is_changed and count.is_plain):
         return record
     needed = count.needed_text if count.members.outgoing else count.groups[0].needed
-    exact = replace(vote, values={**vote.values, "majority": needed}, wording="")
+    exact = replace(vote, values={**vote.values, "majority": needed}, wording=None)
     return replace(record, because=tuple(exact if old is vote else old for old in record.because))
 
 
@@ -384,10 +385,10 @@ def _changed_quorums(moment: Moment) -> Text:
         return ""
     (votes, copies), *others = counts
     if others or members.outgoing or not (votes.is_plain and copies.is_plain):
-        return "The network is partitioned."
+        return words_for(PARTITION).plain
     noun = "server" if len(votes.voters) == len(hosts_at(moment)) else "voter"
     return say(
-        "The network is partitioned[, and a group needs {votes} to elect a <leader> and {copies} to <commit>].",
+        words_for(PARTITION).cases["other_quorums"],
         votes=counted(votes.groups[0].needed or 0, noun),
         copies=copies.needed_text,
     )
@@ -396,7 +397,7 @@ def _changed_quorums(moment: Moment) -> Text:
 def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
     """If a leader cannot commit an entry that an earlier leader has committed, say that it does not know this."""
     because = _main_reason(record) if record.because else None
-    if because is None or because.template != why.HOLD_COMMIT.sentence:
+    if because is None or because.reason is not why.HOLD_COMMIT or because.form != "usual":
         return None
     index, term = because.values.get("index"), because.values.get("entry_term")
     if not (isinstance(index, int) and isinstance(term, int)):

@@ -214,7 +214,7 @@ def _of_server(
 ) -> Iterator[EventClause]:
     """Yield the clauses about the last event before a moment. The wave ends at ``end``."""
     record, kinds = moment.branch[moment.count - 1], {change.kind for change in changes}
-    if (vote := record.find(why.GRANT_VOTE)) and vote.template == vote.reason.exception:
+    if (vote := record.find(why.GRANT_VOTE)) and vote.form == "exception":
         kinds.discard(Kind.VOTE)  # The sentence about a forbidden vote names no term.
     news = [change for change in changes if _needs_clause(change, kinds, moment)]
     sends = record.has(why.SEND_HEARTBEAT, why.COUNT_COPY, why.NOTHING_NEW, why.BACK_OFF)

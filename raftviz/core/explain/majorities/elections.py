@@ -15,6 +15,7 @@ from raftviz.core.explain.majorities.argument import (
     premises_of,
 )
 from raftviz.core.explain.wordings.entry_words import entries_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -102,7 +103,7 @@ def defeat_argument(
     reason = newer_log_clause(moment, voter.log, own.log, name(candidate))
     if against is not newer and voter.id in by_vote:
         whom = "itself" if voter.voted_for == voter.id else name(voter.voted_for)
-        reason = say("it has <voted> for {whom}", whom=whom)
+        reason = say(words_for(why.REFUSE_VOTE_ALREADY_VOTED).cases["witness"], whom=whom)
     if against is newer:
         trait, group = "whose log is more up-to-date", _newer_group(moment, newer)
     elif against is spent:

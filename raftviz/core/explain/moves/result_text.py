@@ -22,6 +22,7 @@ from raftviz.core.explain.wordings.count_text import is_unusual
 from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
 from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.explain.wordings.retry_text import retry_sentence
+from raftviz.core.reason_words.table import reason_phrase, words_for
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import Client
@@ -107,7 +108,7 @@ class _MoveTeller:
             yield MoveResult(move.first, retry, "§5.1")
         for because in titled_reasons(moment.branch[move.first]):
             if because.reason is LEARNER_TOO_SLOW:
-                yield MoveResult(move.first, because.phrase, because.reason.section)
+                yield MoveResult(move.first, reason_phrase(because), because.reason.section)
         if hides_rules(moment):
             yield from map(self._told, self._of_kind(Kind.WIN, Kind.COMMIT))
         if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
@@ -281,14 +282,8 @@ class _MoveTeller:
                 continue
             assert isinstance(record.after, Host)
             leader = record.after.server.leader_id
-            if because.reason is ASK_READ_INDEX:
-                template = "Before {me} answers {client}, it asks the <leader> {leader} what is <committed>."
-            elif leader:
-                template = (
-                    "{me} did not answer the read, but sent {client} to the <leader> {leader}."
-                )
-            else:
-                template = "{me} did not answer the read, and knew no <leader> to send {client} to."
+            case = "move" if leader or because.reason is ASK_READ_INDEX else "move_without_leader"
+            template = words_for(because.reason).cases[case]
             names = {"me": record.part, "client": client, "leader": leader}
             sentence = say(template, **{key: self._name(at) for key, at in names.items() if at})
             yield MoveResult(number, paragraph(sentence, risk), "§8")

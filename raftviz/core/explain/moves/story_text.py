@@ -20,11 +20,12 @@ from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.decisions.decision import COMMIT, DELETE, EXECUTE, KEEP, SAVE
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.fault_reasons import DECIDED, PANIC
+from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
@@ -130,8 +131,9 @@ class _StoryTeller:
             own = (change for change in self._changes if change.number == number)
             for change in sorted(own, key=lambda change: change.kind not in (cause, Kind.INSTALL)):
                 yield from self._change(change)
-            if record.has(PANIC):
-                yield _by(record.part, "{me} {stops|stop} with an error")
+            for because in record.because:
+                if template := words_for(because.reason).decision_in_story:
+                    yield _by(record.part, template)
             yield from self._response(number)
         yield from self._refusals()
         yield from map(self._told, self._of_kind(Kind.STEP_DOWN))

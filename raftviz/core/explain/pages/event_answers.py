@@ -23,6 +23,7 @@ from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.reason_words.table import reason_phrase, reason_title, say_about, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.waves import wave_at
@@ -61,11 +62,6 @@ _QUESTIONS = {
     Kind.TERM: "move to <term> {term}",
 }
 """What follows “Why did S1”. For other changes, the question quotes the headline."""
-
-_VOTE_CHECK = (
-    "{me} had not <voted> for another server[ in <term> {term}], and the log of {other} was at least as "
-    "up-to-date[: it {their_log}, and the log of {me} {my_log}]."
-)
 
 _SAID_BY_TITLE = (
     why.START_ELECTION, why.REFUSE_VOTE_ALREADY_VOTED, why.NOTE_REFUSAL, why.BACK_OFF, why.LEADER_APPENDS,
@@ -140,9 +136,15 @@ def _question(lookup: RootLookup, change: Change) -> Phrase:
     text, voice = ChangeText(change, lookup.moment), Voice(lookup.naming)
     if change.kind in _QUESTIONS and text.wording.past and not change.record.has(why.STAY_LEADER):
         return voice.phrase(text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?"))
-    if change.because and change.because.template == why.COUNT_VOTE.sentence:
-        return voice.phrase(text.worded("Why does {me} need more <votes>?"))
-    return say("Why is the network partitioned?") if change.record.has(PARTITION) else NOTHING_SAID
+    if _counts_vote(change):
+        return voice.phrase(text.worded(words_for(why.COUNT_VOTE).cases["question"]))
+    is_partition = change.record.has(PARTITION)
+    return say(words_for(PARTITION).cases["question"]) if is_partition else NOTHING_SAID
+
+
+def _counts_vote(change: Change) -> bool:
+    because = change.because
+    return because is not None and because.reason is why.COUNT_VOTE and because.form == "usual"
 
 
 def _check(lookup: RootLookup, change: Change) -> Phrase:
@@ -154,21 +156,22 @@ def _check(lookup: RootLookup, change: Change) -> Phrase:
         return event_sentence(record, lookup.naming)
     if change.kind is Kind.RESEND:
         return say("A <leader> keeps sending entries until the follower confirms them.")
-    is_count = because is not None and because.template == why.COUNT_VOTE.sentence
-    if record.has(PARTITION) or is_count:
+    if record.has(PARTITION) or _counts_vote(change):
         return event_headline(after).phrase
     if change.kind in INTERRUPTIONS:
-        return paragraph(*(item for reason in record.because for item in reason.phrase.items[:2]))
+        return paragraph(
+            *(item for reason in record.because for item in reason_phrase(reason).items[:2])
+        )
     if because is None or count_text.is_unusual(record, after) or change.kind is Kind.DECISION:
-        return paragraph(*(reason.phrase for reason in titled_reasons(record)))
+        return paragraph(*(reason_phrase(reason) for reason in titled_reasons(record)))
     return _usual_check(lookup, text, because)
 
 
 def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation) -> Phrase:
     """Shorten a recorded reason to its check, and add the values that its sentences omit."""
-    record, change = lookup.record, text.change
-    if because.template not in (because.reason.sentence, because.reason.retry):
-        return because.phrase
+    record, change, cases = lookup.record, text.change, words_for(because.reason).cases
+    if because.form not in ("usual", "retry"):
+        return reason_phrase(because)
     if change.kind in (Kind.WIN, Kind.COMMIT, Kind.STEP_DOWN, Kind.GIVE_UP):
         return paragraph(
             text.with_reason, text.remark.items[0] if change.kind is Kind.WIN else text.remark
@@ -176,7 +179,7 @@ def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation)
     if change.kind is Kind.DELETION and because.reason is why.REPLACE_ENTRIES:
         old = change.entries[0]
         reason = lookup.say(
-            "{fact}[, <because> its {index:entry} was from <term> {old}, but that of {other} from term {new}].",
+            cases["check"],
             fact=text.sentence.clause,
             index=old.index,
             old=old.term,
@@ -184,14 +187,12 @@ def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation)
             new=(new := lookup.past.entry_at(lookup.number, old.index)) and new.term,
         )
         return paragraph(
-            reason if new and change.source else because.title, loss_words(lookup, change)
+            reason if new and change.source else reason_title(because), loss_words(lookup, change)
         )
     if isinstance(record.before, Host) and record.before.unknown.isdisjoint(("timer", "log")):
         if because.reason is why.START_ELECTION and isinstance(record.event, TimedOut):
             waited = duration_words(record.before.timer_us - record.before.timer_from_us)
-            return paragraph(
-                because.title, say("Its election <timeout> was {waited}.", waited=waited)
-            )
+            return paragraph(reason_title(because), say(cases["check"], waited=waited))
         if (
             because.reason is why.GRANT_VOTE
             and lookup.flight
@@ -205,8 +206,8 @@ def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation)
                 "their_index": request.last_log_index,
                 "their_term": request.last_log_term,
             }
-            return replace(because, values={**because.values, **ends}).say(_VOTE_CHECK)
-    return paragraph(*because.phrase.items[: 1 if because.reason in _SAID_BY_TITLE else 2])
+            return say_about(replace(because, values={**because.values, **ends}), cases["check"])
+    return paragraph(*reason_phrase(because).items[: 1 if because.reason in _SAID_BY_TITLE else 2])
 
 
 def loss_words(lookup: RootLookup, deletion: Change) -> Phrase:

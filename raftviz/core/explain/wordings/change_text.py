@@ -1,5 +1,7 @@
 """Choose the wording of a change, and fill it with the values of its event."""
 
+import attrs
+
 from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import UNSEEN
@@ -13,13 +15,14 @@ from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
 from raftviz.core.explain.wordings.clauses import EventClause, Voice
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
 from raftviz.core.explain.wordings.read_text import local_read_risk
+from raftviz.core.reason_words.row import ReasonWords
+from raftviz.core.reason_words.table import reason_title, say_about, words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import duration_words
-from raftviz.core.sim.wordings.unsent import UNSENT
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
@@ -43,6 +46,15 @@ _SAYING_MORE = (
 """The sentences of these reasons say more than the wording of their change, such as what a bug did."""
 
 
+def _as_overridden(wording: Wording, row: ReasonWords) -> Wording:
+    """Return the wording of a change with the words that its reason has for it."""
+    if not (row.past or row.present):
+        return wording
+    return attrs.evolve(
+        wording, past=row.past or wording.past, present=row.present or wording.present
+    )
+
+
 class ChangeText:
     """The words for a change, which are empty if it has none. They keep the secrets of ``moment``.
 
@@ -59,6 +71,8 @@ class ChangeText:
         self._message = event.flight.message if isinstance(event, Delivered) else None
         self._usual = WORDINGS.get(change.kind, _UNTOLD)
         self.wording, self._values = self._choose()
+        if change.because and change.kind is not Kind.DECISION and self.wording.past:
+            self.wording = _as_overridden(self.wording, words_for(change.because.reason))
         self.section = "§5.2" if self._meaning is MilestoneKind.TIE else self._usual.section
 
     def worded(self, template: str, **values: object) -> EventClause:
@@ -127,8 +141,8 @@ class ChangeText:
             )
         if because and (
             because.reason in _SAYING_MORE
-            or because.template in (because.reason.exception, because.reason.retry)
-            or (self.change.kind in UNSEEN and because.template != because.reason.sentence)
+            or because.form in ("exception", "retry")
+            or (self.change.kind in UNSEEN and because.form != "usual")
         ):
             return None
         return self.worded(wording.past + wording.detail)
@@ -160,7 +174,7 @@ class ChangeText:
                 return count_text.voters_words(change, moment)
             case Kind.REDIRECT if change.because and self.wording.past:
                 risk = local_read_risk(moment, change.number)
-                return paragraph(change.because.say("{known_leader}."), risk)
+                return paragraph(say_about(change.because, "{known_leader}."), risk)
             case Kind.COPY:
                 return count_text.copies_words(change, moment, self._meaning)
             case Kind.DELETION:
@@ -183,19 +197,18 @@ class ChangeText:
 
     @property
     def _short_reason(self) -> EventClause | None:
-        change, because, reasons = self.change, self.change.because, self.wording.reasons
+        change, because = self.change, self.change.because
         is_secret = change.kind is Kind.DELETION and self._moment.secrecy.hides_conclusions
         if change.kind is Kind.COMMIT:
             text = count_text.commit_count(change, self._moment)
-        elif self.wording in (words.CONFIRMED_READ, words.READ_INDEX):
+        elif because and because.reason is extensions.ANSWER_READS:
             text = count_text.read_count(change, self._moment)
-        elif not (because and reasons) or is_secret:
+        elif not (because and self.wording.gives_reason) or is_secret:
             return None
-        elif because.reason in reasons and because.template == because.reason.sentence:
-            template = reasons[because.reason]
+        elif because.form == "usual" and (template := words_for(because.reason).cause):
             return self.worded(template) if change.source or "{other}" not in template else None
         else:
-            _, text = split_reason(because.title)
+            _, text = split_reason(reason_title(because))
         # These words are in the singular, so the value ``owner`` keeps other servers from sharing them.
         return (
             EventClause(change.servers, "{reason}", {"reason": text, "owner": change.servers})
@@ -207,10 +220,8 @@ class ChangeText:
         """Return the wording, and the values that only this wording needs."""
         change, moment, because, usual = self.change, self._moment, self.change.because, self._usual
         match change.kind:
-            case _ if because and because.wording == UNSENT.get(because.reason):
+            case _ if because and because.form == "unsent":
                 return _UNTOLD, {}
-            case Kind.WIN if because and because.reason is why.STAY_LEADER:
-                return words.KEPT_LEADERSHIP, {}
             case Kind.WIN if count := count_text.exact_votes(change, moment):
                 return usual, {"votes": needing("roles", counted(len(count.agreed), "vote"))}
             case Kind.WIN:
@@ -264,16 +275,23 @@ class ChangeText:
                 asking = [
                     sent.target for sent in flights if type(sent.message) is ReadIndexResponse
                 ]
+                row = words_for(because.reason)
                 if len(asking) == because.values.get("count"):
-                    return words.READ_INDEX, {"followers": self._voice.names(*{*asking})}
-                return words.CONFIRMED_READ, {"reads": because.say("{reads}")}
+                    followers = self._voice.names(*{*asking})
+                    return Wording(row.cases["for_followers"]), {"followers": followers}
+                return Wording(row.decision), {"reads": say_about(because, "{reads}")}
             case Kind.DECISION if because and self._message:
-                if because.reason in words.OF_DECISIONS and carries_data(self._message):
+                row = words_for(because.reason)
+                if row.decision and carries_data(self._message):
                     named = distinct_entries_words(known_entries(change.record), change.term)
                     return words.KNOWN_ENTRIES if named else _UNTOLD, {"entries": named}
                 if because.reason is why.HEAR_HEARTBEAT and not change.record.flights:
-                    return words.UNANSWERED_HEARTBEAT, {}
-                return words.OF_DECISIONS.get(because.reason, _UNTOLD), {}
+                    return Wording(row.cases["unanswered"]), {}
+                # The cause for recognizing a leader would only repeat the clause.
+                has_cause = (
+                    bool(row.decision and row.cause) and because.reason is not why.FOLLOW_LEADER
+                )
+                return Wording(row.decision, gives_reason=has_cause), {}
         lacks_message = not change.source and change.kind in (*UNSEEN - SAVES, Kind.INSTALL)
         return _UNTOLD if lacks_message or change.kind is Kind.REDIRECT else usual, {}
 

@@ -3,15 +3,12 @@
 One thing has one verb. A server *appends* entries to its log, and *saves* them on its disk. It *refuses* a vote,
 and *rejects* a leader's request. In a story, a leader *copies* entries, like the move of the whiteboard.
 ``EventClause`` and ``ChangeText.worded`` explain the fields of the templates.
+The row of a reason in ``raftviz.core.reason_words`` can replace the words for the change that it explains.
 """
-
-from collections.abc import Mapping
 
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.raft import reasons as why
-from raftviz.raft.extensions import reasons as extensions
 
 
 @attrs.frozen
@@ -20,21 +17,14 @@ class Wording:
 
     past: str
     present: str = ""
-    reasons: Mapping[why.Reason, str] = attrs.Factory(dict)
-    """Short forms of the recorded reasons. If there are any, the other reasons are quoted."""
+    gives_reason: bool = False
+    """Whether a caption adds the ``cause`` of the recorded reason, or else quotes it from its sentence."""
     detail: str = ""
     """What a caption adds to ``past``."""
     section: str = ""
 
 
 _IN_TERM = "[ in <term> {term}]"
-_OLD_TERM = "the request had the old <term> {their_term}"
-_OLD_LOG = "the log of {other} was less up-to-date"
-_HAS_LEADER = "a <leader> could still be working"
-_FOLLOWING = {
-    why.STEP_DOWN: "{other} had the higher <term> {term}",
-    why.FOLLOW_LEADER: "{it} heard from the <leader> {other}",
-}
 
 WORDINGS = {
     Kind.CRASH: Wording("{me} crashed", "{me} {crashes|crash}"),
@@ -52,25 +42,15 @@ WORDINGS = {
     ),
     Kind.LOST_ENTRIES: Wording("{me} lost {entries}", "{me} {loses|lose} {entries}"),
     # Elections
-    Kind.PRE_ELECTION: Wording(
-        "{me} asked for pre-<votes>",
-        reasons={extensions.ASK_PRE_VOTES: "it received no <heartbeat> in time"},
-    ),
+    Kind.PRE_ELECTION: Wording("{me} asked for pre-<votes>", gives_reason=True),
     Kind.PRE_VOTE: Wording("{me} answered <that> {it} would <vote> for {other}"),
-    Kind.PRE_REFUSAL: Wording(
-        "{me} would not <vote> for {other}",
-        reasons={
-            extensions.REFUSE_PRE_VOTE_LEADER: _HAS_LEADER,
-            extensions.REFUSE_PRE_VOTE_TERM: "{it} had already reached <term> {term}",
-            extensions.REFUSE_PRE_VOTE_LOG: _OLD_LOG,
-        },
-    ),
-    Kind.STOP_ASKING: Wording("{me} stopped asking for pre-<votes>", reasons=_FOLLOWING),
+    Kind.PRE_REFUSAL: Wording("{me} would not <vote> for {other}", gives_reason=True),
+    Kind.STOP_ASKING: Wording("{me} stopped asking for pre-<votes>", gives_reason=True),
     Kind.ELECTION: Wording(
         "{me} started an <election>",
         "{me} {starts an|start|start an} <election>{s}",
-        {extensions.START_AFTER_PRE_VOTES: "a <majority> would vote for it"},
-        _IN_TERM,
+        gives_reason=True,
+        detail=_IN_TERM,
     ),
     Kind.TERM: Wording("{me} moved to <term> {term}"),
     Kind.OWN_VOTE: Wording("{me} <voted> for itself"),
@@ -80,15 +60,9 @@ WORDINGS = {
     Kind.REPEATED_VOTE: Wording("{me} <voted> for {other} again"),
     Kind.KEPT_VOTE: Wording("{me} kept {its} old <vote>{s} for {candidate}", detail=_IN_TERM),
     Kind.REFUSAL: Wording(
-        "{me} refused to <vote> for {other}",
-        "{me} {refuses|refuse}",
-        {
-            why.REFUSE_VOTE_STALE_TERM: _OLD_TERM,
-            why.REFUSE_VOTE_ALREADY_VOTED: "{it} had already voted" + _IN_TERM,
-            why.REFUSE_VOTE_LOG_BEHIND: _OLD_LOG,
-        },
+        "{me} refused to <vote> for {other}", "{me} {refuses|refuse}", gives_reason=True
     ),
-    Kind.GIVE_UP: Wording("{me} gave up {its} <election>{s}", reasons=_FOLLOWING),
+    Kind.GIVE_UP: Wording("{me} gave up {its} <election>{s}", gives_reason=True),
     Kind.WIN: Wording(
         "{me} won[ <term> {term}] with {votes}",
         "{me} {wins|win} <term> {term} {company}",
@@ -97,7 +71,7 @@ WORDINGS = {
     Kind.STEP_DOWN: Wording(
         "{me} stepped down as the <leader>",
         "{me} {steps|step} down",
-        {**_FOLLOWING, extensions.LEAVE_CLUSTER: "it is no longer a voting member"},
+        gives_reason=True,
         section="§5.1",
     ),
     # Logs
@@ -109,16 +83,12 @@ WORDINGS = {
     Kind.REJECTION: Wording(
         "{me} rejected the request of {other}",
         "{me} {rejects|reject} the request",
-        {
-            why.REJECT_STALE_LEADER: _OLD_TERM,
-            why.REJECT_MISSING: "{it} lacked {index:entry}",
-            why.REJECT_MISMATCH: "{its} {index:entry} was different",
-        },
+        gives_reason=True,
     ),
     Kind.DELETION: Wording(
         "{me} deleted {entries}",
         "{me} {deletes|delete} {entries}",
-        dict.fromkeys((why.REPLACE_ENTRIES, why.INSTALL), "the log of {other} was different"),
+        gives_reason=True,
         section="§5.3",
     ),
     Kind.COMMIT: Wording(
@@ -186,8 +156,6 @@ LABELS = {
 
 IGNORED_LABEL, INTERRUPTED_LABEL = "ignored", "crashes mid-write"
 
-APPOINTED_LABEL = "leads[ <term> {term}]"
-
 LABELS_WITH_TERMS = {
     **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),
     Kind.VOTE: "votes[ in <term> {term}]",
@@ -201,22 +169,6 @@ LABELS_WITHOUT_ARROW = {
     **dict.fromkeys((Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION), "to {other}"),
 }
 """The words beside a tile, a “yes” or a “no” if the sender of the request has no lane."""
-
-LABELS_OF_DECISIONS = {
-    why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
-    why.IGNORE_REJECTION: IGNORED_LABEL,
-    extensions.IGNORE_VOTE_REQUEST: "ignored: has a leader",
-    extensions.IGNORE_REMOVED: IGNORED_LABEL,
-    why.HOLD_COMMIT: "no commit",
-    extensions.LOSE_QUORUM: "steps down: hears no majority",
-    extensions.LEAVE_CLUSTER: "steps down: no member",
-    extensions.ANSWER_READS: "",
-    extensions.READ_WITH_LEASE: "has a lease",
-    extensions.READ_LOCALLY: "reads locally",
-    extensions.START_TRANSFER: "hands over",
-    extensions.TRANSFER_FAILED: "handover fails",
-    extensions.CHANGE_TOO_EARLY: "refuses the change",
-}
 
 MISSING_LABELS = {
     Kind.WIN: "does not win",
@@ -235,22 +187,8 @@ MISSING_LABELS = {
 
 UNSAVED_LABEL = "not saved"
 
-OF_DECISIONS = {
-    why.FOLLOW_LEADER: Wording("{me} recognized {other} as the <leader>"),
-    why.HEAR_HEARTBEAT: Wording("{me} answered the <heartbeat> of {other}, which had no entries"),
-    why.NOTHING_NEW: Wording("{other} received the response{s} of {me}"),
-    extensions.IGNORE_VOTE_REQUEST: Wording(
-        "{me} ignored the <vote> request of {other}",
-        reasons={extensions.IGNORE_VOTE_REQUEST: _HAS_LEADER},
-    ),
-}
-"""The decisions that servers can share. Any other decision keeps the sentence of its reason."""
-
 # These wordings replace the usual one in some events.
 UNCOUNTED_WIN = Wording("{me} became the <leader>[ of <term> {term}]")
-KEPT_LEADERSHIP = Wording(
-    "{me} stayed the <leader>" + _IN_TERM, "{me} {stays|stay} the <leader>" + _IN_TERM
-)
 LATE_VOTE = Wording("", "{me} also {votes|vote} for {other}")
 REPEATED_APPEND = Wording("{me} appended {entries} again: the request was repeated")
 NEW_MEMBERS = Wording(
@@ -263,9 +201,6 @@ KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the 
 UNCOUNTED_COPY = Wording(
     "{other} received the confirmation{s} of {me} for {entries}, but {me} {is not a voter|are not voters}"
 )
-CONFIRMED_READ = Wording("{me} answered {reads}")
-READ_INDEX = Wording("{me} sent the read index to {followers}")
-UNANSWERED_HEARTBEAT = Wording("{me} received the <heartbeat> of {other}, which had no entries")
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
 SKIPPED_REPEATS = Wording("{me} <committed> {entries}, but recognized {repeats} and skipped {them}")
 DOUBTFUL_COMMIT = Wording(

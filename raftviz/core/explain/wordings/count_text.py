@@ -8,6 +8,7 @@ from raftviz.core.explain.findings.guarantees import guarantees_hold, has_secret
 from raftviz.core.explain.wordings.change_words import SAVED, SAVING, UNSAVED
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.check_context import log_holds
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import MilestoneKind, counting_server
 from raftviz.core.sim.fault_reasons import DECIDED, PANIC
 from raftviz.core.sim.history import Moment, Record, hosts_at
@@ -18,6 +19,7 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.split_vote import awaits_votes, split_votes
 from raftviz.raft import reasons as why
+from raftviz.raft.extensions.reasons import ANSWER_READS
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
 from raftviz.raft.server import Follower, Persistent
 from raftviz.system.plurals import counted
@@ -32,7 +34,7 @@ def is_unusual(record: Record, moment: Moment) -> bool:
     deletions = why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE
     return record.has(DECIDED, PANIC, *deletions) or any(
         because.reason in (why.WIN_ELECTION, why.LEADER_COMMITS, why.STORE_ENTRIES)
-        and because.template in (because.reason.exception, because.reason.alone)
+        and because.form in ("exception", "alone")
         for because in record.because
     )
 
@@ -228,7 +230,7 @@ def read_count(change: Change, moment: Moment) -> Phrase:
     if not (count.is_reached and count.needs_majority and len(count.agreed) > 1):
         return NOTHING_SAID
     servers = moment.naming.mentions(count.agreed)
-    return say("a <majority> ({servers}) had confirmed its <leadership>", servers=servers)
+    return say(words_for(ANSWER_READS).cause, servers=servers)
 
 
 def commit_count(change: Change, moment: Moment) -> Phrase:
@@ -241,17 +243,15 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
     last = change.server.log.slice_with_compacted(change.value, change.value)
     if count is None or because is None or moment.secrecy.hides_conclusions:
         return NOTHING_SAID
+    row = words_for(why.LEADER_COMMITS)
     if count.is_plain and count.is_reached and not count.needs_majority:
-        template = "it counted {last} on {servers}, and a <commit> needs {needed} "
-        template += "copy" if [group.needed for group in count.groups] == [1] else "copies"
+        template = row.cases["other_quorum"]
     elif is_unusual(change.record, _after(change, moment)) or len(count.agreed) < 2:
         return NOTHING_SAID
-    elif because.template != because.reason.sentence or has_secret_bug(_after(change, moment)):
-        template = "it counted {last} as stored on {servers}"
+    elif because.form != "usual" or has_secret_bug(_after(change, moment)):
+        template = row.cases["doubted"]
     else:
-        template = "it counted a <majority> ({old})"
-        if count.members.outgoing:
-            template += " of the old list and a majority ({new}) of the new list"
+        template = f"{row.cause} {row.cases['joint']}" if count.members.outgoing else row.cause
         template += "" if change.entries == last else " for {last}"
     is_ambiguous = (
         sum(entry.text == last[0].text for entry in {*change.entries, *last}) > 1 if last else True
@@ -261,6 +261,7 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
         last=say("{index:entry}", index=change.value) if is_ambiguous else entries_words(last),
         servers=names(count.agreed),
         needed=count.needed_text,
+        copies="copy" if [group.needed for group in count.groups] == [1] else "copies",
         old=names(count.groups[0].agreed),
         new=names(count.groups[-1].agreed),
     )
@@ -269,9 +270,9 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
 def commit_rule(change: Change, moment: Moment) -> Phrase:
     """Say why the counted majority is enough (§5.4.2), if the leader has followed this rule."""
     because = change.because if change.term else None  # A recording can lack the term.
-    if not because or because.template != because.reason.sentence or has_secret_bug(moment):
+    if not because or because.form != "usual" or has_secret_bug(moment):
         return NOTHING_SAID
-    template = "This entry is from the current <term> {term}"
+    template = words_for(why.LEADER_COMMITS).cases["own_term"]
     template += ", so it is safe." if guarantees_hold(moment) else "."
     if change.entries[0].index < change.value:
         template += " This commits the entries before it, too."

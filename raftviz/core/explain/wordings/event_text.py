@@ -3,9 +3,11 @@
 from collections.abc import Set
 
 from raftviz.core.explain.wordings.action_text import act_sentence, event_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.core.sim.fault_reasons import LOST
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import NOTHING, Flight
@@ -21,18 +23,11 @@ from raftviz.raft.state_machine import command_words, named_command, passenger_o
 from raftviz.system.class_fields import fields_of
 from raftviz.system.text_rules import for_display
 
-_WHY_LOST = {
-    "loss": "was lost in the network",
-    "cut": "was lost, because the link was cut",
-    "dropped": "was dropped",
-    "crashed": "was lost, because {receiver} had crashed",
-    "untold": "does not appear again in the recording",
-}
-
 
 def lost_words(flight: Flight, why: str, naming: Naming) -> Phrase:
     """Return what happened to a lost message, as the end of a sentence: “was dropped”."""
-    return say(_WHY_LOST.get(why, "was lost"), receiver=naming.mention(flight.target))
+    fate = words_for(LOST[why]).cases["fate"] if why in LOST else "was lost"
+    return say(fate, receiver=naming.mention(flight.target))
 
 
 def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> Text:

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.findings.member_changes import MemberChanges, changes_in_request
 from raftviz.core.explain.findings.receipts import result_words
 from raftviz.core.explain.wordings.entry_words import entries_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
@@ -68,31 +69,11 @@ _HEARTBEAT = MessageWords("heartbeat", "heartbeat", is_routine=True)
 _HEARD = MessageWords("got the heartbeat", "ok", is_routine=True)
 _NO, _REJECTS = MessageWords("no", "no"), MessageWords("no", "rejects")
 
-_REFUSALS_BY_TERM = {
-    why.REFUSE_VOTE_STALE_TERM: "I am in term {term}",
-    why.REJECT_STALE_LEADER: "the term is old\nI am in term {term}",
-    extensions.REFUSE_PRE_VOTE_TERM: "I am in term {my_term}",
-}
-
-_REFUSALS = _REFUSALS_BY_TERM | {
-    why.REFUSE_VOTE_ALREADY_VOTED: "voted for {voted_for}",
-    why.REFUSE_VOTE_LOG_BEHIND: "my log is newer",
-    why.REJECT_SECOND_LEADER: "I am the leader",
-    why.REJECT_MISSING: "I lack #{index}",
-    why.REJECT_MISMATCH: "my #{index} differs",
-    why.REJECT_COMMITTED: "#{index} is committed",
-    extensions.REFUSE_PRE_VOTE_LEADER: "we have a leader",
-    extensions.REFUSE_PRE_VOTE_LOG: "my log is newer",
-    why.REFUSE_VOTE_GOOD_LOG: "I reject your log",
-    extensions.REFUSE_PRE_VOTE_GOOD_LOG: "I reject your log",
-}
-
-_DOUBTED_REFUSALS = _REFUSALS | {
-    why.REFUSE_VOTE_LOG_BEHIND: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
-    extensions.REFUSE_PRE_VOTE_LOG: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
-    why.REJECT_MISMATCH: "my #{index} does not fit",
-}
-"""The words for the reasons that a changed rule could make false."""
+_REFUSALS_BY_TERM = (
+    why.REFUSE_VOTE_STALE_TERM,
+    why.REJECT_STALE_LEADER,
+    extensions.REFUSE_PRE_VOTE_TERM,
+)
 
 
 def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWords:
@@ -289,7 +270,8 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.hides_explanations else _decision(moment, flight)
     for because in decision.because if decision else ():
-        templates = (_DOUBTED_REFUSALS if because.wording else _REFUSALS).get(because.reason)
+        row = words_for(because.reason)
+        templates = (because.wording and row.doubted_reply) or row.reply
         if templates and (because.wording or "exception" not in because.values):
             values = {**because.values}
             if isinstance(vote := values.get("voted_for"), int):

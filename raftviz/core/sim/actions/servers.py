@@ -100,7 +100,7 @@ class Restart(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         recovered, because = _read_disk(world, host)
         if recovered is None:
-            after = replace(host, refuses=because[0].sentence)
+            after = replace(host, refuses=str(because[0].statement))
         else:
             uses_leases = world.cluster_of(host.id).options.reads == "lease"
             after = replace(

@@ -81,80 +81,18 @@ class Client(msgspec.Struct, frozen=True, gc=False):
         return min(self.wake_us, self.next_us)
 
 
-SESSION_LOST = Reason(
-    "session_expired",
-    "dissertation §6.3",
-    "{me} lost the session, and cannot find out whether the last command was executed. The "
-    "<servers> store only a limited number of sessions.",
-    rule="expire-sessions",
-    notable=True,
-)
-REGISTERED_CLIENT = Reason(
-    "client_registered",
-    "dissertation §6.3",
-    "{me} has a session now, and sent {the_request}. The <servers> create a session for "
-    "each client before it can send commands.",
-    rule="expire-sessions",
-)
-DONE = Reason(
-    "request_completed",
-    "§8",
-    "{me} learned <that> {the_request} is <committed> and executed.",
-    rule="be-answered",
-    fact="{me} received a response to {the_request}.",
-)
-ASK = Reason("request_sent", "§8", "{me} sent {the_request} to {other}.", rule="ask-leader")
-FOLLOW_HINT = Reason(
-    "request_redirected",
-    "§8",
-    "{me} was told <that> {other} is the <leader>, and sent {the_request} to {other}.",
-    rule="follow-hint",
-)
-WAIT_FOR_LEADER = Reason(
-    "leader_unknown",
-    "§8",
-    "{me} does not know yet which server is the <leader>. {me} waits for a short time and then sends "
-    "the request to another server.",
-    rule="follow-hint",
-    exception="{me} does not know which server is the <leader>. {me} asks again when you say so.",
-)
-IGNORE_HINT = Reason(
-    "redirection_ignored",
-    "dissertation §6.2",
-    "The response names {leader} as the <leader>, but {me} has already tried {leader} without "
-    "success. {me} waits for a short time and then tries the next server.",
-    rule="follow-hint",
-    exception="The response names {leader} as the <leader>, but {me} has already tried {leader} "
-    "without success. {me} asks again when you say so.",
-)
-LEADER_LEARNED = Reason(
-    "leader_learned", "§8", "{me} was told <that> {leader} is the <leader>.", rule="follow-hint"
-)
-COPY_ARRIVED = Reason(
-    "request_copy_arrived",
-    "§8",
-    "{other} received another copy of {the_request} from {me}. All copies have the same "
-    "serial number, so the <servers> execute the command only once.",
-    rule="ask-again",
-)
-RETRY = Reason(
-    "request_retried",
-    "§8",
-    "{me} still had no result, and sent {the_request} again, to {other}. {effect_of_repetition}.",
-    rule="ask-again",
-)
-OLD_ANSWER = Reason(
-    "duplicate_response",
-    "§8",
-    "{me} ignored a response, <because> another response to the same request had already arrived.",
-    rule="be-answered",
-)
-SKIP = Reason(
-    "request_pending",
-    "§8",
-    "{me} sent no new request, <because> the response to the last request has not arrived yet.",
-    rule="ask-leader",
-)
+SESSION_LOST = Reason("session_expired", "dissertation §6.3", "expire-sessions", notable=True)
+REGISTERED_CLIENT = Reason("client_registered", "dissertation §6.3", "expire-sessions")
+DONE = Reason("request_completed", "§8", "be-answered")
+ASK = Reason("request_sent", "§8", "ask-leader")
+FOLLOW_HINT = Reason("request_redirected", "§8", "follow-hint")
+WAIT_FOR_LEADER = Reason("leader_unknown", "§8", "follow-hint")
+IGNORE_HINT = Reason("redirection_ignored", "dissertation §6.2", "follow-hint")
+LEADER_LEARNED = Reason("leader_learned", "§8", "follow-hint")
+COPY_ARRIVED = Reason("request_copy_arrived", "§8", "ask-again")
+RETRY = Reason("request_retried", "§8", "ask-again")
+OLD_ANSWER = Reason("duplicate_response", "§8", "be-answered")
+SKIP = Reason("request_pending", "§8", "ask-leader")
 
 RETRY_DELAY_US = ms(50)
 """If a server does not know the leader, the client repeats its request after this time.
@@ -277,7 +215,7 @@ def receive_response(
         if settings.options.reads != "log" and settings.options.blank.is_read(
             operation.command.text
         ):
-            because = (because[0].with_text("fact"),)  # This read was never in the log.
+            because = (because[0].marked("fact"),)  # This read was never in the log.
         if message.result == SESSION_EXPIRED:
             client = replace(client, session=0)
             because = (Explanation(SESSION_LOST, {"me": client.id}),)
@@ -314,7 +252,7 @@ def follow_hint(
         client = replace(client, operation=operation, leader=leader)
         return _send_again(client, leader, FOLLOW_HINT, now_us, settings.client_timeout_us)
     if operation.waits:
-        because = because.with_text("exception")
+        because = because.marked("exception")
     return replace(client, leader=0, wake_us=operation.retry_us(now_us, RETRY_DELAY_US)), (because,)
 
 

@@ -27,6 +27,7 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import Host, Write
 from raftviz.core.sim.server_cluster import without_extra_check
+from raftviz.core.sim.wordings.marks import as_fact
 from raftviz.core.sim.world import VARIANT_ERRORS, World
 from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import receive
@@ -137,7 +138,7 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
         timer = KEEP if isinstance(after.role, Leader) else ELECTION
     true = _TRUE_ANYWAY[decision.name]
     because = tuple(
-        explanation.with_text("fact") for explanation in done.because if explanation.reason in true
+        as_fact(explanation) for explanation in done.because if explanation.reason in true
     )
     persist = after.persistent if must_persist(before, after) else None
     return Transition(after, because, sent, timer, persist)

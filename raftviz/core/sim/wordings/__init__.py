@@ -1,1 +1,1 @@
-"""The texts that replace the usual reason of an event while a rule is changed."""
+"""Choose the form of a reason's sentence that is true for an event, for example while a rule is changed."""

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings import event_text
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Delivered, Lost
@@ -126,4 +127,4 @@ def legal_words(because: Iterable[why.Explanation], naming: Naming) -> str:
     doubted = [reason for reason in firsts if reason not in _ROUTINE] or [*firsts][-1:]
     chosen = sorted(doubted, key=lambda reason: reason in _USUAL)[:_MOST_REASONS]
     told = (replace(firsts[reason], naming=naming) for reason in firsts if reason in chosen)
-    return " ".join(explanation.sentence for explanation in told) or _NO_DECISION
+    return " ".join(reason_sentence(explanation) for explanation in told) or _NO_DECISION

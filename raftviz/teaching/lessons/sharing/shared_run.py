@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import attrs
 
 from raftviz.core.explain.events.outcomes import headline
+from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.history_cursor import HistoryCursor
@@ -463,7 +464,7 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Predi
         found = cursor.checker.violations_at(branch, known.count)
         violated = [violation for violation in found if violation.event == known.count - 1]
         naming = cursor.history.naming_in(branch)
-        sentences = [reason.phrase for reason in record.because] or [
+        sentences = [reason_phrase(reason) for reason in record.because] or [
             headline(record, naming).phrase
         ]
         because = str(naming.renamed(violated[0].account if violated else paragraph(*sentences)))

@@ -3,6 +3,7 @@
 from PySide6.QtWidgets import QDialogButtonBox, QGridLayout, QWidget
 
 from raftviz.core.offers.members import acting_leader_words, creation
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.cluster import MAX_GROWN_SERVERS
 from raftviz.core.sim.actions.targets import leader_of
@@ -103,7 +104,7 @@ def _leaders_refusal(moment: Moment) -> str:
     cluster = with_rules(cluster_at(moment, leader.id), moment.network.variants_of(leader.id), {})
     # A leader that is not ready refuses every change, so any change serves as a probe.
     transition = change_members(cluster, leader.server, (len(moment.servers) + 1,))
-    return transition.because[-1].sentence if transition.server is leader.server else ""
+    return reason_sentence(transition.because[-1]) if transition.server is leader.server else ""
 
 
 def ask_members(context: AppContext) -> None:

@@ -7,6 +7,7 @@ from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.event_text import flight_title, flight_words
 from raftviz.core.explain.wordings.unknown_values import value_or_unknown
+from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import Record
@@ -201,7 +202,7 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
 def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
     """Return the tooltip of an action: what happened, when, and the effect on a server."""
     record = index.branch[mark.event]
-    reasons = [because.phrase for because in titled_reasons(record)]
+    reasons = [reason_phrase(because) for because in titled_reasons(record)]
     when = index.history.times.when("at", record.time_us)
     return joined("\n", [Phrase((mark_words(index, mark), when)), *reasons])
 
@@ -253,5 +254,5 @@ def band_words(index: TimelineIndex, band: Band) -> Text:
     )
     if band.event < 0:
         return title
-    reasons = (because.phrase for because in index.branch[band.event].because)
+    reasons = (reason_phrase(because) for because in index.branch[band.event].because)
     return joined("\n", [title, *reasons])

@@ -24,6 +24,7 @@ from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.properties.properties import Violation
+from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import is_news, matters, newest_news, told_news
@@ -263,7 +264,9 @@ class SentenceTracks:
         """Store a sentence together with the reasons of the last event before a moment."""
         secrecy, number = moment.secrecy, self._texts.number
         last = None if secrecy.hides_explanations else moment.last
-        details: Text = paragraph(*[because.phrase for because in last.because]) if last else ""
+        details: Text = (
+            paragraph(*[reason_phrase(because) for because in last.because]) if last else ""
+        )
         if told.is_violation and (violation := told.violation):
             name = secrecy.property_name(violation.property.title)
             details = paragraph(f"{name} is violated.", violation.account)

@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.explain.events.outcomes import headline
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import GRANT_VOTE, LEADER_COMMITS, Reason
 from tests.core.sim.worlds import a_world, do, run
@@ -28,6 +29,6 @@ def test_the_explanation_of_an_event_does_not_reveal_the_hidden_bug(
     for record in told:
         texts = (
             headline(record, STANDARD_NAMING).sentence,
-            *(because.sentence for because in record.because),
+            *(reason_sentence(because) for because in record.because),
         )
         assert not any("because" in text or "although" in text for text in texts)

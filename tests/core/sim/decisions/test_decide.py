@@ -10,6 +10,7 @@ from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import ELECTION_SAFETY
+from raftviz.core.reason_words.table import reason_sentence, reason_title
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedEvent
@@ -56,10 +57,10 @@ def test_a_leader_that_keeps_its_role_in_a_higher_term_is_a_second_leader() -> N
 
 def test_the_sentence_names_the_decision_and_does_not_defend_it() -> None:
     moment = played(DOUBLE_VOTE).moment
-    assert moment_headline(moment, []).sentence == f"{moment.last.because[0].summary}."
+    assert moment_headline(moment, []).sentence == str(reason_title(moment.last.because[0]))
     assert moment.last.because[0].reason is DECIDED
     assert "had not voted" not in " ".join(
-        explanation.sentence for explanation in moment.last.because
+        reason_sentence(explanation) for explanation in moment.last.because
     )
 
 

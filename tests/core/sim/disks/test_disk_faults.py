@@ -6,6 +6,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.early_versions import faults_in
 from raftviz.core.sim.actions.disks import NO_WRITE
 from raftviz.core.sim.disks import disk_image as platter
@@ -181,7 +182,7 @@ def test_a_server_with_a_damaged_disk_does_not_start_and_reports_the_reason() ->
     host = world.hosts[2]
     assert host.status is Status.CRASHED
     assert "checksum" in host.refuses
-    assert [because.sentence for because in record.because] == [host.refuses]
+    assert [reason_sentence(because) for because in record.because] == [host.refuses]
 
 
 def test_a_server_with_a_damaged_disk_never_restarts_with_an_empty_state() -> None:

@@ -4,6 +4,7 @@ from collections import Counter
 
 import pytest
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.types import (
@@ -98,7 +99,7 @@ def test_the_reason_of_a_one_way_partition_differs_from_that_of_a_partition() ->
     one_way = do(led_by(1), "partition S1 -> S2").because[0]
     both_ways = do(led_by(1), "partition S1 | S2").because[0]
     assert one_way.reason == both_ways.reason
-    assert one_way.sentence != both_ways.sentence
+    assert reason_sentence(one_way) != reason_sentence(both_ways)
 
 
 def test_a_one_way_partition_can_be_reversed() -> None:

@@ -8,6 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.extras.report import log_files
@@ -107,7 +108,7 @@ def test_a_statement_leads_to_each_of_its_lines(person: Person, tmp_path: Path) 
         index = lines.model().index(at, 0)
         lines.activated.emit(index)
         assert lines.isVisible()
-        assert index.data(ROW).text in person.session.moment.last.because[0].sentence
+        assert index.data(ROW).text in reason_sentence(person.session.moment.last.because[0])
     assert lines.model().rowCount() > 1
 
 

@@ -6,6 +6,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, NO_ENTRY, YES
 from raftviz.core.sim.fault_reasons import DECIDED
@@ -177,7 +178,7 @@ def test_nothing_names_rafts_answer_before_the_second_try(person, deletion):
     review = decide(person, NO_ENTRY)
     review.show(at_end=True)
     records = person.session.branch.records(0, person.session.count)
-    reasons = [record.because[0].sentence for record in records if record.has(DECIDED)]
+    reasons = [reason_sentence(record.because[0]) for record in records if record.has(DECIDED)]
     assert reasons
     assert str(deletion.deed(deletion.right)) not in " ".join((*reasons, spoken(person)))
     assert (review.endings, view(person).main.text()) == (None, DECIDE_AGAIN)

@@ -7,6 +7,7 @@ from PySide6.QtCore import QPointF
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -46,7 +47,11 @@ def told(person: Person) -> str:
     assert badge is not None
     texts += [badge.words, window.canvas.tip_at(QPointF(badge.box.x + 1, badge.box.y + 1))]
     texts += [branch.name for branch in session.history.branches]
-    texts += [because.sentence for record in session.branch.records() for because in record.because]
+    texts += [
+        reason_sentence(because)
+        for record in session.branch.records()
+        for because in record.because
+    ]
     texts += [SessionWriter(session.history).write(outline_of(session))]
     texts += recording_lines(session.history, session.title)
     return "\n".join(texts)

@@ -8,11 +8,9 @@ from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of
 from raftviz.core.explain.wordings.change_words import (
-    APPOINTED_LABEL,
     IGNORED_LABEL,
     INTERRUPTED_LABEL,
     LABELS,
-    LABELS_OF_DECISIONS,
     LABELS_WITH_TERMS,
     LABELS_WITHOUT_ARROW,
     MISSING_LABELS,
@@ -21,6 +19,7 @@ from raftviz.core.explain.wordings.change_words import (
     UNSAVED_LABEL,
 )
 from raftviz.core.explain.wordings.count_text import saving_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import APPOINTED, DAMAGE
@@ -64,6 +63,9 @@ _MARKED = {
     *WITH_SYMBOL, *_WITH_WORDS, *REFUSALS, Kind.VOTE, Kind.REPEATED_VOTE, Kind.PRE_VOTE, Kind.APPEND,
     Kind.COPY, Kind.DELETION, Kind.INSTALL, Kind.SNAPSHOT, Kind.STOP_ASKING, Kind.TERM, Kind.LOST_TERM,
 }  # fmt: skip
+
+_WITHOUT_OWN_MARK = APPOINTED, DAMAGE, why.STAY_LEADER
+"""The labels of these reasons belong to a change, such as a new leader."""
 
 _HINTS = {
     Kind.DELETION: LABELS[Kind.DELETION],
@@ -114,12 +116,13 @@ class MarkMaker:
         assert isinstance(record.after, Host)
         is_result = any(map(_is_result, changes))
         counts = event_counts(moment_after(self._end, number + 1), record) if is_result else {}
-        labels = {it.kind: self._label(it, counts) for it in changes if it.kind in _WITH_WORDS}
+        worded = (it for it in changes if it.kind in _WITH_WORDS or _own_label(it))
+        labels = {it.kind: self._label(it, counts) for it in worded}
         answers = dict(self._answers(changes, response))
         if Kind.DECISION in self._shown and _is_too_old_for_reads(record):
             labels[Kind.DECISION] = IGNORED_LABEL
         if record.has(DAMAGE):
-            labels[Kind.DISK_REPLACED] = "disk damaged"
+            labels[Kind.DISK_REPLACED] = words_for(DAMAGE).label or ""
         if number == scope.focus:
             choice = decision_labels(scope, labels | answers, self._shown)
             texts = [(_joined([*choice, labels.get(Kind.KNOWN_COMMIT, "")]), "")]
@@ -195,7 +198,8 @@ class MarkMaker:
                 reason is why.IGNORE_REJECTION
                 or (reason is why.HOLD_COMMIT and not _counts_new_copy(change))
             )
-            return reason in LABELS_OF_DECISIONS and not (is_secret or is_idle)
+            has_label = _own_label(change) is not None and reason not in _WITHOUT_OWN_MARK
+            return has_label and not (is_secret or is_idle)
         if kind in SAVES:
             return scope.shows_disks and kind is not Kind.SAVED_TERM
         if kind is Kind.KNOWN_COMMIT:
@@ -242,14 +246,15 @@ class MarkMaker:
         if reason is why.HOLD_COMMIT:
             copies = count_words(counts.get(Counted.COPIES), self._scope)
             is_old = (held := counts.get(Counted.COPIES)) and not held.is_changed
-            return (
-                f"{copies}, but old term"
-                if copies and is_old and self._end.secrecy.shows_terms
-                else MISSING_LABELS[Kind.COMMIT]
-            )
-        if kind is Kind.ELECTION:
-            return count
-        if kind is Kind.COMMIT:
+            if copies and is_old and self._end.secrecy.shows_terms:
+                return words_for(why.HOLD_COMMIT).cases["counted"].format(copies=copies)
+            return _own_label(change) or ""
+        own = _own_label(change) if Kind.DECISION in self._shown else None
+        if own is not None:
+            words = change_label(own, change, self._end)
+        elif kind is Kind.ELECTION:
+            words = ""
+        elif kind is Kind.COMMIT:
             log, last = change.server.log, change.entries[-1:]
             is_evident = change.value >= log.last_index and all(map(self._scope.follows, last))
             words = "commits"
@@ -269,7 +274,7 @@ class MarkMaker:
         kind, record = change.kind, change.record
         assert isinstance(record.before, Host)
         if kind is Kind.WIN and record.has(APPOINTED):
-            return APPOINTED_LABEL
+            return words_for(APPOINTED).label or ""
         has_led = (
             isinstance(record.before.server.role, Leader) and not self._end.history.is_recording
         )
@@ -282,8 +287,6 @@ class MarkMaker:
             return {SAVED: LABELS[kind], UNSAVED: UNSAVED_LABEL}.get(
                 outcome, LABELS[Kind.FINISHED_WRITE]
             )
-        if change.because and Kind.DECISION in self._shown:
-            return LABELS_OF_DECISIONS.get(change.because.reason, LABELS.get(kind, ""))
         return LABELS.get(kind, "")
 
 
@@ -296,7 +299,12 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
             if change.kind in shown & _MARKED & labels.keys():
                 yield change_label(labels[change.kind], change, moment)
     if mark.kind is Kind.DECISION and record.has(why.HOLD_COMMIT):
-        yield MISSING_LABELS[Kind.COMMIT]
+        yield words_for(why.HOLD_COMMIT).label or ""
+
+
+def _own_label(change: Change) -> str | None:
+    """Return the label that the recorded reason has for a change."""
+    return words_for(change.because.reason).label if change.because else None
 
 
 def _joined(labels: Iterable[str]) -> str:

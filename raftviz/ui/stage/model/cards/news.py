@@ -8,12 +8,14 @@ from raftviz.core.explain.findings.relevance import has_had_leader
 from raftviz.core.explain.findings.vote_states import votes_of
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.explain.wordings.message_words import stage_words
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.decisions.decision import COMMIT, LEAD, READ
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.core.sim.secrecy.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft import messages as raft
+from raftviz.raft import reasons as why
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck
@@ -92,12 +94,13 @@ def shows_check(state: StageState, check: ConsistencyCheck, focus: LogsFocus) ->
 
 def _check_wordings(check: ConsistencyCheck) -> tuple[str, str]:
     """Return the result of a consistency check, and its wording for a narrow card."""
-    index = check.index
-    if check.found is None:
-        return f"✗ has no entry {index}", f"✗ has no #{index}"
-    if check.matches:
-        return f"✓ has entry {index} of term {check.term}", f"✓ #{index} matches"
-    return f"✗ entry {index} has term {check.found}, not {check.term}", f"✗ #{index} differs"
+    refusal = why.REJECT_MISSING if check.found is None else why.REJECT_MISMATCH
+    sign, row = ("✓", words_for(why.STORE_ENTRIES)) if check.matches else ("✗", words_for(refusal))
+    values = {"index": check.index, "term": check.term, "found": check.found}
+    return (
+        f"{sign} {row.note.format_map(values)}",
+        f"{sign} {row.cases['narrow'].format_map(values)}",
+    )
 
 
 def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:

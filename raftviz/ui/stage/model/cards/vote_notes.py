@@ -8,6 +8,7 @@ from itertools import compress
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.findings.election import VoteAnswer
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import shown_log
 from raftviz.raft import reasons as why
@@ -16,8 +17,7 @@ from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.ui.stage.model.cards.notes import ComparisonPart, Lines
 from raftviz.ui.stage.model.state import StageState
 
-LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
-AS_REQUESTED = "from the request"
+CHANGED_RULE, AS_REQUESTED = "by the changed rule", "from the request"
 
 
 def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
@@ -42,24 +42,32 @@ def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
 
 
 def _reason_lines(state: StageState, answer: VoteAnswer, *, is_past: bool) -> Lines:  # noqa: PLR0911 - one return for each reason
-    voter, term, name = answer.voter, answer.request.term, state.moment.naming.name
+    voter, term = answer.voter, answer.request.term
     if answer.is_ignored:
         if isinstance(voter.role, Leader):
-            return ("because I led" if is_past else LEADS,)
-        return (f"heard from {name(voter.leader_id)}" if voter.leader_id else "a leader may exist",)
+            return (_note(state, answer, "led" if is_past else "leads"),)
+        return (_note(state, answer, "follows" if voter.leader_id else ""),)
     if answer.reason is why.REFUSE_VOTE_STALE_TERM:
-        return (
-            f"term {term} was stale" if is_past else _compared("term", term, voter.current_term),
-        )
+        return (_note(state, answer) if is_past else _compared("term", term, voter.current_term),)
     if answer.reason is why.REFUSE_VOTE_ALREADY_VOTED:
         is_of_term = answer.other_vote and may_cite(state.moment, voter.id, "vote_in_term")
-        when = f"in term {term}" if is_of_term else "earlier"
-        return (f"voted {name(voter.voted_for)} {when}",)
+        return (_note(state, answer, "" if is_of_term else "other_term"),)
     if answer.is_granted and answer.other_vote:
-        return (f"also voted {name(answer.other_vote)} in term {term}",)
+        return (_note(state, answer, "second_vote"),)
     if answer.is_granted and (is_past or term < voter.current_term):
         return (f"in term {term}",)
     return _log_lines(state, answer)
+
+
+def _note(state: StageState, answer: VoteAnswer, case: str = "") -> str:
+    """Return the note of the recorded reason, or its words for a ``case``. A recording can lack the reason."""
+    row, name = words_for(answer.reason or why.GRANT_VOTE), state.moment.naming.name
+    return row.cases.get(case, row.note).format(
+        other=name(answer.request.candidate_id),
+        term=answer.request.term,
+        voted_for=name(answer.other_vote or answer.voter.voted_for),
+        leader=name(answer.voter.leader_id),
+    )
 
 
 def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
@@ -77,8 +85,7 @@ def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
         return (*rule, *_comparisons(state, answer, differs=differs)) or (CHANGED_RULE,)
     if differs or answer.explanation.wording:
         return rule or (in_term,)
-    candidate = state.moment.naming.name(request.candidate_id)
-    return (f"{candidate} was {'up-to-date' if answer.is_granted else 'behind'}",)
+    return (_note(state, answer),)
 
 
 def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lines:
@@ -93,8 +100,9 @@ def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lin
         return *source, *compared_by_rule(*last, answer.voter, answer.rules)
     is_untaught = "log_checks" in moment.secrecy.untaught
     if (is_untaught or state.has_brief_notes) and not source and last[::-1] < _end(log)[::-1]:
-        newer = "I have a newer entry" if is_untaught else "my last term is higher"
-        return ("my log is longer" if request.last_log_term == log.last_term else newer,)
+        case = "untaught" if is_untaught else "higher_term"
+        cases = words_for(why.REFUSE_VOTE_LOG_BEHIND).cases
+        return (cases["longer_log" if request.last_log_term == log.last_term else case],)
     return *source, *compared_logs(*last, log)
 
 

@@ -3,12 +3,14 @@
 import attrs
 import pytest
 
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.scenario.report import host_line
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.ui.panels.selection.inspection import SelectionRow
 from raftviz.ui.panels.selection.model import inspect, inspect_server
-from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE, LEADS
+from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE
 from tests.core.sim.worlds import do, led_by, played, run, wait
 from tests.ui.stage.descriptions import item_lines, summary
 from tests.ui.stage.logs.tables import moments, now, table_at
@@ -36,7 +38,8 @@ def test_servers_that_protect_a_leader_compare_no_logs(option):
     first = len(world.branch)
     run(world, 30)
     notes = {note(moment, server)[:2] for moment in moments(world)[first:] for server in (1, 3)}
-    assert {("✗ ignores S2", LEADS), ("✗ ignores S2", "heard from S1")} <= notes
+    leads = words_for(IGNORE_VOTE_REQUEST).cases["leads"]
+    assert {("✗ ignores S2", leads), ("✗ ignores S2", "heard from S1")} <= notes
 
 
 def test_a_refusal_has_no_numbers_until_a_lesson_has_compared_logs():

@@ -1,0 +1,65 @@
+"""Find the words for a reason, and fill them with the values of an event."""
+
+from functools import partial
+
+from raftviz.core.reason_words import (
+    clients,
+    commits,
+    disks,
+    elections,
+    faults,
+    logs,
+    members,
+    pre_votes,
+    reads,
+    snapshots,
+)  # fmt: skip
+from raftviz.core.reason_words.fields import FIELDS
+from raftviz.core.reason_words.row import ReasonWords
+from raftviz.raft.phrases import Values
+from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.sentences import Phrase, filled
+
+TOPICS = elections, logs, commits, snapshots, clients, members, pre_votes, reads, disks, faults
+
+ROWS = {
+    reason: ReasonWords(row) if isinstance(row, str) else row
+    for topic in TOPICS
+    for reason, row in topic.ROWS.items()
+}
+
+
+def words_for(reason: Reason) -> ReasonWords:
+    """Return the row of a reason. A reason that only a recording knows has only its recorded sentence."""
+    return ROWS.get(reason) or ReasonWords(reason.statement)
+
+
+def reason_template(because: Explanation) -> str:
+    """Return the form of the reason's sentence that is true for this event, with fields such as ``{me}``."""
+    return words_for(because.reason).template(because.form)
+
+
+def reason_phrase(because: Explanation) -> Phrase:
+    """Return one or more sentences that explain an event."""
+    return say_about(because, reason_template(because))
+
+
+def reason_sentence(because: Explanation) -> str:
+    """Return ``reason_phrase`` as text."""
+    return str(reason_phrase(because))
+
+
+def reason_title(because: Explanation) -> Phrase:
+    """Return the first sentence of ``reason_phrase``."""
+    return say_about(because, reason_template(because), most=1)
+
+
+def say_about(because: Explanation, template: str, most: int | None = None) -> Phrase:
+    """Fill at ``most`` this number of sentences of a template with the values of an event."""
+    return filled(template, partial(_field, because), because.reason.id, most)
+
+
+def _field(because: Explanation, key: str) -> object:
+    if key in FIELDS and key not in because.values:
+        return FIELDS[key](Values(because.values, because.naming))
+    return because.field(key)
