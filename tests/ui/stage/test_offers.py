@@ -10,8 +10,8 @@ from raftviz.core.sim.staging import ONLY_WATCHING, Permissions, Staging
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.shell.lesson_view.lost_words import quotes_lost_words
 from raftviz.ui.shell.palette.dialog import CommandPalette
-from raftviz.ui.stage.model.former_words import quotes_lost_words
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 
 
