@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
-from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 
@@ -86,11 +86,11 @@ class ClassQuestion:
     @property
     def solution(self) -> str:
         """A sentence that names the right answer."""
-        return f"The right answer is “{answer_words(self.question, self.correct)}”."
+        return f"The right answer is “{answer_prose(self.question, self.correct)}”."
 
     def what_if(self, value: float) -> str:
         """Return the title above the story of an answer."""
-        return f"What if the answer is “{answer_words(self.question, value)}”?"
+        return f"What if the answer is “{answer_prose(self.question, value)}”?"
 
     def verdict(self, value: float) -> str:
         """Say whether an answer is right, and why."""

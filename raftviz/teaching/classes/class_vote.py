@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
-from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.teaching.lessons.running.step_progress import Poll
 
 GOES_ON = "We now go on without the bad luck."
@@ -46,7 +46,7 @@ class WrongVote:
         if self.question.kind == "several":  # Each student can vote several times.
             students = counted(self.hands, "student")
         tie = "A tie: " if self.is_tie else ""
-        return f"{tie}{students} chose “{answer_words(self.question, self.value)}”."
+        return f"{tie}{students} chose “{answer_prose(self.question, self.value)}”."
 
 
 def wrong_vote(

@@ -372,7 +372,7 @@ def keep_rival(run, servers, sent, kept, index, term):
     )
 
 
-@says("<servers> confirms? <words> without comparing it, because index <number> is in .*")
+@says("<servers> confirms? <words> at index <number>, because this request begins inside .*")
 def trust_snapshot(run, servers, sent, index):
     return all(
         names(sent, received(run, at, index)) and index <= run.servers[at].log.snapshot_index

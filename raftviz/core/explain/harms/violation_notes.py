@@ -89,8 +89,12 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
         ):
             servers, words = [follower], f"confirmed #{index}, but has not saved it"
             template = "{server} confirmed {entry}, but does not have it on its disk."
-            disk = moment.state.hosts[follower].disk.durable
-            if log_holds(disk.log, index, actor.log.term_at(index) or 0):
+            host, term = moment.state.hosts[follower], actor.log.term_at(index) or 0
+            log = host.server.log
+            if index <= log.snapshot_index and not log_holds(log, index, term):
+                words = f"confirmed #{index}, but its snapshot differs"
+                template = "{server} confirmed {entry}, but its snapshot has another entry there."
+            elif log_holds(host.disk.durable.log, index, term):
                 words = f"confirmed #{index} before saving it"
                 template = "{server} confirmed {entry} before it was on its disk."
     return servers, words, say(template, server=moment.naming.mentions(servers), entry=entry)

@@ -34,8 +34,8 @@ _IS_MISTAKEN = (
 """``_SEEMS_EQUAL`` for students who do not know how logs are compared."""
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
-    "{me} {confirms|confirm} {sent} without comparing it, "
-    "because index {index} is in {its} snapshot{s}, and so counts as committed"
+    "{me} {confirms|confirm} {sent} at index {index}, "
+    "because this request begins inside {its} snapshot{s}, whose entries count as committed"
 )
 
 

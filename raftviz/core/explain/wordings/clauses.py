@@ -114,7 +114,7 @@ class Voice:
 
 def as_sentence(phrase: Phrase) -> Phrase:
     """Give a clause a capital letter and a full stop."""
-    if not phrase or phrase.end or phrase.joint:
+    if not phrase or phrase.end or phrase.joint or str(phrase).endswith("."):
         return phrase
     return replace(as_phrase(capitalized(phrase)), end=".")
 

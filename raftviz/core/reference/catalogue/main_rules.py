@@ -17,7 +17,7 @@ _ELECTIONS = (
     clause(
         "A server votes for a candidate whose log {}.",
         "up-to-date",
-        slot("has a newer last term, or the same and is at least as long", {
+        slot("has a newer last term, or has the same last term and is at least as long", {
             "is at least as long": "up_to_date: lastLogIndex >= myLastIndex",
             "has the same or a newer last term, whatever its length": "up_to_date: lastLogTerm >= myLastTerm",
             "is longer, or as long with the same or a newer last term":

@@ -260,11 +260,10 @@ class _Arrival:
                 term=request.prev_log_term,
             )
             clause = say(
-                "the <term> {term} of {sender} was not lower than {your} term {my_term}",
+                "{sender} was in {which} <term> {term}",
                 term=request.term,
                 sender=self._sender,
-                your=YOUR,
-                my_term=self._term,
+                which=YOUR if request.term == self._term else "the newer",
             )
             if not d.has_no_entries(request, self._me):
                 start = match if before else "the request began at the start of the log"

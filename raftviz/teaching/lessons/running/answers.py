@@ -13,6 +13,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import page_id
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.pointing import EntryTarget, marked_words, targets_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -37,6 +38,14 @@ def answer_words(question: Question, value: float) -> str:
     return name(int(value)) if question.kind == "point" else f"{value:g}"
 
 
+def answer_prose(question: Question, value: float) -> str:
+    """Return an answer for a sentence, such as “entries 3 and 4 of S2”. Files store ``answer_words``."""
+    targets = targets_of(question, 0).values()
+    if value > 0 and question.kind == "several" and EntryTarget in map(type, targets):
+        return marked_words(question, 0, value)
+    return answer_words(question, value)
+
+
 def order_name(student_id: str) -> str:
     """Return the name for ``Question.order`` in homework with a page, as ``assets/page/homework_step.js`` does."""
     return str(sum(page_id(student_id).encode()) % PAGE_ORDERS)
@@ -46,7 +55,7 @@ def correct_words(answer: Answer | None) -> str | None:
     """Return the text of the correct answer, or None if no single answer is known to be correct."""
     if answer is None or answer.correct.value is None:
         return None
-    return answer_words(answer.question, answer.correct.value)
+    return answer_prose(answer.question, answer.correct.value)
 
 
 _TEXTS: Mapping[str, str] = {

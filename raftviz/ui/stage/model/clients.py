@@ -75,7 +75,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
             clause = f"{self.verb} {receipts}".lstrip()
             clause = f"then {clause}" if self.is_later else clause
             if self.flaw:
-                return f"{clause}, now {self.flaw}", f"{receipts} {self.flaw}", self.flaw, receipts
+                seat = f"{receipts} {self.flaw}", f"seat {self.flaw}"
+                return f"{clause}, now {self.flaw}", *seat, receipts
             return clause, receipts
         if not self.asked:
             return ("",)

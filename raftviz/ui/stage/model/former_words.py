@@ -6,6 +6,12 @@ REWORDED = (
     ("committed to #{index}", "committed"),
     ("committed this", "committed"),
     ("vote?", "vote {server}?"),
+    ("stored, never sent", "still saving, never sent"),
+    ("stored, waits for the disk", "still saving, waits for the disk"),
+    ("{count} confirmed", "{count} copy counted"),
+    ("{count} confirmed", "{count} copies counted"),
+    ("but has not saved it", "but its snapshot differs"),
+    ("by the changed rule", "{server} was up-to-date"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

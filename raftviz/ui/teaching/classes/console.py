@@ -8,7 +8,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.blocks import Notes
 from raftviz.teaching.lessons.model.pointing import lettered_choices
-from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
@@ -238,7 +238,7 @@ class Console(QWidget):
         self._answered = shown, question, bool(waiting)
         value = waiting.correct.value if waiting else shown.correct_answer(question)
         self.answer.setText(
-            "No answer is right in this run." if value is None else answer_words(question, value)
+            "No answer is right in this run." if value is None else answer_prose(question, value)
         )
         self._because.setText(without_markup(question.because))
         self._because.setVisible(bool(question.because))

@@ -14,7 +14,7 @@ from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
-from raftviz.teaching.lessons.running.answers import answer_words, belief_text
+from raftviz.teaching.lessons.running.answers import answer_prose, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch
@@ -37,7 +37,7 @@ def following_answer(
 ) -> StorySearch:
     """Find the story of a wrong answer."""
     home, decision, details = asked.slide.session, asked.decision, story_details(asked.run)
-    answer = answer_words(asked.question, value)
+    answer = answer_prose(asked.question, value)
     if idea := asked.question.idea(value):
         secrecy = of_story(home.spoilers.secrecy, details)
         story = of_idea(home, asked.start, idea, secrecy, asked.question.own_server)

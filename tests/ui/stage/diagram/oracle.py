@@ -102,9 +102,8 @@ def _check_token(arrow):
     elif isinstance(message, raft.RequestVoteResponse):
         assert label == ("yes" if message.vote_granted else "no"), arrow
     elif isinstance(message, raft.AppendEntriesResponse):
-        assert label in (("ok", "leader", "stored") if message.success else ("rejects", "no")), (
-            arrow
-        )
+        stored = "still saving" if arrow.note in (WAITS_FOR_DISK, NEVER_SENT) else "stored"
+        assert label in (("ok", "leader", stored) if message.success else ("rejects", "no")), arrow
 
 
 def _facts(record):
@@ -166,7 +165,7 @@ def _facts(record):
         "saved": ("saved", isinstance(event, Wrote) and before.disk.durable != after.disk.durable),
         "unsaved": ("not saved", new.persistent != after.disk.durable),
         "same log": (
-            "appends nothing|(rejects|refuses|ignored)(: .+)?|refuses the change",
+            "appends nothing|(rejects|refuses|ignored)(: .+)?|rejects the change",
             not gains,
         ),
         "same vote": ("keeps its (old )?vote|no vote", new.voted_for == old.voted_for),

@@ -24,7 +24,7 @@ RESPONSES = (
 
 DELAYED, DUPLICATE = "delayed", "duplicate"
 NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waits for the disk"
-COPY, STILL_LEADER = "copy", "leader?"
+COPY, STILL_LEADER, STORED, SAVING = "copy", "leader?", "stored", "still saving"
 
 
 def ended_flight(record: Record) -> Flight | None:
@@ -132,7 +132,7 @@ class MessageIndex:
             label = f"{COPY} {entry_label(words.entries[-1], sender.server.log, self._end)}"
             label = COPY if words.entries[1:] else label
         elif isinstance(message, raft.AppendEntriesResponse) and words.label.startswith("#"):
-            label = "stored"
+            label = STORED
         elif words.is_routine and serves_read(message, sender, flight.target):
             label = STILL_LEADER
         receiver = None if arrival is None else self._branch[arrival].before
@@ -159,6 +159,8 @@ class MessageIndex:
         """Return the arrow of a response that was not sent."""
         term, origin = self._term_of(flight), flight.cause
         label = self._label(flight, term, None)
+        if label == STORED and note != NOT_SENT:  # Such a response waits for its write.
+            label = SAVING
         return MessageArrow(
             flight,
             origin,

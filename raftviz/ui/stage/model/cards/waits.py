@@ -186,7 +186,7 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
     copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
     if state.has_brief_notes:
         # The class can see copies of which the leader does not know.
-        copies = f"{len(count.agreed)} confirmed"
+        copies = f"{copies} counted"
         subject = entry.replace("#", "entry ")
         whole = f"{subject}: {copies}"
     if _is_on_ring(state, server, count):

@@ -36,7 +36,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import MAX_NUMBER, number
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep, uses_cluster
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.teaching.lessons.running.answers import answer_words, correct_words
+from raftviz.teaching.lessons.running.answers import answer_prose, correct_words
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 from raftviz.teaching.lessons.running.step_diagrams import request_at
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
@@ -286,7 +286,7 @@ class _Composer:
             if isinstance(passage, Prediction):
                 moments = [_moment_of(stretch, passage) for stretch in run.stretches]
                 question, correct = passage.question, passage.correct
-                answer = None if correct is None else answer_words(question, correct)
+                answer = None if correct is None else answer_prose(question, correct)
                 servers = len(moments[0].state.hosts)
                 self._add_question(
                     sheet + self._run_picture(run, moments, question.viewpoint_at(moments[0])),

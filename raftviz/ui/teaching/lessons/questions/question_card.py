@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.model.pointing import lettered_choices, marked_words, targets_of
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.editions import OWN_LESSON
-from raftviz.teaching.lessons.running.answers import answer_words, order_name
+from raftviz.teaching.lessons.running.answers import answer_prose, order_name
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Poll
@@ -229,7 +229,7 @@ class PredictCard(QuestionCard):
         elif targets_of(question, servers):
             line = answer_line(marked_words(question, servers, value), is_right=is_right)
         else:
-            line = answer_line(answer_words(question, value), is_right=is_right)
+            line = answer_line(answer_prose(question, value), is_right=is_right)
         self.add(verdict_label(line, is_right=is_right))
 
     def _add_again_button(self, run: LessonRun) -> QPushButton | None:
@@ -390,7 +390,7 @@ class PredictCard(QuestionCard):
         is_marked = self._slide_text is not None and bool(self.marked) and not is_nothing
         if is_marked and self._slide_text and not self._slide_text.explains:
             return self._why_wrong(answer)
-        words = question.source_of(answer_words(question, truth))
+        words = question.source_of(answer_prose(question, truth))
         correct = "" if is_marked else with_full_stop(f"Correct answer: {words}")
         if answer.poll is not None and question.kind != "several" and not is_marked:
             place = [*self._answers].index(truth) if truth in self._answers else None

@@ -216,7 +216,7 @@ def test_a_poll_marks_each_right_object(person: Person) -> None:
 
 @pytest.mark.usefixtures("qapp")
 def test_only_the_handout_with_answers_names_the_right_set() -> None:
-    of, answer = lesson(ENTRIES, HEAD), "S2 entry 3, S2 entry 4"
+    of, answer = lesson(ENTRIES, HEAD), "entries 3 and 4 of S2"
     assert handout(of).count("☐") == 7
     assert answer not in handout(of)
     assert answer in handout(of, answers=True)
