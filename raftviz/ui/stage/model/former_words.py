@@ -11,7 +11,7 @@ REWORDED = (
     ("{count} confirmed", "{count} copy counted"),
     ("{count} confirmed", "{count} copies counted"),
     ("but has not saved it", "but its snapshot differs"),
-    ("by the changed rule", "{server} was up-to-date"),
+    ("by the changed rule", "in term {term}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 
