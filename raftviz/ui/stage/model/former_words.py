@@ -1,13 +1,12 @@
 """The words that earlier releases drew on the stage. The pointers of users' lessons still quote them."""
 
-from raftviz.core.explain.wordings.rewording import former_wordings
+from raftviz.core.sim.needs import former_wordings
 
 REWORDED = (
     ("committed to #{index}", "committed"),
     ("committed this", "committed"),
     ("vote?", "vote {server}?"),
-    ("stored, never sent", "still saving, never sent"),
-    ("stored, waits for the disk", "still saving, waits for the disk"),
+    ("stored", "still saving"),
     ("{count} confirmed", "{count} copy counted"),
     ("{count} confirmed", "{count} copies counted"),
     ("but has not saved it", "but its snapshot differs"),
