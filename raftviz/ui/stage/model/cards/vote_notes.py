@@ -81,9 +81,8 @@ def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
     rule = (CHANGED_RULE,) if differs and is_changed else ()
     if not (request.last_log_index or log.last_index):
         return rule or (in_term,)  # Empty logs decide nothing.
-    if _shows_compared_logs(state, answer) and (
-        lines := (*rule, *_comparisons(state, answer, differs=differs))
-    ):
+    shows_logs = _shows_compared_logs(state, answer)
+    if shows_logs and (lines := (*rule, *_comparisons(state, answer, differs=differs))):
         return lines
     if differs or answer.explanation.wording:
         return rule or (in_term,)
