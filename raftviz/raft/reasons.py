@@ -99,8 +99,8 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
         """Choose a form by adding it to the values."""
         return Explanation(self.reason, {**self.values, form: 1}, self.naming)
 
-    def with_wording(self, wording: SentenceForm) -> "Explanation":
-        """Choose a form, whatever the values say."""
+    def with_wording(self, wording: SentenceForm | None) -> "Explanation":
+        """Choose a form, whatever the values say. With None, the values decide."""
         return Explanation(self.reason, self.values, self.naming, wording)
 
     def __eq__(self, other: object) -> bool:

@@ -5,6 +5,7 @@ The docstring of each check defines a property. Each check returns the first vio
 
 from raftviz.core.properties.check_context import Breach, CheckContext
 from raftviz.core.properties.commit_terms import DIVERGED
+from raftviz.raft.reasons import STAY_LEADER
 from raftviz.raft.sentences import say
 
 
@@ -14,10 +15,16 @@ def election_safety(context: CheckContext) -> Breach | None:
     known = context.first(("leader", leader.current_term), leader.id)
     if known is None or known.server == leader.id:
         return None
+    began = (
+        "kept its role as the leader in"
+        if context.record.has(STAY_LEADER)
+        else "was <elected> leader of"
+    )
     return Breach(
         say(
-            "{leader} was <elected> leader of <term> {term}, although {server} had already been elected "
-            "leader of this term.",
+            "{leader} "
+            + began
+            + " <term> {term}, although {server} had already become the leader of this term.",
             leader=context.naming.mention(leader.id),
             term=leader.current_term,
             server=context.naming.mention(known.server),

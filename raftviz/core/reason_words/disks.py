@@ -25,7 +25,7 @@ ROWS: Rows = {
     ),
     faults.CRASH_DURING_WRITE: ReasonWords(
         "{me} crashed while it was writing {lost} to its disk. After a restart, {me} has either all of this data or "
-        "none of it. Both is safe, because {me} had not confirmed the data to any other server.",
+        "none of it. Either is safe, because {me} had not confirmed the data to any other server.",
         fact="{me} crashed.",
     ),
     faults.TEAR: "{me} crashed while it was writing to its disk, and lost the new data. This is safe, because {me} "
@@ -56,7 +56,7 @@ ROWS: Rows = {
     faults.WIPE: ReasonWords(
         "The disk of {me} was wiped, so {me} lost its <term>, its <vote> and its log. Raft assumes that a disk "
         "keeps its data. Now {me} can vote twice in a <term>, and committed entries can be lost.",
-        exception="The disk of {me} was wiped, but {me} had not stored any data on it.",
+        exception="The disk of {me} was wiped, but {me} had not saved any data on it.",
         fact="The disk of {me} was wiped.",
         cases={"without_terms": "{me} lost all data on its disk."},
     ),

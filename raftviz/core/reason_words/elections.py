@@ -36,9 +36,9 @@ ROWS: Rows = {
         "<follower>.",
         past="{me} stayed the <leader>[ in <term> {term}]",
         present="{me} {stays|stay} the <leader>[ in <term> {term}]",
+        note="stayed leader",
         label="stays leader",
         result="stays leader",
-        cases={"leads": "because I lead", "led": "because I led"},
     ),
     why.STEP_DOWN_IN_TERM: ReasonWords(
         "{me} became a <follower>, although the request of {other} had no higher <term>. In Raft, {me} would stay "
@@ -61,31 +61,31 @@ ROWS: Rows = {
         },
     ),
     why.REFUSE_VOTE_STALE_TERM: ReasonWords(
-        "{me} rejected the <vote> request of {other}[, <because> {cause}]. {me} was already[ in <term> {term}].",
+        "{me} refused to <vote> for {other}[, <because> {cause}]. {me} was already[ in <term> {term}].",
         cause="the request had the old <term> {their_term}",
         note="term {term} was stale",
         reply="I am in term {term}",
         result="refuses",
     ),
     why.REFUSE_VOTE_ALREADY_VOTED: ReasonWords(
-        "{me} rejected a <vote> request, <because> it had already voted for {candidate}[ in <term> {term}]. A "
+        "{me} refused its <vote>, <because> it had already voted for {candidate}[ in <term> {term}]. A "
         "server has only one vote per <term>.",
-        fact="{me} rejected a <vote> request, <because> it had already voted for {candidate}.",
+        fact="{me} refused its <vote>, <because> it had already voted for {candidate}.",
         cause="{it} had already voted[ in <term> {term}]",
         note="voted {voted_for} in term {term}",
-        reply="voted for {voted_for}",
+        reply="voted {voted_for}",
         result="refuses",
         cases={"other_term": "voted {voted_for} earlier", "witness": "it has <voted> for {whom}"},
     ),
     why.REFUSE_VOTE_LOG_BEHIND: ReasonWords(
-        "{me} rejected the <vote> request of {other}, <because> {cause} than its own. The log of {other} "
+        "{me} refused to <vote> for {other}, <because> {cause} than its own. The log of {other} "
         "{their_log}, and the log of {me} {my_log}.",
-        changed_rule="{me} rejected the <vote> request of {other}, <because> its changed rule does not accept the "
+        changed_rule="{me} refused to <vote> for {other}, <because> its changed rule does not accept the "
         "log of {other}.",
-        plain="{me} rejected the <vote> request of {other}, <because> of what the request said about the log of "
+        plain="{me} refused to <vote> for {other}, <because> of what the request said about the log of "
         "{other}.",
         cause="the log of {other} was less up-to-date",
-        note="{other} was behind",
+        note="my log was newer",
         reply="my log is newer",
         doubted_reply="I reject your log",
         result="refuses",
@@ -96,10 +96,10 @@ ROWS: Rows = {
         },
     ),
     why.REFUSE_VOTE_GOOD_LOG: ReasonWords(
-        "{me} rejected the <vote> request of {other}, although the log of {other} was at least as up-to-date as its "
+        "{me} refused to <vote> for {other}, although the log of {other} was at least as up-to-date as its "
         "own. In Raft, such a log is enough.",
-        fact="{me} rejected the <vote> request of {other}.",
-        plain="{me} rejected the <vote> request of {other}, <because> of what the request said about the log of "
+        fact="{me} refused to <vote> for {other}.",
+        plain="{me} refused to <vote> for {other}, <because> of what the request said about the log of "
         "{other}.",
         reply="I reject your log",
         result="refuses",
@@ -158,7 +158,7 @@ ROWS: Rows = {
     ),
     why.IGNORE_LATE_VOTE: ReasonWords(
         "{me} ignored a response to its <vote> request, <because> it was no longer a candidate.",
-        result="ignores it, because the election is over",
+        result="ignores it, because it is not a candidate",
     ),
     why.IGNORE_LATE_ANSWER: ReasonWords(
         "{me} ignored a response, <because> it was no longer the <leader>.",
@@ -176,6 +176,7 @@ ROWS: Rows = {
     ),
     faults.APPOINTED: ReasonWords(
         "{me} is the <leader>[ of <term> {term}] in the given position.",
+        past="{me} became the <leader>[ of <term> {term}]",
         label="leads[ <term> {term}]",
     ),
 }

@@ -26,11 +26,11 @@ ROWS: Rows = {
     faults.PAUSE: "{me} was paused, so it sends nothing and processes no messages. To the other <servers>, {me} seems "
     "to have crashed.",
     faults.RESUME: "{me} was resumed, with the same state as before the pause. Even a long pause cannot make Raft "
-    "return a wrong result.",
+    "lose a committed entry.",
     faults.CLOCK_RUNS: "The clock runs again: all <timers> begin, held messages continue, and waiting <clients> try "
     "again.",
     faults.HOLD: "A message was stopped on its way. It arrives only after it is released. Even a long delay cannot "
-    "make Raft return a wrong result.",
+    "make Raft lose a committed entry.",
     faults.PARTITION: ReasonWords(
         "The network is partitioned[, so only a group with a <majority> <can commit> entries]. Messages between the "
         "groups are lost.",
@@ -70,7 +70,7 @@ ROWS: Rows = {
         cases={"fate": "was lost, because the link was cut"},
     ),
     faults.LOST["crashed"]: ReasonWords(
-        "This message was lost, because {me} had crashed. If {me} can restart, the leader sends {me} the missing "
+        "This message was lost, because {me} had crashed. If {me} restarts, the leader sends {me} the missing "
         "log entries.",
         cases={"fate": "was lost, because {receiver} had crashed"},
     ),

@@ -85,7 +85,7 @@ def _why_no_vote(values: Values) -> Text:
 
 @_phrase
 def _working_leader(values: Values) -> Text:
-    """Return why a server rejects vote requests: a leader may still be working."""
+    """Return why a server ignores vote requests: a leader may still be working."""
     leader = values.get("leader", 0)
     if leader == values["me"]:
         return say("it was the <leader> itself")
@@ -94,7 +94,7 @@ def _working_leader(values: Values) -> Text:
             "it had recently received a message from the <leader> {leader}",
             leader=values.name("leader"),
         )
-    return say("it had recently reset its <election> <timer>, so a leader could still be working")
+    return say("a <leader> could still be working")
 
 
 # Entries
@@ -218,8 +218,18 @@ def _slow_learners(values: Values) -> Text:
 
 
 @_phrase
-def _reads(values: Values) -> str:
-    return counted(values["count"], "read request")
+def _answered(values: Values) -> Text:
+    # The reason counts the requests of clients and followers together. Only a caller can add ``asking``.
+    asking = values.get("asking", ())
+    own = counted(values["count"] - len(asking), "read request")
+    if not asking:
+        return f"answered {own}"
+    sent = say("sent the read index to {followers}", followers=values.naming.mentions({*asking}))
+    return (
+        say("answered {own} and {sent}", own=own, sent=sent)
+        if values["count"] > len(asking)
+        else sent
+    )
 
 
 @_phrase

@@ -87,16 +87,16 @@ ROWS: Rows = {
     ),
     why.REJECT_MISSING: ReasonWords(
         "{me} rejected a request from {leader}, <because> {cause}. Its log {my_log}. {me} needs {up_to} before it "
-        "can store later entries.",
+        "can append later entries.",
         changed_rule="{me} rejected a request from {leader} by its changed rule. The log of {me} lacked "
         "{index:entry}.",
         corrected="{me} rejected a request from {leader}, <because> its log now lacks {index:entry}.",
         plain="{me} rejected a request from {leader}. The log of {me} lacked {index:entry}.",
         cause="{it} lacked {index:entry}",
-        note="has no entry {index}",
+        note="lacks entry {index}",
         reply="I lack #{index}",
         result="rejects",
-        cases={"narrow": "has no #{index}"},
+        cases={"narrow": "lacks #{index}"},
     ),
     why.REJECT_MISMATCH: ReasonWords(
         "{me} rejected a request from {leader}, <because> {cause}. It was[ from <term> {my_term}] in the log of "
@@ -132,9 +132,9 @@ ROWS: Rows = {
     ),
     why.IGNORE_REJECTION: ReasonWords(
         "{me} ignored a rejection from {other}, <because> the match index of {other} was already {index}. This "
-        "means that {other} stores {up_to}, so the rejection can be an old message.",
+        "means that {other} stores {up_to}, so the rejection may be an old message.",
         plain="{me} ignored a rejection from {other}, <because> the match index of {other} was already {index}.",
-        label="ignored",
+        label="ignored: confirmed before",
         result="ignores it",
     ),
     why.NOTHING_NEW: ReasonWords(

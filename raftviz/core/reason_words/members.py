@@ -5,9 +5,9 @@ from raftviz.raft.extensions import reasons as extensions
 
 ROWS: Rows = {
     extensions.LEAVE_CLUSTER: ReasonWords(
-        "{me} is no longer the <leader>, <because> it left the cluster. The new list of members is committed now.",
+        "{me} stepped down as the <leader>, <because> {cause}. The new list of members is committed now.",
         cause="it is no longer a voting member",
-        label="steps down: no member",
+        label="steps down: not a voter",
         result="steps down",
     ),
     extensions.LEARNER_TOO_SLOW: ReasonWords(
@@ -23,7 +23,7 @@ ROWS: Rows = {
     extensions.CHANGE_WITHOUT_LEADER: extensions.CHANGE_WITHOUT_LEADER.statement,
     extensions.CHANGE_TOO_EARLY: ReasonWords(
         extensions.CHANGE_TOO_EARLY.statement,
-        label="refuses the change",
+        label="rejects the change",
         result="keeps the members",
     ),
     extensions.CHANGE_DURING_TRANSFER: extensions.CHANGE_DURING_TRANSFER.statement,
@@ -43,13 +43,13 @@ ROWS: Rows = {
         plain="{me} decided to give {learners} a <vote>.",
     ),
     extensions.NEXT_ROUND: ReasonWords(
-        "{learners} cannot <vote> yet, <because> the missing entries took longer than an election <timeout>. {me} "
-        "now sends the entries that it has appended in the meantime.",
+        "{learners} cannot <vote> yet, <because> copying the missing entries took longer than an election "
+        "<timeout>. {me} now sends the entries that it has appended in the meantime.",
         result="starts another round",
     ),
     extensions.IGNORE_REMOVED: ReasonWords(
         "{me} ignored a response, <because> {other} was no longer a member of the cluster.",
-        label="ignored",
+        label="ignored: not a member",
     ),
     extensions.TAKE_OVER: ReasonWords(
         "{me} started an <election>[ in <term> {term}], <because> the leader {other} told it to take over the "

@@ -3,6 +3,11 @@
 from raftviz.core.reason_words.row import ReasonWords, Rows
 from raftviz.raft.extensions import reasons as extensions
 
+_RESTARTED = "{it} had just restarted"
+_MAY_HAVE_CONFIRMED = (
+    "It waits for one <election> <timeout>, because it may have confirmed a lease before its crash."
+)
+
 ROWS: Rows = {
     extensions.LOSE_QUORUM: ReasonWords(
         "{me} is no longer the <leader>, <because> it did not receive responses from a majority. It waited for them "
@@ -40,9 +45,16 @@ ROWS: Rows = {
     ),
     extensions.REFUSE_PRE_VOTE_LEADER: ReasonWords(
         "{me} would not <vote> for {other}, <because> {working_leader}. This was the answer of {me} in the pre-vote.",
+        exception="{me} would not <vote> for {other}, <because> {cause}.",
         cause="a <leader> could still be working",
         reply="we have a leader",
         result="refuses",
+        after_restart={
+            "sentence": "{me} would not <vote> for {other}, <because> {cause}. "
+            + _MAY_HAVE_CONFIRMED,
+            "cause": _RESTARTED,
+            "reply": "just restarted",
+        },
     ),
     extensions.REFUSE_PRE_VOTE_TERM: ReasonWords(
         "{me} would not <vote> for {other}[ in <term> {term}], <because> {why_no_vote}. This was the answer of {me} "
@@ -85,16 +97,24 @@ ROWS: Rows = {
     extensions.IGNORE_LATE_PRE_VOTE: ReasonWords(
         "{me} ignored a pre-<vote> response of {other}, <because> this attempt to start an election was already "
         "over.",
-        result="ignores it, because the election is over",
+        result="ignores it, because that pre-vote is over",
     ),
     extensions.IGNORE_VOTE_REQUEST: ReasonWords(
         "{me} ignored the <vote> request of {other}, <because> {working_leader}. This rule is meant to keep {other} "
         "from disturbing a working leader.",
+        exception="{me} ignored the <vote> request of {other}, <because> {cause}.",
         cause="a <leader> could still be working",
         decision="{me} ignored the <vote> request of {other}",
         note="a leader may exist",
         label="ignored: has a leader",
         result="ignores it",
         cases={"leads": "because I lead", "led": "because I led", "follows": "heard from {leader}"},
+        after_restart={
+            "sentence": "{me} ignored the <vote> request of {other}, <because> {cause}. "
+            + _MAY_HAVE_CONFIRMED,
+            "cause": _RESTARTED,
+            "note": "just restarted",
+            "label": "ignored: just restarted",
+        },
     ),
 }

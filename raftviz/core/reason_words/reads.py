@@ -6,14 +6,12 @@ from raftviz.raft.extensions import reasons as extensions
 
 ROWS: Rows = {
     extensions.ANSWER_READS: ReasonWords(
-        "{me} answered {reads}. Before this, it had to apply all entries that were committed when the <clients> "
-        "asked.",
-        plain="{me} answered {reads}.",
+        "{me} {answered}. A read must see all entries that were committed when the <client> asked.",
+        plain="{me} {answered}.",
         cause="a <majority> ({servers}) had confirmed its <leadership>",
-        decision="{me} answered {reads}",
+        decision="{me} {answered}",
         label="",
         result="responds",
-        cases={"for_followers": "{me} sent the read index to {followers}"},
     ),
     extensions.READ_LOCALLY: ReasonWords(
         "{me} answered “{request}” without asking other <servers>, so the answer can be outdated.",
@@ -21,7 +19,7 @@ ROWS: Rows = {
     ),
     extensions.READ_WITH_LEASE: ReasonWords(
         "{me} answered “{request}” at once, <because> its lease as the <leader> was still valid. During this short "
-        "time, no other server can become the leader.",
+        "time, no other server can become the leader, if the clocks are accurate enough.",
         plain="{me} answered “{request}” at once, <because> it relied on its lease as the <leader>.",
         label="has a lease",
         result="answers the read",
@@ -48,8 +46,8 @@ ROWS: Rows = {
         },
     ),
     extensions.NOTE_READ_INDEX: ReasonWords(
-        "{me} can answer “{request}” as soon as it has applied {index:entry}. According to the leader, this is the "
-        "last committed entry.",
+        "{me} can answer “{request}” as soon as it has applied {index:entry}. According to the leader, this entry "
+        "is committed, and recent enough for this read.",
         plain="{me} received the read index {index} for “{request}”.",
     ),
     extensions.NO_READ_INDEX: "{me} ignored a read index request, <because> it was not the <leader>.",

@@ -48,6 +48,8 @@ class ReasonWords:
     """What the server does, after the check that has decided."""
     cases: Mapping[str, str] = attrs.Factory(dict)
     """Further words for particular situations, which the code that recognizes a situation reads by their key."""
+    after_restart: Mapping[str, str] = attrs.Factory(dict)
+    """Replaces these texts if a server protects a leader without knowing one, as it does after a restart."""
 
     def template(self, form: SentenceForm) -> str:
         """Return the sentence in one of its forms, with the ``cause`` in it."""

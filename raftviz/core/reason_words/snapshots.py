@@ -14,26 +14,26 @@ ROWS: Rows = {
     ),
     why.NOTHING_TO_COMPACT: why.NOTHING_TO_COMPACT.statement,
     why.STORE_CHUNK: ReasonWords(
-        "{me} has stored {received_part} of the snapshot from {leader}, and waits for the rest.",
-        result="stores this part",
+        "{me} has received {received_part} of the snapshot from {leader}, and waits for the rest.",
+        result="keeps this part",
     ),
     why.OLDER_CHUNK: "{me} ignored a part of an old snapshot, <because> it was already receiving a newer one from "
     "{leader}.",
     why.NEXT_CHUNK: ReasonWords(
-        "{me} sent the next part of its snapshot to {other}. {other} has stored {received_part} so far.",
+        "{me} sent the next part of its snapshot to {other}. {other} has received {received_part} so far.",
         result="sends the next part",
     ),
-    why.CHUNK_MISSING: "{other} has stored {received_part} of the snapshot. {me} has already sent the part that "
+    why.CHUNK_MISSING: "{other} has received {received_part} of the snapshot. {me} has already sent the part that "
     "{other} needs now. If {other} does not confirm it before the next heartbeat, {me} sends it again.",
     why.SNAPSHOT_KNOWN: ReasonWords(
-        "{me} did not install a snapshot, <because> it already has all entries that the snapshot replaces.",
+        "{me} did not install a snapshot, <because> it already had all entries that the snapshot replaces.",
         result="ignores the snapshot",
     ),
     why.INSTALL: ReasonWords(
         "{me} installed the snapshot of {leader}, which replaces {up_to}. The log of {leader} no longer contained "
         "the entries that {me} needed.",
         plain="{me} installed the snapshot of {leader}, which replaces {up_to}.",
-        cause="the log of {other} was different",
+        cause="the snapshot of {other} did not match {its} log{s}",
         result="installs the snapshot",
     ),
     why.INSTALL_AND_DELETE: ReasonWords(

@@ -2,6 +2,8 @@
 
 from functools import partial
 
+import attrs
+
 from raftviz.core.reason_words import (
     clients,
     commits,
@@ -34,9 +36,16 @@ def words_for(reason: Reason) -> ReasonWords:
     return ROWS.get(reason) or ReasonWords(reason.statement)
 
 
+def words_about(because: Explanation) -> ReasonWords:
+    """Return the row of a reason with the words that fit the values of an event."""
+    row = words_for(because.reason)
+    has_restarted = row.after_restart and because.values.get("leader") == 0 and not because.wording
+    return attrs.evolve(row, **row.after_restart) if has_restarted else row  # type: ignore[arg-type]
+
+
 def reason_template(because: Explanation) -> str:
     """Return the form of the reason's sentence that is true for this event, with fields such as ``{me}``."""
-    return words_for(because.reason).template(because.form)
+    return words_about(because).template(because.form)
 
 
 def reason_phrase(because: Explanation) -> Phrase:

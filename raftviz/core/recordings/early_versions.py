@@ -1,13 +1,14 @@
-"""Reads what only early recordings contain: reasons without ids, and the bytes of damaged disks."""
+"""Reads what only early recordings contain: reasons without ids or forms, and the bytes of damaged disks."""
 
 import json
+from contextlib import suppress
 from functools import cache
 
 from raftviz.core.reason_words.table import say_about
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.disks.disk_image import encode_disk
 from raftviz.raft.addresses import Naming
-from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.reasons import Explanation, Reason, SentenceForm
 from raftviz.raft.server import Persistent
 from raftviz.resources import asset_path
 
@@ -41,6 +42,20 @@ def _old_sentences() -> dict[tuple[str, str], list[tuple[Reason, str]]]:
         known = found.setdefault((stored["rule"], stored["section"]), [])
         known += [(reasons[reason_id], sentence) for sentence in stored["sentences"]]
     return found
+
+
+def form_of(because: Explanation, sentence: str) -> SentenceForm | None:
+    """Recognize the form of a reason by the sentence that releases without the key ``form`` wrote for it."""
+    for form, template in _old_forms().get(because.reason.id, {}).items():
+        with suppress(KeyError):  # The recording can lack a value.
+            if str(say_about(because, template)) == sentence:
+                return form
+    return None
+
+
+@cache
+def _old_forms() -> dict[str, dict[SentenceForm, str]]:
+    return dict(json.loads(asset_path("traces", "old-forms.json").read_text(encoding="utf-8")))
 
 
 def faults_in(image: bytes, durable: Persistent) -> tuple[bytes, tuple[int, ...]]:

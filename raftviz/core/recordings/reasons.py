@@ -5,24 +5,27 @@ reader finds a reason by its id, or else by its sentence. If it finds no reason,
 and the values only if the id is not one of raftviz's reasons.
 """
 
+from typing import cast, get_args
+
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.early_versions import reason_id_of
+from raftviz.core.recordings.early_versions import form_of, reason_id_of
 from raftviz.core.recordings.field_converters import Told
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM
 from raftviz.core.sim.all_reasons import ALL_REASONS
-from raftviz.core.sim.wordings.table import REWORDINGS
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.reasons import Explanation, Reason, SentenceForm
 from raftviz.raft.sentences import as_template
 
 _BY_ID = {reason.id: reason for reason in ALL_REASONS}
 
-KEYS = frozenset({"id", "rule", "section", "sentence", "notable", "values"})
+KEYS = frozenset({"id", "rule", "section", "sentence", "notable", "values", "form"})
 """The keys of a reason in a recording. Only recordings of old versions contain ``rule``."""
 
 _MOST_KEPT = 10_000
+
+_FORM = valid.one_of(*get_args(SentenceForm))
 
 _TYPES: dict[str, tuple[type, ...]] = {
     **dict.fromkeys(
@@ -45,6 +48,8 @@ def reason_out(because: Explanation) -> Told:
     told |= {"section": reason.section, "sentence": reason_sentence(because)}
     if reason.notable:
         told["notable"] = True
+    if because.wording:
+        told["form"] = because.wording
     values = because.values
     if values:
         told["values"] = {
@@ -78,25 +83,22 @@ def _read(told: Told, naming: Naming) -> Explanation:
     reason_id, rule, section = (get(told, key, valid.text, "") for key in ("id", "rule", "section"))
     notable = get(told, "notable", valid.truth, default=False)
     values = get(told, "values", _values, {})
+    form = cast("SentenceForm | None", get(told, "form", _FORM, None))
     if all(type(value) in _TYPES.get(key, (int,)) for key, value in values.items()):
         known_id = reason_id or reason_id_of(rule, section, sentence, values, naming)
         if known_id in _BY_ID:
-            known = Explanation(_BY_ID[known_id], values, naming)
-            if usual := _sentence(known):
-                return known if usual == sentence else _as_recorded(known, sentence)
+            known = Explanation(_BY_ID[known_id], values, naming, form)
+            if shown := _sentence(known):
+                return (
+                    known
+                    if form or shown == sentence
+                    else known.with_wording(form_of(known, sentence))
+                )
     is_own = bool(reason_id) and reason_id not in _BY_ID
     # Without a statement, the reason could equal a known one, whose sentence needs the missing values.
     statement = as_template(sentence) or "[]"
     reason = Reason(reason_id, section, notable=notable, statement=statement)
     return Explanation(reason, values if is_own else {})
-
-
-def _as_recorded(because: Explanation, sentence: str) -> Explanation:
-    """Return an explanation in the form whose sentence a recording has, if there is one."""
-    forms: list[SentenceForm] = ["retry", "unsent"]
-    forms += (rewording.form for rewording in REWORDINGS.get(because.reason, ()))
-    others = map(because.with_wording, forms) if sentence else ()
-    return next((other for other in others if _sentence(other) == sentence), because)
 
 
 def _sentence(because: Explanation) -> str:

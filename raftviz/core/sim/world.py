@@ -71,6 +71,7 @@ from raftviz.core.sim.timeouts import Timeouts
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US, RunningMove
 from raftviz.core.sim.wordings.marks import as_alone, as_fact
+from raftviz.core.sim.wordings.restarts import unless_restarted
 from raftviz.core.sim.wordings.table import reworded
 from raftviz.core.sim.wordings.unsent import unless_sent
 from raftviz.raft.addresses import Address
@@ -403,6 +404,9 @@ class World(ClientSimulator):
         cluster = self.cluster_of(flight.target) if self._odd_clusters else self.cluster
         try:
             transition = receive(cluster, host.server, flight.source, message, heard_recently=heard)
+            if heard and not host.server.leader_id:
+                because = unless_restarted(transition.because, host, self._earlier_records())
+                transition = replace(transition, because=because)
         except VARIANT_ERRORS as error:
             return self.panic(event, flight.cause, host, error)
         return self.apply_transition(event, flight.cause, host, transition)
@@ -420,9 +424,13 @@ class World(ClientSimulator):
 
     def believes_in_leader(self, host: Host, request: Message) -> bool:
         """Return whether a server that receives this vote request now has a sign of a working leader."""
+        return self.timeouts.believes_in_leader(
+            host, request, self.time_us, self._earlier_records()
+        )
+
+    def _earlier_records(self) -> "chain[Record]":
         stored = self.branch.records_before(self._count - len(self._new_records))
-        earlier = chain(reversed(self._new_records), stored)
-        return self.timeouts.believes_in_leader(host, request, self.time_us, earlier)
+        return chain(reversed(self._new_records), stored)
 
     def fire_timer(self, server: int) -> Record:
         """Let the timer of a server expire."""

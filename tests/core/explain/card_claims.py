@@ -28,7 +28,7 @@ CLAIMS = {
     r"^votes from( S\d)+": _have_voted,
     r"waits for an entry of term \d+": _needs_own_entry,
     r"needs|is enough|waits for #": lambda moment, _: not moment.hides_bug,
-    r"has no entry \d+": lambda _, me, index: me.log.last_index < index,
+    r"lacks entry \d+": lambda _, me, index: me.log.last_index < index,
     r"entry \d+ (has|of) term \d+": lambda _, me, index, term: me.log.term_at(index) == term,
 }
 

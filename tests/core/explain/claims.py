@@ -125,7 +125,7 @@ COMMITS = "leader_commit_index", "replicated_index"
 
 CLAIMS = {
     # Elections
-    r"(?:because the|The) log of S\d was less up|its log is behind|was behind|my log is newer": lambda e: (
+    r"(?:because the|The) log of S\d was less up|its log is behind|my log (?:is|was) newer": lambda e: (
         e.is_behind and e.follows(*LOGS)
     ),
     r"because the log of S\d was at least|was up-to-date": lambda e: (
@@ -142,7 +142,7 @@ CLAIMS = {
     r"had not voted for another server in term (\d+)": lambda e, term: (
         sum(voted == term for voted, _ in e.votes_of(e.me.id)) == 1
     ),
-    r"had already voted (?:for \w+ )?in term|only one vote per term|^S\d had voted for \w+ in term|/ voted S\d in term|had already voted in this term": lambda e: (
+    r"had already voted (?:for \w+ )?in term|only one vote per term|^S\d had voted for \w+ in term|/ voted (?:S\d|for itself) in term|had already voted in this term": lambda e: (
         e.follows("vote_in_term")
     ),
     rf"(?:with|got|has) the votes? of {NAMES}": lambda e, names: all(

@@ -38,6 +38,7 @@ NEW_WORDS = {
         "note": "trusted the leader",
         "label": "trusted the leader",
         "decision_in_story": "{me} trusted the leader",
+        "after_restart": {},
     },
 }
 

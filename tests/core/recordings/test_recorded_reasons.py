@@ -9,8 +9,9 @@ import pytest
 from raftviz.core.reason_words.table import reason_sentence, say_about, words_for
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.sim.all_reasons import ALL_REASONS
-from raftviz.raft.reasons import Explanation
+from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
 from raftviz.resources import asset_path
+from tests.core.recordings.recording_builder import read_bytes
 
 IDS = [
     "higher_term",
@@ -202,6 +203,26 @@ def test_a_reason_without_an_id_is_recognized_by_its_old_sentence(reason_id: str
         }
         del recorded["id"]
         assert Reasons().reason(recorded | {"section": old["section"]}) == because
+
+
+def test_a_recorded_form_does_not_depend_on_its_sentence() -> None:
+    because = Explanation(REFUSE_VOTE_LOG_BEHIND, {"me": 1, "other": 2}, wording="changed_rule")
+    assert (
+        Reasons().reason(reason_out(because) | {"sentence": "Former words."}).form == because.form
+    )
+
+
+def test_a_form_that_a_reason_lacks_keeps_the_recorded_sentence() -> None:
+    recorded = {"id": "server_paused", "sentence": "So.", "values": {"me": 1}, "form": "retry"}
+    assert reason_sentence(Reasons().reason(recorded)) == "So."
+
+
+def test_a_recording_without_forms_keeps_a_true_sentence_after_a_rewording() -> None:
+    """Release 0ecc9d418 wrote this run, in which a bug makes a candidate misreport its log."""
+    data = (FIRST_VERSION.parents[1] / "refusal-by-a-bug.jsonl").read_bytes()
+    (refusal,) = filter(None, (it.find(REFUSE_VOTE_LOG_BEHIND) for it in read_bytes(data).records))
+    assert refusal.form == "plain"
+    assert reason_sentence(refusal).encode() not in data
 
 
 def _values_of(*sentences: str) -> dict[str, object]:

@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.fault_reasons import APPOINTED
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import reasons as why
@@ -142,13 +144,18 @@ def refuse_log_behind(lookup: CauseLookup, values: ExplanationValues) -> Iterato
 
 
 def leads_term(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
-    """Find the election that the leader won."""
+    """Find the event that made a server the leader of its term."""
     leader = values.leader or values.me
+    if leader == values.me and lookup.record.has(why.STAY_LEADER):
+        return  # No earlier event has made it the leader of this term.
     before = lookup.position_after_cause if leader != values.me else lookup.number
     event = lookup.leader_since(leader, before)
-    yield lookup.cause(
-        event, "{leader} won the election[ of <term> {term}]", leader=leader, term=values.term
-    )
+    event = max(event, lookup.last_change("term", leader, before)) if event >= 0 else event
+    template = "{me} won the election[ of <term> {term}]"
+    for reason in why.STAY_LEADER, APPOINTED:
+        if 0 <= event < lookup.number and lookup.past.branch[event].has(reason):
+            template = words_for(reason).past
+    yield lookup.cause(event, template, me=leader, term=values.term)
 
 
 def knows_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:

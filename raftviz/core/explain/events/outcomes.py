@@ -330,10 +330,9 @@ def event_headline(moment: Moment) -> Headline:
 def _as_in_wave(moment: Moment, record: Record) -> Headline | None:
     """If a server refuses its vote or confirms a read, say so in the words of a wave."""
     for change in changes_of(record, moment.count - 1):
-        is_read = change.because and change.because.reason is ANSWER_READS
-        if (change.kind is Kind.REFUSAL or is_read) and change.because == (
-            because := _main_reason(record)
-        ):
+        because = change.because
+        is_told = because and (change.kind is Kind.REFUSAL or because.reason is ANSWER_READS)
+        if because and is_told and because.reason is _main_reason(record).reason:
             text = ChangeText(change, moment)
             if text.clause:
                 return Headline(text.with_reason.of_kind(because.reason.id), _section(because))

@@ -28,11 +28,12 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.events import Acted, Lost, TimedOut
-from raftviz.core.sim.fault_reasons import PARTITION
+from raftviz.core.sim.fault_reasons import APPOINTED, PARTITION
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
+from raftviz.raft.extensions.reasons import ANSWER_READS
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, paragraph, say, split_reason
 
@@ -134,7 +135,8 @@ def _headline_change(lookup: RootLookup) -> tuple[Change, list[int], Phrase]:
 
 def _question(lookup: RootLookup, change: Change) -> Phrase:
     text, voice = ChangeText(change, lookup.moment), Voice(lookup.naming)
-    if change.kind in _QUESTIONS and text.wording.past and not change.record.has(why.STAY_LEADER):
+    is_unelected = change.record.has(why.STAY_LEADER, APPOINTED)
+    if change.kind in _QUESTIONS and text.wording.past and not is_unelected:
         return voice.phrase(text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?"))
     if _counts_vote(change):
         return voice.phrase(text.worded(words_for(why.COUNT_VOTE).cases["question"]))
@@ -147,7 +149,7 @@ def _counts_vote(change: Change) -> bool:
     return because is not None and because.reason is why.COUNT_VOTE and because.form == "usual"
 
 
-def _check(lookup: RootLookup, change: Change) -> Phrase:
+def _check(lookup: RootLookup, change: Change) -> Phrase:  # noqa: PLR0911 - one return for each case
     """Return the recorded reason of a change, with the values that decided."""
     record, because = lookup.record, change.because
     after = moment_after(lookup.moment, lookup.number + 1)
@@ -162,6 +164,8 @@ def _check(lookup: RootLookup, change: Change) -> Phrase:
         return paragraph(
             *(item for reason in record.because for item in reason_phrase(reason).items[:2])
         )
+    if because and because.reason is ANSWER_READS and count_text.read_count(change, after):
+        return text.with_reason
     if because is None or count_text.is_unusual(record, after) or change.kind is Kind.DECISION:
         return paragraph(*(reason_phrase(reason) for reason in titled_reasons(record)))
     return _usual_check(lookup, text, because)

@@ -6,7 +6,8 @@ from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
-from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW
+from raftviz.raft.extensions.reasons import ANSWER_READS, LEARNER_TOO_SLOW
+from raftviz.raft.messages import ReadIndexResponse
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
@@ -37,13 +38,17 @@ def _catalogue_words(name: str) -> tuple[str, str] | None:
 
 
 def titled_reasons(record: Record) -> tuple[Explanation, ...]:
-    """Return the reasons of an event with what they do not record: a change's words, or the slow learners."""
+    """Return the reasons of an event with what they do not record: a change's words, or servers."""
     values: dict[str, object]
     if isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction):
         listed = _catalogue_words(record.event.act.variant)
         values = {"why": listed[0]} if listed else {}
     elif canceled := record.find(LEARNER_TOO_SLOW):
         values = {"slow": _slow_learners(record, canceled)}
+    elif record.has(ANSWER_READS) and (
+        asking := [it.target for it in record.flights if type(it.message) is ReadIndexResponse]
+    ):
+        values = {"asking": tuple(asking)}
     else:
         return record.because
     return tuple(

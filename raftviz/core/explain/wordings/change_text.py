@@ -11,12 +11,13 @@ from raftviz.core.explain.findings.member_changes import change_between, members
 from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words, ticket_holder
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings import count_text
+from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
 from raftviz.core.explain.wordings.clauses import EventClause, Voice
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
 from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.reason_words.row import ReasonWords
-from raftviz.core.reason_words.table import reason_title, say_about, words_for
+from raftviz.core.reason_words.table import reason_title, say_about, words_about, words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.clients.client_names import is_named_after
@@ -26,7 +27,7 @@ from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import ClientRequest, ClientResponse, ReadIndexResponse, carries_data
+from raftviz.raft.messages import ClientRequest, ClientResponse, carries_data
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, needing, paragraph, say, split_reason
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
@@ -205,7 +206,7 @@ class ChangeText:
             text = count_text.read_count(change, self._moment)
         elif not (because and self.wording.gives_reason) or is_secret:
             return None
-        elif because.form == "usual" and (template := words_for(because.reason).cause):
+        elif because.form == "usual" and (template := words_about(because).cause):
             return self.worded(template) if change.source or "{other}" not in template else None
         else:
             _, text = split_reason(reason_title(because))
@@ -271,15 +272,11 @@ class ChangeText:
                 if count_text.saving_words(change, moment, change.record.part) != words.SAVED:
                     return WORDINGS[Kind.FINISHED_WRITE], {}
             case Kind.DECISION if because and because.reason is extensions.ANSWER_READS:
-                flights = change.record.flights
-                asking = [
-                    sent.target for sent in flights if type(sent.message) is ReadIndexResponse
-                ]
-                row = words_for(because.reason)
-                if len(asking) == because.values.get("count"):
-                    followers = self._voice.names(*{*asking})
-                    return Wording(row.cases["for_followers"]), {"followers": followers}
-                return Wording(row.decision), {"reads": say_about(because, "{reads}")}
+                told = next(
+                    it for it in titled_reasons(change.record) if it.reason is because.reason
+                )
+                answered = say_about(told, "{answered}")
+                return Wording(words_for(because.reason).decision), {"answered": answered}
             case Kind.DECISION if because and self._message:
                 row = words_for(because.reason)
                 if row.decision and carries_data(self._message):

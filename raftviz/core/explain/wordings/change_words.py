@@ -154,7 +154,7 @@ LABELS = {
 }
 """The words beside the mark of a change in a diagram."""
 
-IGNORED_LABEL, INTERRUPTED_LABEL = "ignored", "crashes mid-write"
+IGNORED_LABEL, INTERRUPTED_LABEL = "ignored: older than the read", "crashes mid-write"
 
 LABELS_WITH_TERMS = {
     **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),

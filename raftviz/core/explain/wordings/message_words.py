@@ -1,4 +1,4 @@
-"""What a message says, in a few words: “vote for me?”, “no: voted for S2”, “stored #4”.
+"""What a message says, in a few words: “vote for me?”, “no: voted S2”, “stored #4”.
 
 A response does not contain its reason. So the words come from the event in which the sender decided.
 """
@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.findings.member_changes import MemberChanges, changes_in_request
 from raftviz.core.explain.findings.receipts import result_words
 from raftviz.core.explain.wordings.entry_words import entries_words
-from raftviz.core.reason_words.table import words_for
+from raftviz.core.reason_words.table import words_about
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
@@ -270,12 +270,13 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.hides_explanations else _decision(moment, flight)
     for because in decision.because if decision else ():
-        row = words_for(because.reason)
+        row = words_about(because)
         templates = (because.wording and row.doubted_reply) or row.reply
         if templates and (because.wording or "exception" not in because.values):
             values = {**because.values}
             if isinstance(vote := values.get("voted_for"), int):
-                values["voted_for"] = _short(moment.naming.name(vote))
+                is_own = vote == values.get("me")
+                values["voted_for"] = "for itself" if is_own else _short(moment.naming.name(vote))
             try:
                 text, *more = (line.format_map(values) for line in templates.splitlines())
             except KeyError:  # A recording can name a reason without its values.

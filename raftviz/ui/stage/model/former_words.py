@@ -11,6 +11,19 @@ REWORDED = (
     ("{count} confirmed", "{count} copies counted"),
     ("but has not saved it", "but its snapshot differs"),
     ("by the changed rule", "in term {term}"),
+    ("voted for {server}", "voted {server}"),
+    ("voted for {server}", "voted for itself"),
+    ("voted {server}", "voted for itself"),
+    ("{server} was behind", "my log was newer"),
+    ("has no entry {index}", "lacks entry {index}"),
+    ("has no #{index}", "lacks #{index}"),
+    ("because I lead", "stayed leader"),
+    ("because I led", "stayed leader"),
+    ("a leader may exist", "just restarted"),
+    ("we have a leader", "just restarted"),
+    ("ignored: has a leader", "ignored: just restarted"),
+    ("refuses the change", "rejects the change"),
+    ("steps down: no member", "steps down: not a voter"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

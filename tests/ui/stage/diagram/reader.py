@@ -226,7 +226,7 @@ class DiagramReader:
     def _step_down(self, _sign, mark, server):
         require(server.role == "leader", "a server steps down without having led", mark)
         hears_term = any(line.term > server.term for line in self._picture.lines_into(mark))
-        has_left = "no member" in mark.words and server.committed
+        has_left = "not a voter" in mark.words and server.committed
         times_out = "no majority" in mark.words or mark.has(Kind.ELECTION, Kind.PRE_ELECTION)
         require(hears_term or has_left or times_out, "nothing causes a step down", mark)
         server.role = ""

@@ -46,7 +46,7 @@ def said(text):
     ("scenario", "words"),
     [
         ("timeout S1", {"vote for me?", "yes"}),
-        ("timeout S1\ntimeout S2", {"no: voted for S2", "no: voted for S1"}),
+        ("timeout S1\ntimeout S2", {"no: voted for itself"}),
         ("server S2 term=1 log=1\nserver S1 term=1\ntimeout S1", {"no: my log is newer"}),
         ("server S2 term=5\ntimeout S1", {"no: I am in term 5"}),
         ("server S1 term=1 log=1,1,1\ntimeout S1", {"no: I lack #3"}),

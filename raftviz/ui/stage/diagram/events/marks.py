@@ -19,7 +19,7 @@ from raftviz.core.explain.wordings.change_words import (
     UNSAVED_LABEL,
 )
 from raftviz.core.explain.wordings.count_text import saving_words
-from raftviz.core.reason_words.table import words_for
+from raftviz.core.reason_words.table import words_about, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import APPOINTED, DAMAGE
@@ -92,7 +92,7 @@ class MarkMaker:
         if not (isinstance(before, Host) and isinstance(after, Host)):
             return self._mark_without_decision(number, record)
         changes = [change for change in _in_order(record, number) if self._is_marked(change)]
-        tiles = [*changed_tiles(scope, before, after)]
+        tiles = [*changed_tiles(scope, before, after, compacts=record.has(why.COMPACT))]
         signs = (*self._signs(changes, tiles, self._term(after)),)
         tickets = self.clients.tickets(number) if Kind.RESPONSE in self._shown else []
         notes = (
@@ -304,7 +304,7 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
 
 def _own_label(change: Change) -> str | None:
     """Return the label that the recorded reason has for a change."""
-    return words_for(change.because.reason).label if change.because else None
+    return words_about(change.because).label if change.because else None
 
 
 def _joined(labels: Iterable[str]) -> str:

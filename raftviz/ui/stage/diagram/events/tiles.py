@@ -52,14 +52,16 @@ def _tiles(
         yield LaneSign(form, text, first.term * moment.secrecy.shows_terms, indexes=indexes)
 
 
-def _snapshot(log: Log, moment: Moment) -> LaneSign:
+def _snapshot(log: Log, moment: Moment, whose: str = "") -> LaneSign:
     last = log.snapshot_index
     term = (log.term_at(last) or 0) * moment.secrecy.shows_terms
-    return LaneSign("snapshot", f"snapshot #{last}", term, indexes=range(1, last + 1))
+    return LaneSign("snapshot", f"{whose}snapshot #{last}", term, indexes=range(1, last + 1))
 
 
-def changed_tiles(scope: DiagramScope, before: Host, after: Host) -> Iterator[LaneSign]:
-    """Yield what an event has deleted from a log, compacted and appended."""
+def changed_tiles(
+    scope: DiagramScope, before: Host, after: Host, *, compacts: bool
+) -> Iterator[LaneSign]:
+    """Yield what an event has deleted from a log and added. A server that ``compacts`` takes its own snapshot."""
     old, new, end = shown_log(before), shown_log(after), scope.end
     if old is new or not (shows_log(end, before) and shows_log(end, after)):
         return
@@ -72,7 +74,7 @@ def changed_tiles(scope: DiagramScope, before: Host, after: Host) -> Iterator[La
         yield _snapshot(old, end)._replace(form="struck")
     yield from _tiles("struck", [*filter(scope.follows, deleted)], old, end)
     if new.snapshot_index not in (0, old.snapshot_index):
-        yield _snapshot(new, end)
+        yield _snapshot(new, end, "own " * compacts)
     is_unsaved = scope.shows_disks and end.secrecy.shows_saving and bool(after.disk.writes)
     yield from _tiles(
         "unsaved" if is_unsaved else "tile", [*filter(scope.follows, added)], new, end

@@ -8,7 +8,7 @@ from itertools import compress
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.findings.election import VoteAnswer
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
-from raftviz.core.reason_words.table import words_for
+from raftviz.core.reason_words.table import words_about, words_for
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import shown_log
 from raftviz.raft import reasons as why
@@ -61,11 +61,12 @@ def _reason_lines(state: StageState, answer: VoteAnswer, *, is_past: bool) -> Li
 
 def _note(state: StageState, answer: VoteAnswer, case: str = "") -> str:
     """Return the note of the recorded reason, or its words for a ``case``. A recording can lack the reason."""
-    row, name = words_for(answer.reason or why.GRANT_VOTE), state.moment.naming.name
+    row = words_about(answer.explanation) if answer.explanation else words_for(why.GRANT_VOTE)
+    name, vote = state.moment.naming.name, answer.other_vote or answer.voter.voted_for
     return row.cases.get(case, row.note).format(
         other=name(answer.request.candidate_id),
         term=answer.request.term,
-        voted_for=name(answer.other_vote or answer.voter.voted_for),
+        voted_for="for itself" if vote == answer.voter.id else name(vote),
         leader=name(answer.voter.leader_id),
     )
 

@@ -44,7 +44,7 @@ def parts(moment, server=1):
 
 NOTES = {
     ASKS: "votes from S1 S2 · needs 1 more",
-    RIVALS: "has its own vote · needs 2 more · ✗ refuses S2 · voted S1 in term 1",
+    RIVALS: "has its own vote · needs 2 more · ✗ refuses S2 · voted for itself in term 1",
     "cluster 3 pre_vote=on; timeout S1": "has its own pre-vote · needs 1 more",
     "cluster 3; timeout S1": "has its own vote · needs 1 more · saving its vote",
     "cluster 3; timeout S1; until any_leader": "#1 not confirmed yet · needs 2 · saving up to #1",
