@@ -6,7 +6,7 @@ from typing import Any
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import read_members
-from raftviz.raft.sentences import Phrase, Text, about_entries, about_servers, needing, say
+from raftviz.raft.sentences import Phrase, Text, about_entries, about_servers, filled, needing, say
 from raftviz.system.word_lists import listed
 
 
@@ -17,9 +17,20 @@ class Values(dict[str, Any]):
         super().__init__(values)
         self.naming = naming
 
-    def name(self, key: str) -> Text:
-        """Return the name of the server or client that is the value of this key."""
-        return self.naming.mention(self[key])
+    def field(self, key: str) -> object:
+        """Return the words for a field of a template, such as ``{me}``."""
+        if key not in self:
+            return _STATEMENT_FIELDS[key](self)
+        value = self[key]
+        if key in ("me", "other", "leader", "voted_for") and isinstance(value, int):
+            return self.naming.mention(value)
+        if isinstance(value, (frozenset, tuple)):
+            return self.naming.mentions(value)
+        return members_phrase(value) if key == "members" and isinstance(value, str) else value
+
+    def say(self, template: str, **more: object) -> Phrase:
+        """Return the phrase for a template whose fields are these values, and ``more``."""
+        return filled(template, Values(self | more, self.naming).field, template)
 
 
 def entries_up_to(index: int) -> Phrase:
@@ -58,11 +69,8 @@ def _why_not_next(values: Values) -> Text:
     if values["other"] == values["me"]:
         return say("it was already the <leader>")
     if values.get("is_learner"):
-        return say(
-            "{other} was a learner, which has no <vote> and cannot be elected",
-            other=values.name("other"),
-        )
-    return say("{other} was not a voting member of the cluster", other=values.name("other"))
+        return values.say("{other} was a learner, which has no <vote> and cannot be elected")
+    return values.say("{other} was not a voting member of the cluster")
 
 
 def _missing_commit(values: Values) -> Text:
@@ -74,5 +82,5 @@ def _missing_commit(values: Values) -> Text:
     return "the previous change of the members"
 
 
-STATEMENT_FIELDS = {"why_not_next": _why_not_next, "missing_commit": _missing_commit}
+_STATEMENT_FIELDS = {"why_not_next": _why_not_next, "missing_commit": _missing_commit}
 """The functions that fill these fields of a ``Reason.statement`` from the values of an event."""

@@ -11,7 +11,7 @@ import msgspec
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.attrs_adapter import works_with_attrs
-from raftviz.raft.phrases import STATEMENT_FIELDS, Values, members_phrase
+from raftviz.raft.phrases import Values
 from raftviz.raft.sentences import Phrase, filled
 
 
@@ -87,13 +87,8 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
     @property
     def statement(self) -> Phrase:
         """Why an action had no effect."""
-        return filled(self.reason.statement or "{me} did nothing.", self.field, self.reason.id)
-
-    def field(self, key: str) -> object:
-        """Return the words for a field of a template, such as ``{me}``."""
-        if key in self.values:
-            return _value_text(key, self.values[key], self.naming)
-        return STATEMENT_FIELDS[key](Values(self.values, self.naming))
+        template = self.reason.statement or "{me} did nothing."
+        return filled(template, Values(self.values, self.naming).field, self.reason.id)
 
     def marked(self, form: Literal["exception", "alone", "fact"]) -> "Explanation":
         """Choose a form by adding it to the values."""
@@ -127,16 +122,6 @@ def explain(reason: Reason, me: int, *, exception: object = False, **values: obj
     """
     told = {"me": me, **values}
     return (Explanation(reason, told | EXCEPTION if exception else told),)
-
-
-def _value_text(key: str, value: object, naming: Naming) -> object:
-    if key in ("me", "other", "leader", "voted_for") and isinstance(value, int):
-        return naming.mention(value)
-    if isinstance(value, (frozenset, tuple)):
-        return naming.mentions(value)
-    if key == "members" and isinstance(value, str):
-        return members_phrase(value)
-    return value
 
 
 # If an event has several reasons, its headline tells the one that comes first in this module.

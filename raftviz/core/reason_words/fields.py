@@ -7,7 +7,7 @@ Recordings of earlier versions do not contain all values, so some functions also
 
 from collections.abc import Callable
 
-from raftviz.raft.phrases import Values, entries_text, entries_up_to, members_phrase
+from raftviz.raft.phrases import Values, entries_text, entries_up_to
 from raftviz.raft.quorum import read_members
 from raftviz.raft.sentences import Text, needing, say
 from raftviz.raft.state_machine import command_words, named_command, session_limit
@@ -46,7 +46,8 @@ def _end_of_log(index: int, term: int | None) -> Text:
 
 @_phrase
 def _candidate(values: Values) -> Text:
-    return "itself" if values["voted_for"] == values["me"] else values.name("voted_for")
+    vote = values["voted_for"]
+    return "itself" if vote == values["me"] else values.naming.mention(vote)
 
 
 @_phrase
@@ -64,12 +65,8 @@ def _needed_votes(values: Values) -> Text:
 @_phrase
 def _wrongly(values: Values) -> Text:
     if "their_term" in values:
-        return say(
-            "in <term> {term}, although this <vote> is from term {their_term}",
-            term=values["term"],
-            their_term=values["their_term"],
-        )
-    return say("twice[ in <term> {term}]", term=values["term"])
+        return values.say("in <term> {term}, although this <vote> is from term {their_term}")
+    return values.say("twice[ in <term> {term}]")
 
 
 @_phrase
@@ -77,10 +74,8 @@ def _why_no_vote(values: Values) -> Text:
     if "my_term" not in values:
         return say("it had already <voted> in this <term> or moved to a higher term")
     if values["my_term"] > values["term"]:
-        return say("it was already[ in <term> {my_term}]", my_term=values["my_term"])
-    return say(
-        "it had already <voted> for {candidate}[ in this <term>]", candidate=_candidate(values)
-    )
+        return values.say("it was already[ in <term> {my_term}]")
+    return say("it had already <voted> for {whom}[ in this <term>]", whom=_candidate(values))
 
 
 @_phrase
@@ -90,10 +85,7 @@ def _working_leader(values: Values) -> Text:
     if leader == values["me"]:
         return say("it was the <leader> itself")
     if leader:
-        return say(
-            "it had recently received a message from the <leader> {leader}",
-            leader=values.name("leader"),
-        )
+        return values.say("it had recently received a message from the <leader> {leader}")
     return say("a <leader> could still be working")
 
 
@@ -117,15 +109,11 @@ def _new_entries(values: Values) -> Text:
 
 @_phrase
 def _matching_logs(values: Values) -> Text:
-    me, first = values.name("me"), _first_new(values)
-    if first == 1:
-        return say("The log of {me} was still empty", me=me)
-    return say(
-        "The logs of {me} and {leader} already matched up to entry {first}",
-        me=me,
-        leader=values.name("leader"),
-        first=first - 1,
-    )
+    if last := _first_new(values) - 1:
+        return values.say(
+            "The logs of {me} and {leader} already matched up to entry {last}", last=last
+        )
+    return values.say("The log of {me} was still empty")
 
 
 def _first_new(values: Values) -> int:
@@ -138,12 +126,7 @@ def _stored_by(values: Values) -> Text:
     holders = values["holders"]
     if not holders:
         return "no server stores it"
-    names = values.naming.mentions(holders)
-    return (
-        say("only {names} stores it", names=names)
-        if len(holders) == 1
-        else say("{names} store it", names=names)
-    )
+    return values.say("only {holders} stores it" if len(holders) == 1 else "{holders} store it")
 
 
 @_phrase
@@ -156,11 +139,8 @@ def _deleted_change(values: Values) -> Text:
     """Return a sentence about the members if the deleted entries contained a change of the members."""
     if not values.get("members"):
         return ""
-    return say(
-        "The deleted entries contained a change of the members. So {me} now uses these members: "
-        "{members}",
-        me=values.name("me"),
-        members=members_phrase(values["members"]),
+    return values.say(
+        "The deleted entries contained a change of the members. So {me} now uses these members: {members}"
     )
 
 
@@ -234,34 +214,22 @@ def _answered(values: Values) -> Text:
 
 @_phrase
 def _known_leader(values: Values) -> Text:
-    if not values["leader"]:
-        return say("{me} did not know which server was the <leader>", me=values.name("me"))
-    return say(
-        "In its response, {me} named {leader} as the <leader>",
-        me=values.name("me"),
-        leader=values.name("leader"),
-    )
+    if values["leader"]:
+        return values.say("In its response, {me} named {leader} as the <leader>")
+    return values.say("{me} did not know which server was the <leader>")
 
 
 @_phrase
 def _effect_of_repetition(values: Values) -> Text:
-    if session_limit(values["command"]):
-        return say(
-            "If several of these requests arrive, the <servers> open several sessions, but {me} uses "
-            "only one",
-            me=values.name("me"),
-        )
-    return say(
-        "The request has the same serial number as before, so the <servers> execute its command only "
-        "once"
+    return values.say(
+        "If several of these requests arrive, the <servers> open several sessions, but {me} uses only one"
+        if session_limit(values["command"])
+        else "The request has the same serial number as before, so the <servers> execute its command only once"
     )
 
 
 @_phrase
 def _disk_content(values: Values) -> Text:
     last = values["last_index"]
-    return say(
-        "<term> {term} and {entries}",
-        term=values["term"],
-        entries=entries_text(1, last) if last else "an empty log",
-    )
+    entries = entries_text(1, last) if last else "an empty log"
+    return values.say("<term> {term} and {entries}", entries=entries)

@@ -1,7 +1,5 @@
 """Find the words for a reason, and fill them with the values of an event."""
 
-from functools import partial
-
 import attrs
 
 from raftviz.core.reason_words import (
@@ -65,10 +63,9 @@ def reason_title(because: Explanation) -> Phrase:
 
 def say_about(because: Explanation, template: str, most: int | None = None) -> Phrase:
     """Fill at ``most`` this number of sentences of a template with the values of an event."""
-    return filled(template, partial(_field, because), because.reason.id, most)
+    values = Values(because.values, because.naming)
 
+    def field(key: str) -> object:
+        return FIELDS[key](values) if key in FIELDS and key not in values else values.field(key)
 
-def _field(because: Explanation, key: str) -> object:
-    if key in FIELDS and key not in because.values:
-        return FIELDS[key](Values(because.values, because.naming))
-    return because.field(key)
+    return filled(template, field, because.reason.id, most)
