@@ -1,6 +1,7 @@
 """Describe events, messages and log entries in plain English."""
 
 from collections.abc import Set
+from functools import partial
 
 from raftviz.core.explain.wordings.action_text import act_sentence, event_words
 from raftviz.core.reason_words.table import words_for
@@ -140,53 +141,38 @@ def entry_content(entry: Entry, naming: Naming) -> str:
 
 def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR0911 - one return for each type
     """Return what happened in an event, as a sentence."""
+
+    def about(who: Address, template: str, **values: object) -> Phrase:
+        return say(template, me=naming.mention(who), **values)
+
     event = record.event
     match event:
-        case Delivered(flight=flight, waits=waits):
-            target = naming.mention(flight.target)
-            if waits:
-                return say(
-                    "{flight} waits, because {target} is paused.",
-                    flight=capitalized(flight_words(flight, naming)),
-                    target=target,
-                )
-            return say(
-                "{target} received {received}.",
-                target=target,
-                received=about_message(_received_words(flight, naming), flight.id),
-            )
+        case Delivered(flight=flight, waits=True):
+            words = capitalized(flight_words(flight, naming))
+            return about(flight.target, "{flight} waits, because {me} is paused.", flight=words)
+        case Delivered(flight=flight):
+            received = about_message(_received_words(flight, naming), flight.id)
+            return about(flight.target, "{me} received {received}.", received=received)
         case Lost(flight=flight, why=why):
-            return say(
-                "{flight} {lost}.",
-                flight=capitalized(flight_words(flight, naming)),
-                lost=lost_words(flight, why, naming),
-            )
+            words = capitalized(flight_words(flight, naming))
+            return say("{flight} {lost}.", flight=words, lost=lost_words(flight, why, naming))
         case TimedOut(server=server):
-            return say(
-                "{server}'s {timer} expired.",
-                server=naming.mention(server),
-                timer=timer_words(record.before),
-            )
+            return about(server, "{me}'s {timer} expired.", timer=timer_words(record.before))
         case Wrote(server=server, failed=failed):
             did = "failed to write" if failed else "finished a write"
-            return say("{server} {did} to its disk.", server=naming.mention(server), did=did)
+            return about(server, "{me} {did} to its disk.", did=did)
         case Applied(server=server):
-            return say(
-                "The state machine of {server} was ready for <committed> entries.",
-                server=naming.mention(server),
-            )
+            return about(server, "The state machine of {me} was ready for <committed> entries.")
         case Woke(address=address) if address > 0:
-            return say(
-                "The time in which {address} collects commands for one AppendEntries request has ended.",
-                address=naming.mention(address),
+            return about(
+                address,
+                "The time in which {me} collects commands for one AppendEntries request has ended.",
             )
         case Woke(address=client):
-            return _client_timer_words(client, record.before, naming)
+            return about(client, _client_timer_template(record.before))
         case Noted(address=address, text=text):
-            return say(
-                "{address}: {text}.",
-                address=naming.mention(address),
-                text=text or "the recording contains a new state",
+            return about(
+                address, "{me}: {text}.", text=text or "the recording contains a new state"
             )
         case Acted():
             return act_sentence(event, record.part, naming=naming)
@@ -202,31 +188,19 @@ def event_clause(record: Record, naming: Naming) -> Phrase:
 
 def _received_words(flight: Flight, naming: Naming) -> Text:
     """Return a message and its sender. For a pre-vote, also say what the message means."""
-    source, target = naming.mention(flight.source), naming.mention(flight.target)
+    tell = partial(say, source=naming.mention(flight.source), target=naming.mention(flight.target))
     match flight.message:
         case messages.PreVoteRequest(term=term) if "term" not in flight.unknown:
-            return say(
-                "a pre-<vote> request: {source} asks whether {target} would vote for {source}[ in <term> "
-                "{term}]",
-                source=source,
-                target=target,
+            return tell(
+                "a pre-<vote> request: {source} asks whether {target} would vote for {source}[ in <term> {term}]",
                 term=term,
             )
         case messages.PreVoteResponse(vote_granted=granted) if "vote_granted" not in flight.unknown:
             would = "would" if granted else "would not"
-            return say(
-                "a pre-<vote> response: {source} {would} vote for {target}",
-                source=source,
-                would=would,
-                target=target,
-            )
+            return tell("a pre-<vote> response: {source} {would} vote for {target}", would=would)
     if _is_own_booking(flight, naming):
         return message_words(flight.message)
-    return say(
-        "{message} from {source}",
-        message=message_words(flight.message, flight.unknown),
-        source=source,
-    )
+    return tell("{message} from {source}", message=message_words(flight.message, flight.unknown))
 
 
 def timer_words(before: object) -> Text:
@@ -240,13 +214,12 @@ def timer_words(before: object) -> Text:
     )
 
 
-def _client_timer_words(client: Address, before: object, naming: Naming) -> Phrase:
+def _client_timer_template(before: object) -> str:
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
-        # A recording does not say which timer expired.
-        return say("The <timer> of {client} expired.", client=naming.mention(client))
+        return "The <timer> of {me} expired."  # A recording does not say which timer expired.
     if before.wake_us <= before.next_us:
-        return say("{client}'s retry <timer> expired.", client=naming.mention(client))
-    return say("{client}'s <timer> for the next command expired.", client=naming.mention(client))
+        return "{me}'s retry <timer> expired."
+    return "{me}'s <timer> for the next command expired."
 
 
 def flight_title(flight: Flight, naming: Naming) -> Text:
