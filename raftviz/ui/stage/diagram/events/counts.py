@@ -1,15 +1,66 @@
 """Say what a server has counted, such as “3 votes” or “2 copies, needs 3”."""
 
+from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.moment_counts import counts_at, hides_rules
+from raftviz.core.sim.moment_counts import counts_at, event_counts, hides_rules
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.raft.extensions.reasons import ANSWER_READS, START_AFTER_PRE_VOTES
 from raftviz.raft.messages import PreVoteRequest, RequestVoteRequest, entries_of, round_of, term_of
+from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.tiles import entry_label
+
+_COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
+
+
+def is_result(change: Change) -> bool:
+    """Return whether a change follows from counted responses."""
+    reasons = HOLD_COMMIT, START_AFTER_PRE_VOTES, ANSWER_READS
+    return change.kind in (Kind.WIN, Kind.COMMIT) or change.record.has(*reasons)
+
+
+def result_labels(
+    change: Change, words: str, scope: DiagramScope, *, is_usual: bool
+) -> tuple[str, str]:
+    """Add its count to the ``words`` for a result. Return the label, and the one for a tight diagram.
+
+    The words are not usual if the recorded reason has a label of its own.
+    """
+    kind, reason = change.kind, change.because and change.because.reason
+    counts = event_counts(moment_after(scope.end, change.number + 1), change.record)
+    if reason is HOLD_COMMIT:
+        held = counts.get(Counted.COPIES)
+        copies = count_words(held, scope)
+        if copies and held and not held.is_changed and scope.end.secrecy.shows_terms:
+            words = words_for(HOLD_COMMIT).cases["counted"].format(copies=copies)
+        return words, words
+    what = Counted.READ if reason is ANSWER_READS else _COUNTED.get(kind)
+    count = counts.get(what) if what else None
+    if is_usual and kind is Kind.COMMIT:
+        words = _commit_words(change, scope)
+    number = count_words(count, scope, is_short=kind in _COUNTED)
+    short = "wins" if is_usual and kind is Kind.WIN and number else words
+    return (
+        ": ".join(filter(None, (words, count_words(count, scope)))),
+        ": ".join(filter(None, (short, number))),
+    )
+
+
+def _commit_words(change: Change, scope: DiagramScope) -> str:
+    """Name the committed entry, unless it is evident."""
+    log, last = change.server.log, change.entries[-1:]
+    is_evident = change.value >= log.last_index and all(map(scope.follows, last))
+    is_named = last and (change.number == scope.focus or not is_evident)
+    if is_named and not scope.end.secrecy.hides_cards:
+        return f"commits {entry_label(last[0], log, scope.end)}"
+    return "commits"
 
 
 def shows_count(what: Counted, moment: Moment) -> bool:

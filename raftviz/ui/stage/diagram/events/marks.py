@@ -26,8 +26,6 @@ from raftviz.core.sim.fault_reasons import APPOINTED, DAMAGE
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
-from raftviz.core.sim.moment_counts import event_counts
-from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import AppendEntriesResponse, carries_data
@@ -38,13 +36,13 @@ from raftviz.ui.stage.diagram.events.contrast import (
     decision_labels,
     is_refused_action,
 )
-from raftviz.ui.stage.diagram.events.counts import count_words
+from raftviz.ui.stage.diagram.events.counts import is_result, result_labels
 from raftviz.ui.stage.diagram.events.faults import network_mark
 from raftviz.ui.stage.diagram.events.harms import with_harm
 from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.model import DOT, EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.events.tiles import changed_tiles, entry_label
+from raftviz.ui.stage.diagram.events.tiles import changed_tiles
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 from raftviz.ui.stage.model.messages import shown_term
 
@@ -71,8 +69,6 @@ _HINTS = {
     Kind.DELETION: LABELS[Kind.DELETION],
     **dict.fromkeys(ELECTIONS, LABELS[Kind.PRE_ELECTION]),
 }
-
-_COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
 
 class MarkMaker:
@@ -101,9 +97,9 @@ class MarkMaker:
             *self.clients.requests(number, has_tile=record.has(why.LEADER_APPENDS, why.GATHER)),
         )
         kind = min((change.kind for change in changes), default=Kind.DETAIL)
-        is_result = bool(tickets) or any(map(_is_result, changes))
+        has_result = bool(tickets) or any(map(is_result, changes))
         mark = with_harm(
-            EventMark(number, after.id, kind, signs or (DOT,), notes, is_result), scope
+            EventMark(number, after.id, kind, signs or (DOT,), notes, has_result), scope
         )
         is_needed = kind is Kind.STOP_ASKING or number in (scope.focus, scope.awaited)
         return mark if signs or mark.notes or is_needed else None
@@ -114,10 +110,10 @@ class MarkMaker:
         """Yield what the signs of an event do not say: its results with their counts, and its reasons."""
         scope, record = self._scope, self._end.branch[number]
         assert isinstance(record.after, Host)
-        is_result = any(map(_is_result, changes))
-        counts = event_counts(moment_after(self._end, number + 1), record) if is_result else {}
+        has_result = any(map(is_result, changes))
         worded = (it for it in changes if it.kind in _WITH_WORDS or _own_label(it))
-        labels = {it.kind: self._label(it, counts) for it in worded}
+        both = {it.kind: self._labels(it) for it in worded}
+        labels = {kind: label for kind, (label, _) in both.items()}
         answers = dict(self._answers(changes, response))
         if Kind.DECISION in self._shown and _is_too_old_for_reads(record):
             labels[Kind.DECISION] = IGNORED_LABEL
@@ -127,20 +123,16 @@ class MarkMaker:
             choice = decision_labels(scope, labels | answers, self._shown)
             texts = [(_joined([*choice, labels.get(Kind.KNOWN_COMMIT, "")]), "")]
         else:
-            short = labels | {
-                it.kind: self._label(it, counts, is_short=True)
-                for it in changes
-                if it.kind in _COUNTED
-            }
+            short = labels | {kind: it[1] for kind, it in both.items() if it[0] != it[1]}
             # In one note, the reason for a “no” would read like the reason for stepping down.
             texts = [
                 (_joined(labels.values()), _joined(short.values())),
                 (_joined(answers.values()), ""),
             ]
-        term = self._term(record.after) * is_result
+        term = self._term(record.after) * has_result
         if notes := [LaneNote("words", text, term, short=brief) for text, brief in texts if text]:
             yield from notes
-        elif not (is_result or record.has(extensions.TAKE_OVER)):
+        elif not (has_result or record.has(extensions.TAKE_OVER)):
             yield from (LaneNote("hint", hint) for hint in map(self._hint, changes) if hint)
         if number == scope.focus and scope.values:
             yield LaneNote("values", scope.values)
@@ -237,38 +229,14 @@ class MarkMaker:
             signs = [*(signs or [DOT]), LaneSign("term", f"t{term}", term)]
         return signs
 
-    def _label(
-        self, change: Change, counts: dict[Counted, QuorumCount], *, is_short: bool = False
-    ) -> str:
-        kind, reason = change.kind, change.because and change.because.reason
-        what = Counted.READ if reason is extensions.ANSWER_READS else _COUNTED.get(kind)
-        count = count_words(counts.get(what) if what else None, self._scope, is_short=is_short)
-        if reason is why.HOLD_COMMIT:
-            copies = count_words(counts.get(Counted.COPIES), self._scope)
-            is_old = (held := counts.get(Counted.COPIES)) and not held.is_changed
-            if copies and is_old and self._end.secrecy.shows_terms:
-                return words_for(why.HOLD_COMMIT).cases["counted"].format(copies=copies)
-            return _own_label(change) or ""
+    def _labels(self, change: Change) -> tuple[str, str]:
+        """Return the words for a change, and those for a tight diagram."""
         own = _own_label(change) if Kind.DECISION in self._shown else None
-        if own is not None:
-            words = change_label(own, change, self._end)
-        elif kind is Kind.ELECTION:
-            words = ""
-        elif kind is Kind.COMMIT:
-            log, last = change.server.log, change.entries[-1:]
-            is_evident = change.value >= log.last_index and all(map(self._scope.follows, last))
-            words = "commits"
-            if (
-                last
-                and (change.number == self._scope.focus or not is_evident)
-                and not self._end.secrecy.hides_cards
-            ):
-                words += f" {entry_label(last[0], log, self._end)}"
-        elif kind is Kind.WIN and count and is_short:
-            words = "wins"
-        else:
-            words = change_label(self._template(change), change, self._end)
-        return ": ".join(filter(None, (words, count)))
+        usual = "" if change.kind is Kind.ELECTION else self._template(change)
+        words = change_label(usual if own is None else own, change, self._end)
+        if is_result(change):
+            return result_labels(change, words, self._scope, is_usual=own is None)
+        return words, words
 
     def _template(self, change: Change) -> str:
         kind, record = change.kind, change.record
@@ -340,11 +308,6 @@ def _in_order(record: Record, number: int) -> list[Change]:
         else change
         for change in changes
     ]
-
-
-def _is_result(change: Change) -> bool:
-    reasons = why.HOLD_COMMIT, extensions.START_AFTER_PRE_VOTES, extensions.ANSWER_READS
-    return change.kind in (Kind.WIN, Kind.COMMIT) or change.record.has(*reasons)
 
 
 def _is_too_old_for_reads(record: Record) -> bool:
