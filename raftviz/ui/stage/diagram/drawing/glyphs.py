@@ -6,7 +6,7 @@ from itertools import groupby, pairwise
 from typing import TypeVar
 
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
@@ -25,6 +25,7 @@ from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.model import NETWORK
+from raftviz.ui.stage.diagram.layout.counted_lines import Route
 from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
 from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
@@ -38,6 +39,15 @@ _TOOTH = 5
 """The distance in pixels between the corners of a tear."""
 
 _State = TypeVar("_State")
+
+
+def counted_arrow(path: Route, color: str, font: float) -> Drawing:
+    """Draw the thick arrow of a response that a result has counted."""
+    (x, y), (dx, dy) = path[-1], LineSegment(*path[-2], *path[-1]).direction
+    neck = x - 0.5 * font * dx, y - 0.5 * font * dy
+    yield Figure(polylines((*path[:-1], neck)), round_stroke(color, 0.22 * font))
+    corners = (0, 0), (-dx - 0.45 * dy, -dy + 0.45 * dx), (-dx + 0.45 * dy, -dy - 0.45 * dx)
+    yield Figure(polygon(corners, 0.7 * font, (x, y)), fill=color)
 
 
 def sheet_drawing(
@@ -146,10 +156,14 @@ class _LaneDrawing(PanelDrawing):
             x, top = fault.box.at(0.5, 0)[0], self._area.y
             yield Figure(segment((x, top), (x, top + self._area.h)), Stroke(theme.muted, 1, (3, 3)))
         chosen = selected.arrow.flight if isinstance(selected, PlacedArrow) else None
+        # A response is thick only once its result is shown, so that it does not tell the future.
+        counted = {arrival for placed in marks for arrival in placed.mark.counted}
         for placed in sorted(arrows, key=lambda it: (it.arrow.flight is chosen, not it.is_pale)):
-            yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
+            if placed.arrow.flight is chosen or placed.arrow.arrival not in counted:
+                yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
         for mark in (*shown_starts(self._places, self.now), *marks):
             yield from self._mark(mark)
+        yield from self._counted(marks, [it for it in arrows if it.arrow.flight is not chosen])
         for placed in arrows:
             for token, box in placed.notes:
                 yield from symbols.note_drawing(token, box, theme, self._sizes)
@@ -157,6 +171,16 @@ class _LaneDrawing(PanelDrawing):
                 yield symbols.cross(placed.path[-1], theme, self._font)
         if isinstance(selected, PlacedMark) and selected in marks:
             yield symbols.halo(selected.box, theme.accent, theme)
+
+    def _counted(self, marks: list[PlacedMark], arrows: list[PlacedArrow]) -> Drawing:
+        """Draw the responses that the shown results have counted."""
+        paths = {placed.arrow.arrival: placed.path for placed in arrows}
+        links = {(link.result, link.arrival): link.path for link in self._places.links}
+        for mark in (placed.mark for placed in marks):
+            for arrival in mark.counted:
+                color = line_color(max((it.term for it in mark.notes), default=0), self._theme)
+                for path in filter(None, (paths.pop(arrival, ()), links.get((mark.spot, arrival)))):
+                    yield from counted_arrow(path, color, self._font)
 
     def _gap(self, placed: PlacedMark) -> Drawing:
         """Draw a band with torn edges. A lane whose term changes in the gap has its new term there."""

@@ -1,4 +1,8 @@
-"""Say what a server has counted, such as “3 votes” or “2 copies, needs 3”."""
+"""Find what a server has counted, and say it, such as “S1, S3, S4” or “2 copies, needs 3”."""
+
+from collections.abc import Iterator
+
+import attrs
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -8,14 +12,19 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at, event_counts, hides_rules
-from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount, known_responses
 from raftviz.raft.extensions.reasons import ANSWER_READS, START_AFTER_PRE_VOTES
 from raftviz.raft.messages import PreVoteRequest, RequestVoteRequest, entries_of, round_of, term_of
 from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
+from raftviz.ui.stage.diagram.events.messages import ended_flight
+from raftviz.ui.stage.diagram.events.model import EventMark, Spot
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import entry_label
+
+_LONGEST_NAMES = 32
+"""If the names of the counted servers need more characters, a result says their number."""
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
@@ -43,24 +52,35 @@ def result_labels(
         return words, words
     what = Counted.READ if reason is ANSWER_READS else _COUNTED.get(kind)
     count = counts.get(what) if what else None
-    if is_usual and kind is Kind.COMMIT:
-        words = _commit_words(change, scope)
-    number = count_words(count, scope, is_short=kind in _COUNTED)
+    number, earlier = count_words(count, scope, is_short=kind in _COUNTED), ""
     short = "wins" if is_usual and kind is Kind.WIN and number else words
+    if is_usual and kind is Kind.COMMIT:
+        words, short = _commit_words(change, scope)
+        earlier = number and _earlier_words(change, scope)
     return (
-        ": ".join(filter(None, (words, count_words(count, scope)))),
+        ": ".join(filter(None, (words, _counted_names(count, scope)))) + earlier,
         ": ".join(filter(None, (short, number))),
     )
 
 
-def _commit_words(change: Change, scope: DiagramScope) -> str:
-    """Name the committed entry, unless it is evident."""
+def _commit_words(change: Change, scope: DiagramScope) -> tuple[str, str]:
+    """Name the committed entry. The words for a tight diagram omit it if it is evident."""
     log, last = change.server.log, change.entries[-1:]
-    is_evident = change.value >= log.last_index and all(map(scope.follows, last))
-    is_named = last and (change.number == scope.focus or not is_evident)
-    if is_named and not scope.end.secrecy.hides_cards:
-        return f"commits {entry_label(last[0], log, scope.end)}"
-    return "commits"
+    if not last or scope.end.secrecy.hides_cards:
+        return "commits", "commits"
+    words = f"commits {entry_label(last[0], log, scope.end)}"
+    is_evident = change.value >= log.last_index and scope.follows(last[0])
+    return words, "commits" if is_evident and not _earlier_words(change, scope) else words
+
+
+def _earlier_words(commit: Change, scope: DiagramScope) -> str:
+    """Name the entries of earlier terms that are committed with the counted one. They have no count."""
+    earlier = [entry for entry in commit.entries if entry.term != commit.term]
+    if not 0 < len(earlier) < len(commit.entries):
+        return ""
+    if earlier[1:]:
+        return f" (#{earlier[0].index}–{earlier[-1].index} with it)"
+    return f" ({entry_label(earlier[0], commit.server.log, scope.end)} with it)"
 
 
 def shows_count(what: Counted, moment: Moment) -> bool:
@@ -84,6 +104,54 @@ def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: boo
         words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
     unseen = [*filter(scope.excludes, count.agreed)]
     return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
+
+
+def _counted_names(count: QuorumCount | None, scope: DiagramScope) -> str:
+    """Return the servers that a result has counted, or their number if the names are too long."""
+    number = count_words(count, scope)
+    if count is None or not number:
+        return number
+    *old, names = (", ".join(map(scope.end.naming.name, it.agreed)) for it in count.groups)
+    if not all((*old, names)) or len("".join((*old, names))) > _LONGEST_NAMES:
+        return number
+    if old:
+        names = f"old {old[0]} + new {names}"
+    elif len(count.voters) != len(scope.end.servers):
+        names += f" of {counted(len(count.voters), 'member')}"
+    has_verb = count.what in (Counted.VOTES, Counted.COPIES)
+    return names if has_verb else f"{count.what.value}s: {names}"
+
+
+def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
+    """Return a mark with the responses that its result has counted. Events before ``since`` are not read."""
+    if not mark.is_result:
+        return mark
+    record = scope.end.branch[mark.number]
+    counts = event_counts(moment_after(scope.end, mark.number + 1), record)
+    arrivals = {
+        arrival
+        for what, count in counts.items()
+        if shows_count(what, scope.end) and not (what is Counted.COPIES and record.has(HOLD_COMMIT))
+        for arrival in _arrivals(scope, mark, count, since)
+    }
+    return attrs.evolve(mark, counted=tuple(sorted(arrivals)))
+
+
+def _arrivals(
+    scope: DiagramScope, mark: EventMark, count: QuorumCount, since: int
+) -> Iterator[Spot]:
+    """Yield each other server of a count, with the event in which its response added it to this count."""
+    wanted = {*count.agreed} - {mark.lane}
+    for number in range(mark.number, since - 1, -1):
+        record = scope.end.branch[number]
+        if not wanted:
+            return
+        if record.part == mark.lane and isinstance(record.before, Host):
+            known, _ = known_responses(record.before.server, count.what, count.number)
+            if (flight := ended_flight(record)) and flight.source in wanted.difference(known):
+                yield number, flight.source
+            wanted.intersection_update(known)
+    yield from ((-1, server) for server in wanted)
 
 
 def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, int] | None:

@@ -34,6 +34,7 @@ from raftviz.ui.stage.diagram.events.broadcasts import (
     with_joined_follow_ups,
     without_implied_terms,
 )
+from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.elections import with_joined_elections
 from raftviz.ui.stage.diagram.events.marks import REFUSALS, MarkMaker
 from raftviz.ui.stage.diagram.events.messages import (
@@ -91,7 +92,10 @@ class DiagramDraft:
         scope = self.scope
         self.since = next(iter(self._numbers), min(scope.first, scope.past))
         self._messages = MessageIndex(scope, self.since, self._numbers)
-        self._marks = {mark.spot: mark for mark in self._with_last_counts()} if self._lanes else {}
+        marks = self._with_last_counts() if self._lanes else ()
+        self._marks = {mark.spot: with_counted(scope, mark, self.since) for mark in marks}
+        self._counted = {number for mark in self._marks.values() for number, _ in mark.counted}
+        """The events in which a response has arrived that a result has counted."""
         self._events = defaultdict[int, list[int]](list)
         """For each lane, the numbers of its marks."""
         for number, lane in self._marks:
@@ -223,6 +227,8 @@ class DiagramDraft:
         if end is None:
             return isinstance(flight, HeldFlight) and not self.scope.entry
         record = self._branch[end]
+        if end in self._counted:
+            return True
         if (end, flight.target) in self._marks or record.has(COUNT_VOTE, COUNT_PRE_VOTE):
             return True
         if self.scope.entry:

@@ -83,6 +83,8 @@ class EventMark:
     """Whether it is only the background of an answer."""
     covered: range = range(0)
     """If the mark is a gap, the events for which it stands. Its ``number`` is the last of them."""
+    counted: tuple[Spot, ...] = ()
+    """For each other server that a result has counted, the ``arrival`` of its response. An unread event is -1."""
 
     @property
     def spot(self) -> Spot:
@@ -137,6 +139,11 @@ class MessageArrow:
     def start(self) -> Spot:
         """Where the arrow begins."""
         return self.origin, self.flight.source
+
+    @property
+    def arrival(self) -> Spot | None:
+        """The event in which the message has ended, and the lane of its sender."""
+        return None if self.end is None else (self.end, self.flight.source)
 
     @property
     def goal(self) -> Spot | None:

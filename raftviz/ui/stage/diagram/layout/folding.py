@@ -1,5 +1,6 @@
 """Give each broadcast its form, and divide a diagram into columns. A comb is one column."""
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Container, Iterator
 from itertools import pairwise
@@ -10,6 +11,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import carries_data
 from raftviz.ui.stage.diagram.events.model import (
+    NETWORK,
     TILE_FORMS,
     Diagram,
     EventMark,
@@ -31,6 +33,8 @@ class Station:
     incoming: MessageArrow | None = None
     outgoing: list[MessageArrow] = attrs.Factory(list)
     tokens: dict[MessageArrow, LaneNote] = attrs.Factory(dict)
+    counted: dict[int, MessageArrow | None] = attrs.Factory(dict)
+    """The counted responses whose heads are here, by their senders. One from before the diagram is None."""
 
     @property
     def is_plain(self) -> bool:
@@ -113,24 +117,53 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
     evident = tiled | {arrow.start for arrow in diagram.arrows if is_tight and arrow.goal in tiled}
     stations = {spot: Station(spot, marks.get(spot)) for spot in diagram.spots}
     answers = {arrow.goal for arrow in diagram.arrows if not arrow.is_response}
+    heads = _counted_heads(diagram)
     for arrow in diagram.arrows:
         start, goal = stations.get(arrow.start), stations.get(arrow.goal) if arrow.goal else None
         is_open = (arrow.end or 0) <= opened.get(arrow.broadcast, -1)
-        if not is_open and _is_implied(arrow, diagram, answers, goal):
+        if head := heads.get(arrow):
+            stations[head].counted[arrow.flight.source] = arrow
+        elif not is_open and _is_implied(arrow, diagram, answers, goal):
             continue
-        if goal:
+        if goal and head in (None, goal.spot):
             goal.incoming = arrow
         if start:
             start.outgoing.append(arrow)
         if start is None or arrow.note or _needs_token(arrow, evident, diagram):
             _add_token(arrow, start or goal, diagram.since)
+    for mark in diagram.marks:
+        for number, lane in mark.counted:
+            if number < diagram.since and lane in diagram.starts:
+                stations[mark.spot].counted.setdefault(lane, None)
     return (it for it in stations.values() if it.mark or it.incoming or it.outgoing)
+
+
+def _counted_heads(diagram: Diagram) -> dict[MessageArrow, Spot]:
+    """Return where each counted response has its head.
+
+    The head is at the result, unless this would move it past a fault or another event of its receiver.
+    """
+    scope, heads = diagram.scope, {}
+    results = {arrival: mark for mark in reversed(diagram.marks) for arrival in mark.counted}
+    busy = sorted({*(it.spot for it in diagram.marks), *(it.start for it in diagram.arrows)})
+    for arrow in diagram.arrows:
+        if arrow.arrival and arrow.goal and (result := results.get(arrow.arrival)):
+            first, last = arrow.goal[0], result.number
+            passed = busy[bisect_left(busy, (first, 0)) : bisect_left(busy, (last, 0))]
+            stays = (
+                arrow.origin < diagram.since
+                or any(lane in (NETWORK, result.lane) for _, lane in passed)
+                or scope.section_of(first) != scope.section_of(last)
+                or first < (scope.fork or 0) <= last
+            )
+            heads[arrow] = arrow.goal if stays else result.spot
+    return heads
 
 
 def _is_implied(
     arrow: MessageArrow, diagram: Diagram, answers: set[Spot | None], goal: Station | None
 ) -> bool:
-    """Return whether a response says no more than the sign at which it begins."""
+    """Return whether a response that no result has counted says no more than the sign at which it begins."""
     if not arrow.is_response or arrow.fate != "arrived" or arrow.note or goal is None:
         return False
     if (

@@ -9,7 +9,8 @@ import attrs
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow
+from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow, Spot
+from raftviz.ui.stage.diagram.layout.counted_lines import Route, continuation, covers
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
     CROSS_WIDTH,
@@ -53,6 +54,15 @@ class PlacedArrow:
         return self.notes[0][1] if self.notes else LineSegment(*self.path[0], *self.path[-1]).box
 
 
+@attrs.frozen
+class CountLink:
+    """A line into a ``result``, for a counted response that has arrived earlier. It leads on from this arrival."""
+
+    result: Spot
+    arrival: Spot
+    path: Route
+
+
 PlacedItem = PlacedMark | PlacedArrow
 
 
@@ -89,7 +99,19 @@ class Placement:
             for placed in events
             for arrow in (placed.station.incoming, *placed.station.outgoing)
         }
-        self._paths = {arrow: self._path(arrow) for arrow in self.diagram.arrows if arrow in drawn}
+        self._counted = {
+            arrow: placed.routes[lane]
+            for placed in events
+            for lane, arrow in placed.station.counted.items()
+            if arrow
+        }
+        self._paths = {
+            arrow: self._counted.get(arrow) or self._path(arrow)
+            for arrow in self.diagram.arrows
+            if arrow in drawn
+        }
+        self.links = [*self._links(events)]
+        self._routes = [route for placed in events for route in placed.routes.values()]
         self._lines = [
             (arrow, line)
             for arrow, path in self._paths.items()
@@ -116,19 +138,32 @@ class Placement:
             for arrow, path in self._paths.items()
         ]
 
+    def _links(self, events: list[PlacedStation]) -> Iterator[CountLink]:
+        routes = {arrow.arrival: route for arrow, route in self._counted.items()}
+        for placed in events:
+            spot, mark = placed.station.spot, placed.station.mark
+            for number, lane in mark.counted if mark else ():
+                route, own = routes.get((number, lane)), placed.routes.get(lane)
+                path = continuation(route, placed.signs[0], self.sizes.font) if route else own
+                if path and not (route and route is own):
+                    yield CountLink(spot, (number, lane), path)
+
     def _is_branch(self, arrow: MessageArrow) -> bool:
-        return arrow.goal is not None and self._stations[arrow.goal].trunk is not None
+        goal = self._stations.get(arrow.goal) if arrow.goal else None
+        return goal is not None and goal.trunk is not None
 
     def _is_pale(self, arrow: MessageArrow) -> bool:
         """Return whether a message is lost, or is a response that comes after the result of its broadcast."""
         if arrow.goal is None or not arrow.is_response or arrow.fate == "lost":
             return arrow.fate == "lost"
+        if arrow in self._counted:
+            return False
         earlier = (
             it.goal
             for it in self._paths
             if it.broadcast == arrow.broadcast and it.goal and it.goal < arrow.goal
         )
-        marks = (self._stations[spot].station.mark for spot in earlier)
+        marks = (self._stations[spot].station.mark for spot in earlier if spot in self._stations)
         return self._stations[arrow.goal].station.mark is None and any(
             mark and mark.is_result for mark in marks
         )
@@ -183,7 +218,7 @@ class Placement:
     def _improve_tokens(self, placed: PlacedStation) -> None:
         """Move the tokens of single arrows onto their lines."""
         for arrow in placed.station.tokens:
-            if arrow.goal and not self._is_branch(arrow):
+            if arrow.goal and not self._is_branch(arrow) and arrow not in self._counted:
                 choices = self._along(self._paths[arrow], placed.notes[arrow])
                 self._choose(
                     placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
@@ -246,11 +281,13 @@ class Placement:
             for arrow, line in self._lines
             if line[0][0] < right and line[1][0] > left and arrow.broadcast != broadcast
         ]
+        routes = [route for route in self._routes if route[0][0] < right and route[-1][0] > left]
         rated = [
             (cost + 2 * min(2, sum(box.meets(*line) for line in lines)), box)
             for cost, box in choices
             if self.area.x <= box.x <= self.area.x + self.area.w - box.w
             and not any(map(box.touches, taken))
+            and not covers(box.grown(2, 0), routes)
         ]
         if rated and (own or min(rated)[0] < 2):
             placed.notes[key] = min(rated)[1]

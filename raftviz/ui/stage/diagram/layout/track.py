@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 
 import attrs
 
@@ -17,14 +18,21 @@ from raftviz.ui.stage.diagram.events.model import (
     Spot,
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.counted_lines import Route, covers, routes_into
 from raftviz.ui.stage.diagram.layout.folding import Column, Station
-from raftviz.ui.stage.diagram.layout.sizes import NOTE_HEIGHT, SIGN_HEIGHT, DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import (
+    LEAST_PITCH,
+    NOTE_HEIGHT,
+    ROOMY_PITCH,
+    SIGN_HEIGHT,
+    DiagramSizes,
+)
 
 # These lengths are multiples of the text size.
 _GAP, _STAGGER, _BRANCH, _BAND = 0.3, 0.15, 0.9, 2.3
 
 _SLANT = 0.17
-"""An arrow goes at least this far to the right for each pixel of its height."""
+"""An arrow goes at least this far to the right for each pixel of its height, unless its lanes have spread."""
 
 STUB_WIDTH, CROSS_WIDTH = 1.6, 0.7
 
@@ -39,6 +47,8 @@ class PlacedStation:
     """The keys are the indexes of the mark's notes, and the arrows."""
     trunk: float | None = None
     """For a branch of a comb, the position of the trunk."""
+    routes: dict[int, Route] = attrs.Factory(dict)
+    """The lines of the counted responses that end here, by their senders."""
 
     @property
     def box(self) -> Box:
@@ -96,11 +106,19 @@ class Track:
     ) -> None:
         self.diagram, self._ys, self._left, self._sizes = diagram, ys, left, sizes
         self._font, self._is_tight = sizes.font, is_tight
+        # Lanes that spread over a spare height must not make the diagram wider.
+        pitch = min((below - above for above, below in pairwise(ys.values())), default=1)
+        self._slant = _SLANT * min(
+            1, (LEAST_PITCH if is_tight else ROOMY_PITCH) * sizes.font / pitch
+        )
         self.placed: dict[Spot, PlacedStation] = {}
         self._lane_ends = defaultdict[int, float](lambda: left)
         self._notes: list[Box] = []
         self._trunks: list[Box] = []
         self._arrows: list[tuple[Point, Point]] = []
+        self._routes: list[Route] = []
+        self._taken: list[Box] = []
+        """The signs and notes that the line of a counted response must avoid."""
         self._last: list[PlacedStation] = []
         self.overhang = left
         """Where the last sign, note or stub ends."""
@@ -154,7 +172,9 @@ class Track:
             else origin.out
         )
         token = origin.notes.get(arrow) if origin and arrow.note else None
-        return max(start + _SLANT * height, token.x + token.w if token else 0) + _GAP * self._font
+        return (
+            max(start + self._slant * height, token.x + token.w if token else 0) + _GAP * self._font
+        )
 
     def attempt(self, column: Column, x: float) -> list[PlacedStation] | None:
         """Return a column at a position, or None if an earlier note is in the way."""
@@ -165,7 +185,24 @@ class Track:
             placed[-1].trunk = head.out
         if any(trunk.touches(note) for trunk in self._lines(placed) for note in self._notes):
             return None
+        if any(covers(it.box, self._routes) for it in placed) or not self._add_routes(head):
+            return None
         return placed if all(self._add_notes(placed, station) for station in placed) else None
+
+    def _add_routes(self, head: PlacedStation) -> bool:
+        """Lead the counted responses to a station. Return False if it must move on."""
+        origins = {}
+        for lane, arrow in head.station.counted.items():
+            is_drawn = arrow and arrow.origin >= self.diagram.since
+            origin = self.placed.get(
+                arrow.start if arrow and is_drawn else (self.diagram.since - 1, lane)
+            )
+            origins[lane] = origin.box if origin else Box(self.edge, self._ys[lane], 0, 0)
+        routes = routes_into(
+            head.signs[0], origins, self._taken, self._font, is_tight=self._is_tight
+        )
+        head.routes = routes or {}
+        return routes is not None
 
     def put(self, column: list[PlacedStation]) -> None:
         """Add a column that ``attempt`` has returned."""
@@ -180,6 +217,10 @@ class Track:
         for placed in column:
             station, right = placed.station, placed.box.at(1, 0)[0]
             self.placed[station.spot] = placed
+            self._routes += placed.routes.values()
+            self._taken += placed.notes.values()
+            if station.mark and station.mark.signs and station.spot[1] != NETWORK:
+                self._taken.append(placed.box)
             for lane in self._ys if station.spot[1] == NETWORK else [station.spot[1]]:
                 self._lane_ends[lane] = max(self._lane_ends[lane], right + _GAP * font)
             self._notes += (box.grown(2 * _GAP * font, 0) for box in placed.notes.values())
@@ -237,6 +278,9 @@ class Track:
                 for box in places
                 if not any(map(box.touches, own)) and (box.x >= self._left or not must_stay)
             ]
+            if routes := column[0].routes.values():
+                free = [box for box in free if not covers(box.grown(2, 0), routes)]
+                places = [places[-1]._replace(x=max(places[-1].x, placed.box.x + placed.box.h))]
             free = free or [_after(own, places[-1])]
             leftmost = min(box.x for box in free)
             earlier = [box for box in (*self._notes, *self._trunks) if box.x + box.w > leftmost]
@@ -248,7 +292,9 @@ class Track:
                 (
                     box
                     for box in clear
-                    if box.x >= self._left and not any(map(box.touches, earlier))
+                    if box.x >= self._left
+                    and not any(map(box.touches, earlier))
+                    and not covers(box.grown(2, 0), self._routes)
                 ),
                 None,
             )

@@ -1,0 +1,86 @@
+"""Route the responses that a result has counted, so that no sign and no note covers them.
+
+Such a line is straight if it can be. Otherwise, it first follows the *margin* of its sender's lane: the strip
+between the signs and their notes, which is always free.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import pairwise
+from math import copysign, cos, radians, sin
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Point
+from raftviz.ui.stage.diagram.layout.sizes import SIGN_HEIGHT
+
+Route = tuple[Point, ...]
+
+_MARGIN = SIGN_HEIGHT / 2 + 0.02
+"""The distance between a lane and its margin, in text sizes."""
+
+_LEAST_SLANT = 0.12
+"""A line goes at least this far to the right for each pixel of its height."""
+
+_STRAIGHTENING = 2.4
+"""A result moves this number of text sizes to the right if a line then needs no corner."""
+
+
+def covers(box: Box, routes: Iterable[Route]) -> bool:
+    """Return whether a box lies on one of the routes."""
+    return any(
+        box.meets(*line) for route in routes if route[-1][0] > box.x for line in pairwise(route)
+    )
+
+
+def tip_at(sign: Box, y: float, senders: Iterable[float]) -> Point:
+    """Return where the line from the lane at ``y`` meets a sign. Lines from nearer lanes end further to the left."""
+    x, middle = sign.x + sign.h / 2, sign.at(0, 0.5)[1]
+    farther = sum((other - y) * (y - middle) > 0 for other in senders)
+    angle, radius = radians(min(5 + 45 * farther, 80)), 0.49 * sign.h
+    return x - radius * sin(angle), middle + copysign(radius * cos(angle), y - middle)
+
+
+def route_to(
+    tip: Point, origin: Box, taken: Sequence[Box], font: float, *, is_tight: bool
+) -> Route | None:
+    """Return a free line from the signs at ``origin`` to a tip, or None if the tip must move to the right."""
+    right, y = origin.at(1, 0.5)
+    start, last = (right - 0.3 * font, y), tip[0] - _LEAST_SLANT * abs(tip[1] - y)
+    top, bottom = sorted((y, tip[1]))
+    near = [
+        box.grown(0.2 * font, 0)
+        for box in taken
+        if box.x + box.w > start[0] and top - box.h < box.y < bottom and not box.touches(origin)
+    ]
+
+    def is_free(one: Point, other: Point) -> bool:
+        return not any(box.meets(one, other) for box in near)
+
+    if is_free(start, tip):
+        return (start, tip) if start[0] <= last else None
+    if not is_tight and is_free(start, (tip[0] + _STRAIGHTENING * font, tip[1])):
+        return None
+    margin = y + copysign(_MARGIN * font, tip[1] - y)
+    corners = sorted(x for box in near if right <= (x := box.x + box.w) <= last)
+    corner = next((x for x in corners if is_free((x, margin), tip)), None)
+    return None if corner is None else (start, (right, margin), (corner, margin), tip)
+
+
+def continuation(route: Route, result: Box, font: float) -> Route:
+    """Return the line that leads on from a response to a later result, along the margin of the receiver's lane."""
+    (x, y), middle = route[-1], result.at(0, 0.5)[1]
+    margin = middle + copysign(_MARGIN * font, y - middle)
+    tip = result.x + result.h / 2, middle + copysign(0.4 * result.h, y - middle)
+    return (x, y), (x, margin), (max(x, tip[0] - 0.6 * font), margin), tip
+
+
+def routes_into(
+    sign: Box, origins: Mapping[int, Box], taken: Sequence[Box], font: float, *, is_tight: bool
+) -> dict[int, Route] | None:
+    """Return for each sender the line from its signs to this sign, or None if one has no room."""
+    ys, routes = {lane: box.at(0, 0.5)[1] for lane, box in origins.items()}, {}
+    for lane, origin in origins.items():
+        tip = tip_at(sign, ys[lane], ys.values())
+        if (route := route_to(tip, origin, taken, font, is_tight=is_tight)) is None:
+            return None
+        routes[lane] = route
+    return routes
