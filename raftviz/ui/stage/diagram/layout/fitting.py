@@ -1,4 +1,8 @@
-"""Find the most open form in which diagrams fit a width."""
+"""Find the most open form in which diagrams fit a width, and then use the spare room.
+
+The room goes first to the events, then to the logs at the ends, then to full labels and open broadcasts.
+Only what is left enlarges the text, and at last widens the gaps between the columns.
+"""
 
 from bisect import bisect_left
 from collections.abc import Callable, Container, Sequence
@@ -12,14 +16,17 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
 from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
-from raftviz.ui.stage.diagram.layout.frame import PanelFrame, SheetFrame, frame_of
+from raftviz.ui.stage.diagram.layout.frame import NARROW, PanelFrame, SheetFrame, frame_of
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
-from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import MOST_GROWTH, MOST_PITCH, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import Track
 
-_MOST_SPACING = 2.5
-"""Spare room widens the gaps between columns by at most this number of text sizes, so that arrows stay steep."""
+_SHARES = 3, 2.2, 1.6, 1.25, 0.95
+"""The multiples of an equal share of the spare width that a gap can get. Many gaps are wide already, because of their notes."""
+
+_FILLED = 0.94
+"""Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
 
 
 class _Form(IntEnum):
@@ -68,9 +75,9 @@ class _Fitter:
         """Return the diagrams in a form without spare room, or None if they are too wide."""
         is_tight = form is _Form.TIGHT
         columns = [columns_of(it, form.open_broadcasts(it), is_tight=is_tight) for it in diagrams]
-        return self._placed(diagrams, form, aligned(diagrams, columns), 0)
+        return self.placed(diagrams, form, aligned(diagrams, columns), 0)
 
-    def _placed(
+    def placed(
         self,
         diagrams: Sequence[Diagram],
         form: _Form,
@@ -90,14 +97,14 @@ class _Fitter:
         return next(filter(None, fits), tight)
 
     def spread(self, fit: _Fit) -> _Fit:
-        """Share the spare room among the gaps between the columns."""
+        """Share the spare room among the gaps between the columns. They get no wider than those of lanes."""
         share = (self.right - fit.right) / (sum(map(len, fit.sections)) + len(fit.sections) / 2)
-        # Many gaps are wide already, because of their notes. So more than an equal share can fit.
-        spacings = dict.fromkeys(
-            min(factor * share, _MOST_SPACING * self.sizes.font) for factor in (1.7, 1)
-        )
-        fits = (self._placed(fit.diagrams, fit.form, fit.sections, it) for it in spacings)
-        return next(filter(None, fits), fit)
+        if fit.right > _FILLED * self.right + self.sizes.font:
+            return fit
+        spacings = [min(factor * share, MOST_PITCH * self.sizes.font) for factor in _SHARES]
+        spaced = cache(partial(self.placed, fit.diagrams, fit.form, fit.sections))
+        widest = bisect_left(spacings, 1, key=lambda spacing: bool(spaced(spacing)))
+        return next(filter(None, map(spaced, spacings[widest:])), fit)
 
     def shortened(self, drafts: Sequence[DiagramDraft]) -> _Fit | None:
         """Return the tight diagrams with joined elections, from the earliest start with which they fit."""
@@ -193,6 +200,27 @@ def _answer_fit(
     return frames[-1], None, _Form.TIGHT
 
 
+def _enlarged(
+    fit: _Fit,
+    frame: SheetFrame,
+    framed: Callable[..., SheetFrame],
+    height: float,
+    sizes: DiagramSizes,
+) -> tuple[SheetFrame, _Fit, DiagramSizes]:
+    """Return the same diagrams in the same form and with the same logs, in the largest text that fits."""
+    width, spare = frame.panels[0].title.w, _Fitter(frame.panels, sizes).right - fit.right
+    growth = min(MOST_GROWTH, _FILLED * width / (width - spare), height / frame.roomy_height)
+    # Nearly all lengths are multiples of the text size, so the first size fits in most cases.
+    for font in range(int(min(growth * sizes.font, width / NARROW)), sizes.font, -2):
+        larger = attrs.evolve(sizes, font=font)
+        room = framed(larger, logs=frame.log_columns)
+        if room.roomy_height <= height and (
+            grown := _Fitter(room.panels, larger).placed(fit.diagrams, fit.form, fit.sections, 0)
+        ):
+            return room, grown, larger
+    return frame, fit, sizes
+
+
 def lay_out(
     drafts: Sequence[DiagramDraft],
     width: float,
@@ -202,20 +230,23 @@ def lay_out(
 ) -> DiagramSheet:
     """Return the sheet with the diagrams of one or two runs. A very narrow sheet has no panels.
 
+    Its text has at least the given ``sizes``.
     A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
     """
     diagrams = [draft.diagram() for draft in drafts]
-    with_ends = partial(frame_of, diagrams, width, height, sizes, only)
+    framed = partial(frame_of, diagrams, width, height, only=only)
+    with_ends = partial(framed, sizes)
     if isinstance(drafts[0], AnswerDraft):
         frame, fit, widest = _answer_fit(drafts[0], with_ends, sizes)
     else:
         frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes)
-    fitter = _Fitter(frame.panels, sizes)
     if only is not None and (fit is None or any(diagram.is_cut for diagram in fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes)
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
-    fit = fitter.spread(fitter.opened(fit, widest))
+    fit = _Fitter(frame.panels, sizes).opened(fit, widest)
+    frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
+    fit = _Fitter(frame.panels, sizes).spread(fit)
     panels = (
         DiagramPanel(room, Placement(drafts[side], fit.tracks[side], room.ys, room.area, sizes))
         for side, room in enumerate(frame.panels)

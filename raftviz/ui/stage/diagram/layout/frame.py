@@ -9,18 +9,22 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.lanes import lanes_in_order, log_columns, longest_text
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.layout.sizes import NOTE_HEIGHT, SIGN_HEIGHT, DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import (
+    LEAST_PITCH,
+    MOST_PITCH,
+    NOTE_HEIGHT,
+    ROOMY_PITCH,
+    SIGN_HEIGHT,
+    DiagramSizes,
+)
 
 # These lengths are multiples of the text size.
 FOLD_WIDTH, LINE_HEIGHT, TITLE_SCALE, FOOT_HEIGHT = 1.1, 1.45, 1.1, 1.2
 ROLE_WIDTH, _RULER_HEIGHT, _TITLE_PADDING = 6.0, 1.5, 0.45
 _NARROWEST_TILE, _WIDEST_TILE = 3.0, 5.5
 
-_LEAST_PITCH = SIGN_HEIGHT + NOTE_HEIGHT + 0.1
-"""Between two lanes, there is room for one row of notes."""
-
 _MARGIN = SIGN_HEIGHT / 2 + NOTE_HEIGHT + 0.1
-"""There is also a row of notes above the first lane, and below the last one."""
+"""There is a row of notes above the first lane, and below the last one."""
 
 NARROW = 36
 """Below this width, the events need the room of “time →” and of the lanes' ends."""
@@ -47,6 +51,8 @@ class SheetFrame:
     panels: tuple[PanelFrame, ...]
     log_columns: Sequence[int]
     height: float
+    roomy_height: float = 0
+    """The height at which each lane has its own rows of notes."""
 
 
 def frame_of(
@@ -57,15 +63,18 @@ def frame_of(
     only: int | None,
     *,
     ends: Literal["full", "short", "none"] = "full",
+    logs: Sequence[int] | None = None,
 ) -> SheetFrame:
     """Return the frame for diagrams. Their lanes share the height that the fixed parts leave.
 
     If the sheet shows ``only`` one of them, each has the whole height.
+    The ends show the indexes ``logs``, or else as many as suit the width.
     """
     font, lanes = sizes.font, lanes_in_order(diagrams)
     most_columns = max(3, int(width / font / _WIDTH_PER_TILE)) - 2 * (ends == "short")
     has_ends = ends != "none" and width >= NARROW * font
-    logs = log_columns(diagrams, most_columns) if has_ends else range(0)
+    if logs is None:
+        logs = log_columns(diagrams, most_columns) if has_ends else range(0)
     left, right = (
         _names_width(diagrams[0].scope, lanes, width, sizes),
         width - (_ends_width(diagrams, logs, sizes) if has_ends else 0.3 * font),
@@ -89,10 +98,10 @@ def frame_of(
         return SheetFrame(tuple(panels), logs, round(bottom + FOOT_HEIGHT * font, 3))
 
     gaps = max(0, len(lanes) - 1)
-    spare = (height - stacked(0).height - 0.01) / max(
-        1, gaps * (len(diagrams) if only is None else 1)
-    )
-    return stacked(min(max(spare, _LEAST_PITCH * font), sizes.most_pitch * font))
+    all_gaps, fixed = gaps * (len(diagrams) if only is None else 1), stacked(0).height
+    spare = (height - fixed - 0.01) / max(1, all_gaps)
+    frame = stacked(min(max(spare, LEAST_PITCH * font), MOST_PITCH * font))
+    return attrs.evolve(frame, roomy_height=fixed + all_gaps * ROOMY_PITCH * font)
 
 
 def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: DiagramSizes) -> float:

@@ -13,6 +13,15 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _PADDING = 0.6, 0.7
 
+LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
+"""At these distances, one row of notes fits between two lanes, or a row for each of them."""
+
+MOST_PITCH = 5 * SIGN_HEIGHT
+"""Lanes that are further apart do not look like one diagram."""
+
+MOST_GROWTH = 1.6
+"""Spare room enlarges symbols and text by at most this factor."""
+
 
 @attrs.frozen
 class DiagramSizes:
@@ -20,8 +29,6 @@ class DiagramSizes:
 
     typeface: Typeface
     font: int = FONT_PX
-    most_pitch: float = 5.5
-    """The largest distance between two lanes, in text sizes."""
 
     def words(self, text: str, *, bold: bool = True) -> Box:
         """Return the room for a line of text."""

@@ -25,9 +25,6 @@ from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX, DiagramSizes
 _COMPARED_EVENTS = 50
 """A copy of a run counts as the same run if this number of the latest events are equal."""
 
-_MOST_PITCH = 8
-"""The lanes may be further apart than in a story, so that they fill the stage."""
-
 
 class GrowingDiagram:
     """Makes the sheets for one size, and remembers the latest ones."""
@@ -73,9 +70,7 @@ class GrowingDiagram:
             has_combs=diagram.has_combs,
         )
         drafts, height = [DiagramDraft(scope)], self._size[1]
-        sheet = lay_out(
-            drafts, *self._size, DiagramSizes(self._typeface, self._font_px, _MOST_PITCH)
-        )
+        sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
         if sheet.is_cut and self._font_px > SLIDE_FONT_PX:  # A large screen has enlarged the text.
             whole = lay_out(drafts, *self._size, DiagramSizes(self._typeface, SLIDE_FONT_PX))
             sheet = sheet if whole.is_cut else whole
