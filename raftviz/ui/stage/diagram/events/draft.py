@@ -227,9 +227,8 @@ class DiagramDraft:
         if end is None:
             return isinstance(flight, HeldFlight) and not self.scope.entry
         record = self._branch[end]
-        if end in self._counted:
-            return True
-        if (end, flight.target) in self._marks or record.has(COUNT_VOTE, COUNT_PRE_VOTE):
+        has_result = end in self._counted or (end, flight.target) in self._marks
+        if has_result or record.has(COUNT_VOTE, COUNT_PRE_VOTE):
             return True
         if self.scope.entry:
             return False

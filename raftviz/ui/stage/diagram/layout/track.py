@@ -278,10 +278,11 @@ class Track:
                 for box in places
                 if not any(map(box.touches, own)) and (box.x >= self._left or not must_stay)
             ]
+            last = places[-1]
             if routes := column[0].routes.values():
                 free = [box for box in free if not covers(box.grown(2, 0), routes)]
-                places = [places[-1]._replace(x=max(places[-1].x, placed.box.x + placed.box.h))]
-            free = free or [_after(own, places[-1])]
+                last = last._replace(x=max(last.x, placed.box.x + placed.box.h))
+            free = free or [_after(own, last)]
             leftmost = min(box.x for box in free)
             earlier = [box for box in (*self._notes, *self._trunks) if box.x + box.w > leftmost]
             arrows = [
