@@ -127,7 +127,7 @@ def sign_drawing(
         yield from tile(box, look, theme, sizes.typeface)
     else:
         yield Figure(rounded(box.grown(1, -2), 0), fill=theme.surface)
-        yield sizes.typeface.in_box(sign.text, box, sizes.font, color, bold=sign.form == "term")
+        yield sizes.typeface.in_box(sign.text, box, sizes.font, color)
 
 
 def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Drawing:
@@ -172,7 +172,7 @@ def cross(at: Point, theme: Theme, font: float) -> Figure:
 def arrow_line(
     placed: PlacedArrow, color: str, theme: Theme, font: float, until: float | None
 ) -> Drawing:
-    """Draw an arrow, without the cross of a lost one. While it is on its way, it ends at the position ``until``."""
+    """Draw an arrow, without the cross of a lost one. While it is on its way, it ends in a ring, at ``until``."""
     fate, path = placed.arrow.fate, placed.path
     stroke = round_stroke(
         color, 0.115 * font * theme.stroke, *((2, 2.5) if fate == "unsent" else ())
@@ -187,4 +187,6 @@ def arrow_line(
         dx, dy = LineSegment(*path[-2], *path[-1]).direction
         corners = (0, 0), (-dx - 0.42 * dy, -dy + 0.42 * dx), (-dx + 0.42 * dy, -dy - 0.42 * dx)
         yield Figure(polygon(corners, 0.55 * font, path[-1]), fill=color)
+    elif fate == "flying" or until is not None:
+        yield Figure(circle(*path[-1], 0.28 * font), stroke, theme.surface)
     yield Figure(circle(*path[0], 0.22 * font), fill=theme.text)

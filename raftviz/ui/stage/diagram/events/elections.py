@@ -13,7 +13,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.system.plurals import counted
-from raftviz.ui.stage.diagram.events.lanes import lane_state
+from raftviz.ui.stage.diagram.events.lanes import lane_state, term_signs
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
 from raftviz.ui.stage.diagram.events.model import (
     DOT,
@@ -61,7 +61,7 @@ def with_joined_elections(
 def _summary(scope: DiagramScope, last: EventMark, own: list[_Attempt]) -> EventMark:
     state = lane_state(scope.end, last.lane, last.number + 1)
     term = state.term if state else 0
-    signs = (LaneSign("term", f"t{term}", term),) if term else ()
+    signs = term_signs(term)
     if not own:
         return EventMark(*last.spot, Kind.TERM, (DOT, *signs))
     noun = "failed election" if any(attempt.term for attempt in own) else "failed pre-vote"

@@ -12,7 +12,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.raft.server import Leader, role_name
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
-from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram
+from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram, LaneSign
 from raftviz.ui.stage.diagram.events.tiles import entry_label
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
 from raftviz.ui.stage.model.messages import shown_term
@@ -44,6 +44,11 @@ def lane_state(moment: Moment, lane: int, count: int) -> LaneState | None:
     if "role" in host.unknown or not secrecy.shows("roles"):
         return LaneState(term)
     return LaneState(term, role_name(host.server), leads=isinstance(host.server.role, Leader))
+
+
+def term_signs(term: int) -> tuple[LaneSign, ...]:
+    """Return the sign of a server's current term, unless it is 0. The short form “t5” belongs to entries."""
+    return (LaneSign("term", f"term {term}", term),) if term else ()
 
 
 def lanes_in_order(diagrams: Sequence[Diagram]) -> list[int]:
@@ -106,7 +111,12 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
         ranked = outlined[0], *outlined[::-1], *wanted, *range(last, 0, -1)[:most]
         return sorted([*dict.fromkeys(ranked)][: max(len(outlined[:_MOST_OUTLINED]), most)])
     first = max(1, min([last - most + 1, *wanted]))
-    return range(first, min(first + most, last + 1))
+    columns = range(first, min(first + most, last + 1))
+    # The last commit rests on the copies of its own entry, so this entry takes a spare column.
+    counted = min(last, max(host.server.commit_index for host in hosts))
+    if columns[1:] and counted > columns[-1] and columns[-1] not in wanted:
+        return [*columns[:-1], counted]
+    return columns
 
 
 def log_tiles(

@@ -126,7 +126,7 @@ class MessageIndex:
         """Return what a message says. It names its term if it asks for votes, or if this term is over."""
         words, message = self._scope.words_of(flight), flight.message
         if words.is_refusal_by_term and term:
-            return f"no, t{term}"
+            return f"no, term {term}"
         label, sender = words.label, self._branch[flight.cause].after
         if words.entries and isinstance(sender, Host):
             label = f"{COPY} {entry_label(words.entries[-1], sender.server.log, self._end)}"
@@ -138,7 +138,7 @@ class MessageIndex:
         receiver = None if arrival is None else self._branch[arrival].before
         is_stale = isinstance(receiver, Host) and receiver.server.current_term > term
         names_term = term and (is_stale or isinstance(message, raft.RequestVoteRequest))
-        return f"{label}{'' if label.endswith('?') else ','} t{term}" if names_term else label
+        return f"{label}{'' if label.endswith('?') else ','} term {term}" if names_term else label
 
     def unsent_responses(self, request: MessageArrow) -> Iterator[MessageArrow]:
         """Yield a stub for the response to a request if it has never left the receiver's disk."""

@@ -17,11 +17,12 @@ from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.counts import shows_count
 from raftviz.ui.stage.diagram.events.faults import network_mark
 from raftviz.ui.stage.diagram.events.harms import rivalry_at
-from raftviz.ui.stage.diagram.events.lanes import lane_state
+from raftviz.ui.stage.diagram.events.lanes import lane_state, term_signs
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneSign, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import shows_log, starting_tiles
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds, shown_servers
+from raftviz.ui.stage.model.messages import shown_term
 
 _AGREED = {Counted.PRE_VOTES: "would vote {}", Counted.READ: "confirmed {}"}
 
@@ -45,7 +46,9 @@ def starting_marks(
     torn = [flight for flight in promised.values() if flight.cause < since]
     agreements = [*_agreements(start, arrows)]
     for host in hosts:
+        # After a log, the current term would read as that of the last entry.
         signs = (
+            *term_signs(shown_term(host) if start.secrecy.shows_terms else 0),
             *starting_tiles(scope, host, folded),
             *_role_signs(scope, start, host),
             *(LaneSign("fact", text) for lane, text in agreements if lane == host.id),
@@ -65,8 +68,6 @@ def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[Lane
     if state.leads:
         harmed_at = rivalry_at(scope, host.id, host.server.current_term)
         yield LaneSign("symbol", term=state.term, kind=Kind.WIN, harmed_at=harmed_at)
-    if state.term:
-        yield LaneSign("term", f"t{state.term}", state.term)
     if (
         state.role
         and not state.leads
@@ -111,4 +112,4 @@ def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple
             yield voter, f"voted {name(vote)}"
             # Otherwise, the votes of two terms would look like two votes in one.
             if start.secrecy.shows_terms and term != start.state.hosts[voter].server.current_term:
-                yield voter, f"(in t{term})"
+                yield voter, f"(term {term})"

@@ -185,7 +185,7 @@ class Placement:
     def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
-        x = self.area.x  # An earlier message has left before the starting state of its sender.
+        x = self.edge  # An earlier message begins where the starting states end.
         if arrow.origin >= self.diagram.since:
             origin = self._stations[arrow.start]
             x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
@@ -211,7 +211,7 @@ class Placement:
         if goal.trunk is not None:
             bend = (x, tip[1] - 0.7 * toward), (x + 0.1 * font, tip[1] - 0.42 * toward)
             return (x, y), *bend, (x + 0.35 * font, tip[1] - 0.22 * toward), tip
-        if (arrow.note or x == self.area.x) and tip[0] - x > _LONG_ARROW * font:
+        if (arrow.note or x == self.edge) and tip[0] - x > _LONG_ARROW * font:
             return (x, y), (x + 0.6 * font, y + half), (tip[0] - 0.8 * font, y + half), tip
         return (x, y), tip
 

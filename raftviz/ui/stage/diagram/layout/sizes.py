@@ -53,7 +53,7 @@ class DiagramSizes:
             radius = half if sign.kind in WITH_SYMBOL else _DOT * self.font / 2
             return Box.around(0, 0, radius, radius)
         if sign.form in ("term", "gap", "fact"):
-            return self.words(sign.text, bold=sign.form == "term").grown(1, 0)
+            return self.words(sign.text, bold=False).grown(1, 0)
         return Box.around(0, 0, self.pill(sign.shown_text).w / 2 - 1, half)
 
     def row(self, signs: tuple[LaneSign, ...], left: float, y: float) -> list[Box]:
