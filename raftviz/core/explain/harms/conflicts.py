@@ -91,6 +91,11 @@ def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
     return paragraph(sentence, f"{BROKEN_ASSUMPTION}: {violation.assumption.cause}.")
 
 
+def breaks_promise(violation: Violation) -> bool:
+    """Return whether a violation is a harm in itself, and not only a broken rule that can lead to one."""
+    return violation.property in _FINDERS
+
+
 def tells_lost_entry(violation: Violation) -> bool:
     """Return whether the sentence about a violation says that a committed entry was deleted or lost."""
     return _FINDERS.get(violation.property) is _Conflict.lost_entry
@@ -210,11 +215,20 @@ class _Conflict:
             loss,
             sentence=sentence,
             receipts=receipts,
-            tiles=harm.tiles | loss.tiles,
+            tiles=harm.tiles | loss.tiles | self._later_rivals(self.witness, self.actor),
             notes=self._sales(key) or harm.notes,
             values=values,
             key=key,
         )
+
+    def _later_rivals(self, one: Server, other: Server) -> frozenset[Place]:
+        """Return the places of the later commands that two servers have executed at the same indexes."""
+        places = frozenset[Place]()
+        for entry in one.log.slice(self.index + 1, min(one.last_applied, other.last_applied)):
+            rival = entry_at(other, entry.index)
+            if rival and rival.command != entry.command:
+                places |= self._copies(entry, [one.id]) | self._copies(rival, [other.id])
+        return places
 
     def _sales(self, seat: str) -> tuple[tuple[int, str], ...]:
         """Until the rules of the log are introduced, return notes that say to whom each server has given a seat."""

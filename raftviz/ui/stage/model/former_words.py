@@ -24,6 +24,8 @@ REWORDED = (
     ("ignored: has a leader", "ignored: just restarted"),
     ("refuses the change", "rejects the change"),
     ("steps down: no member", "steps down: not a voter"),
+    ("heals", "restored"),
+    ("{server}–{other}", "{server} ↔ {other}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

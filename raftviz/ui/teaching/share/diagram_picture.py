@@ -13,8 +13,8 @@ from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.sharing.shared_run import ShareError, sides_of
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
@@ -40,7 +40,7 @@ def exported_sheet(
     scopes: Sequence[DiagramScope], theme: Theme, size: tuple[int, int] | None = None
 ) -> DiagramSheet:
     """Return the diagrams of one or two runs for a picture. Without a ``size``, their events set the width."""
-    drafts = [*map(DiagramDraft, scopes)]
+    drafts = [*map(TimedDraft, scopes)]
     sizes = DiagramSizes(QtTypeface(QFont().family()), round(FONT_PX * theme.text_scale))
     if size is not None:
         return lay_out(drafts, *size, sizes)

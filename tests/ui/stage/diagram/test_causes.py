@@ -96,7 +96,7 @@ def test_a_cited_event_has_its_message():
 
 def test_the_faults_and_healings_between_the_sentences_have_words():
     words = {it.mark.words for it in places_of(refusal()).marks}
-    assert words >= {"partition: S3", "heals", "restarts"}
+    assert words >= {"partition: S3", "partition heals", "restarts"}
 
 
 def test_another_event_has_only_its_signs():

@@ -161,9 +161,9 @@ class _LaneDrawing(PanelDrawing):
         for placed in sorted(arrows, key=lambda it: (it.arrow.flight is chosen, not it.is_pale)):
             if placed.arrow.flight is chosen or placed.arrow.arrival not in counted:
                 yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
+        yield from self._counted(marks, [it for it in arrows if it.arrow.flight is not chosen])
         for mark in (*shown_starts(self._places, self.now), *marks):
             yield from self._mark(mark)
-        yield from self._counted(marks, [it for it in arrows if it.arrow.flight is not chosen])
         for placed in arrows:
             for token, box in placed.notes:
                 yield from symbols.note_drawing(token, box, theme, self._sizes)
@@ -176,9 +176,10 @@ class _LaneDrawing(PanelDrawing):
         """Draw the responses that the shown results have counted."""
         paths = {placed.arrow.arrival: placed.path for placed in arrows}
         links = {(link.result, link.arrival): link.path for link in self._places.links}
-        for mark in (placed.mark for placed in marks):
+        for mark in (placed.mark for placed in marks if placed.mark.counted):
+            state = lane_state(self.now, mark.lane, mark.number + 1)
+            color = line_color(state.term if state else 0, self._theme)
             for arrival in mark.counted:
-                color = line_color(max((it.term for it in mark.notes), default=0), self._theme)
                 for path in filter(None, (paths.pop(arrival, ()), links.get((mark.spot, arrival)))):
                     yield from counted_arrow(path, color, self._font)
 
@@ -241,8 +242,9 @@ class _LaneDrawing(PanelDrawing):
     def footnote(self) -> Drawing:
         """Say that the diagram begins later, or that its author follows one entry."""
         sheet, entry, height = self._sheet, self._scope.entry, FOOT_HEIGHT * self._font
+        others = " and the entries that decide about it" if self._scope.deciding_entries else ""
         notes = [ONLY_THE_END] * sheet.is_cut + (
-            [f"follows only entry #{entry.index}"] if entry else []
+            [f"follows only entry #{entry.index}{others}"] if entry else []
         )
         width = sheet.width - (KEY_WIDTH * self._font if sheet.log_columns else 0)
         box = Box(0.4 * self._font, sheet.height - height, width - self._font, height)

@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Collection, Iterator
-from itertools import islice
+from itertools import islice, product
 
 from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -65,9 +65,6 @@ def network_mark(number: int, old: Network, new: Network, naming: Naming) -> Eve
 
 
 def _changes(old: Network, new: Network, naming: Naming) -> Iterator[str]:
-    if (old.groups or old.cuts) and not (new.groups or new.cuts):
-        yield "heals"
-        return
     if old.groups != new.groups:
         sides = sorted(new.groups, key=len)[:-1]
         apart = " | ".join(_names(side, naming) for side in sides)
@@ -83,12 +80,15 @@ def _names(servers: Collection[int], naming: Naming) -> str:
 
 
 def _links(links: frozenset[Link], naming: Naming) -> str:
-    sources, targets = ({link[end] for link in links} for end in (0, 1))
-    if len(links) == len(sources) * len(targets):
-        return f"{_names(sources, naming)} → {_names(targets, naming)}"
-    named = [
-        f"{naming.name(source)}{'–' if (target, source) in links else ' → '}{naming.name(target)}"
-        for source, target in sorted(links)
-        if source < target or (target, source) not in links
-    ]
+    """Name links with arrows. Servers whose links go to the same servers share an arrow."""
+    named, rest = list[str](), {*links}
+    while rest:
+        first = min(rest)[0]
+        targets = {target for source, target in rest if source == first}
+        sources = {source for source, _ in rest if rest.issuperset(product([source], targets))}
+        back = {*product(targets, sources)}
+        is_mutual = back <= rest
+        rest -= {*product(sources, targets), *(back if is_mutual else ())}
+        arrow = "↔" if is_mutual else "→"
+        named.append(f"{_names(sources, naming)} {arrow} {_names(targets, naming)}")
     return ", ".join(named) if len(named) <= _MOST_NAMED_LINKS else f"{len(named)} links"

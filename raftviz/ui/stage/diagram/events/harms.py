@@ -27,7 +27,7 @@ def rivalry_at(scope: DiagramScope, server: int, term: int) -> int:
 
 
 def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
-    """Return a mark with its red signs. If neither a sign nor a title tells the first harm, a note names it."""
+    """Return a mark with its red signs. If neither a sign nor a title tells one of the first harms, a note does."""
     if not scope.harms:
         return mark
     own = [harm for harm in scope.harms if harm.event == mark.number]
@@ -55,7 +55,8 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
     notes = mark.notes
     is_told = scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.text
     has_red_crown = rivalry_at(scope, mark.lane, 0) < NEVER
-    if own and not has_red_crown and own[0] is scope.harms[0] and signs == mark.signs and is_told:
+    is_first = any(harm.event == mark.number for harm in scope.first_harms)
+    if is_first and not has_red_crown and signs == mark.signs and is_told:
         lines = harm_at(after, own).notes_of(mark.lane)
         has_ticket = any(
             note.form == "ticket" for note in notes

@@ -85,7 +85,7 @@ class MarkMaker:
         """Return the mark of an event in which a server has sent this ``response``, or None if it needs none."""
         scope, record = self._scope, self._end.branch[number]
         before, after = record.before, record.after
-        if not (isinstance(before, Host) and isinstance(after, Host)):
+        if record.creates_server or not (isinstance(before, Host) and isinstance(after, Host)):
             return self._mark_without_decision(number, record)
         changes = [change for change in _in_order(record, number) if self._is_marked(change)]
         tiles = [*changed_tiles(scope, before, after, compacts=record.has(why.COMPACT))]

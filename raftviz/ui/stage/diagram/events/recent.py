@@ -5,11 +5,8 @@ and the draft reads only the events near them.
 """
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import cached_property
-from itertools import pairwise
-
-import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
@@ -17,14 +14,12 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Moment, Record
-from raftviz.ui.stage.diagram.events.draft import QUIET, DiagramDraft
-from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.events.draft import QUIET
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
-from raftviz.ui.stage.diagram.events.model import EventMark
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.silences import TimedDraft
 
 BROADCASTS = 6
-SILENCE = "quiet for {}"
 
 _OPENING = {*ELECTIONS, Kind.APPEND}
 
@@ -57,12 +52,8 @@ def recent_scope(end: Moment, violations: Sequence[Violation], index: ChangeInde
     return DiagramScope(end, first, tuple(violations), changes=tuple(changes))
 
 
-class RecentDraft(DiagramDraft):
-    """The marks and arrows of a scope that knows its ``changes``, with a gap for each long silence."""
-
-    def _read(self) -> None:
-        super()._read()
-        self.marks = sorted((*self.marks, *self._silences()), key=lambda mark: mark.spot)
+class RecentDraft(TimedDraft):
+    """The draft of a scope that knows its ``changes``. It reads only the events near them."""
 
     @cached_property
     def _numbers(self) -> Sequence[int]:
@@ -78,15 +69,3 @@ class RecentDraft(DiagramDraft):
             flying = {flight.id for at in endings for flight in branch[at].flights}
             near |= endings
         return sorted(near)
-
-    def _silences(self) -> Iterator[EventMark]:
-        """Yield a gap wherever nothing is drawn for as long as an election timeout."""
-        end, branch = self.scope.end, self._branch
-        least_us = end.history.settings.election_timeout_us[0]
-        drawn = sorted({number for number, _ in self.diagram().spots})
-        for left, right in pairwise((*drawn, end.count)):
-            until_us = branch[right].time_us if right < end.count else end.time_us
-            if right - left > 1 and until_us - branch[left].time_us >= least_us:
-                gap = gap_mark(end, range(left + 1, right))
-                length = gap.notes[0]
-                yield attrs.evolve(gap, notes=(length._replace(text=SILENCE.format(length.text)),))

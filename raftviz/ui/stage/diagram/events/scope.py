@@ -6,14 +6,20 @@ from functools import cached_property
 import attrs
 
 from raftviz.core.changes.change import Change
-from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.harms.conflicts import breaks_promise, harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Entry
+
+_MOST_FRAMED = 8
+"""Only this number of the last alike violations is searched for red tiles."""
 
 
 @attrs.frozen
@@ -28,7 +34,7 @@ class DiagramScope:
     servers: frozenset[int] = frozenset()
     """If there are any, only these servers have lanes."""
     entry: Entry | None = None
-    """An entry to follow. Only it and its rivals at the same index get tiles."""
+    """An entry to follow. Only it, its rivals at the same index and the ``deciding_entries`` get tiles."""
     stops: tuple[int, ...] = ()
     """In a story, the number of events before its first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
@@ -77,12 +83,15 @@ class DiagramScope:
         end = self.end
         if end.secrecy.hides_harm:
             return NO_HARM
-        harm = harm_at(end, self.violations)
+        # Unless a promise is broken, the frames belong to the violations that have red notes.
+        has_victim = any(map(breaks_promise, self.harms))
+        harm = harm_at(end, self.violations if has_victim else self.first_harms)
+        alike = () if has_victim else self.first_harms[-_MOST_FRAMED:-1]
         involved = {server for it in self.violations for server in it.servers}
         involved |= {end.branch[it.earlier].part for it in self.harms if it.earlier >= 0}
         tiles = frozenset(
             (server, index)
-            for server, index in harm.tiles
+            for server, index in harm.tiles.union(*(harm_at(end, [it]).tiles for it in alike))
             if server in involved or index <= end.state.hosts[server].server.commit_index
         )
         return attrs.evolve(harm, tiles=tiles)
@@ -92,6 +101,33 @@ class DiagramScope:
         """The violations that can be red."""
         violations = () if self.end.secrecy.hides_harm else harmful(self.violations)
         return [violation for violation in violations if violation.event < self.end.count]
+
+    @cached_property
+    def first_harms(self) -> list[Violation]:
+        """The first violation, and the later ones of the same property. All others can be its effects."""
+        return [harm for harm in self.harms if harm.property is self.harms[0].property]
+
+    @cached_property
+    def deciding_entries(self) -> set[Entry]:
+        """The entries with which the followed ``entry`` is committed, or with which a server wins without it."""
+        entry, found = self.entry, list[Entry]()
+        if entry is None:
+            return set()
+        for record in self.end.branch.records(self.first, self.end.count):
+            for change in changes_of(record):
+                if change.kind is Kind.COMMIT and entry in change.entries:
+                    found += change.entries[-1:]
+                elif change.kind is Kind.WIN and isinstance(record.before, Host):
+                    log = record.before.server.log
+                    if log.term_at(entry.index) != entry.term and log.last_term > entry.term:
+                        found += log.slice(log.last_index, log.last_index)
+        return {it for it in found if it.index != entry.index}
+
+    @cached_property
+    def disputed(self) -> set[int]:
+        """The indexes that are followed, or at which a promise breaks. Their entries never share a tile."""
+        indexes = {it.index for it in self.violations if breaks_promise(it)}
+        return indexes | {self.entry.index} if self.entry else indexes
 
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
@@ -114,7 +150,8 @@ class DiagramScope:
 
     def follows(self, entry: Entry) -> bool:
         """Return whether an entry gets tiles."""
-        return self.entry is None or entry.index == self.entry.index
+        is_followed = self.entry is None or entry.index == self.entry.index
+        return is_followed or entry in self.deciding_entries
 
     def until(self, present: Moment) -> "DiagramScope":
         """Return this scope up to an earlier moment, or with another secrecy."""

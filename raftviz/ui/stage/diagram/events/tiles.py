@@ -38,12 +38,18 @@ def entry_label(entry: Entry, log: Log, moment: Moment) -> str:
 
 
 def _tiles(
-    form: SignForm, entries: Sequence[Entry], log: Log, moment: Moment
+    form: SignForm, entries: Sequence[Entry], log: Log, scope: DiagramScope
 ) -> Iterator[LaneSign]:
+    moment = scope.end
+
     def group_of(numbered: tuple[int, Entry]) -> object:
         place, entry = numbered
         is_single = len(entries) <= _MOST_SINGLE or entry.configuration
-        return place if is_single else (entry.term, entry.index - place)
+        return (
+            place
+            if is_single or entry.index in scope.disputed
+            else (entry.term, entry.index - place)
+        )
 
     for _, group in groupby(enumerate(entries), group_of):
         first, *others = (entry for _, entry in group)
@@ -72,12 +78,12 @@ def changed_tiles(
     added = [entry for entry in has if entry not in kept]
     if new.snapshot_index < old.snapshot_index:
         yield _snapshot(old, end)._replace(form="struck")
-    yield from _tiles("struck", [*filter(scope.follows, deleted)], old, end)
+    yield from _tiles("struck", [*filter(scope.follows, deleted)], old, scope)
     if new.snapshot_index not in (0, old.snapshot_index):
         yield _snapshot(new, end, "own " * compacts)
     is_unsaved = scope.shows_disks and end.secrecy.shows_saving and bool(after.disk.writes)
     yield from _tiles(
-        "unsaved" if is_unsaved else "tile", [*filter(scope.follows, added)], new, end
+        "unsaved" if is_unsaved else "tile", [*filter(scope.follows, added)], new, scope
     )
 
 
@@ -88,7 +94,7 @@ def starting_tiles(scope: DiagramScope, host: Host, shared: int) -> Iterator[Lan
         return
     if log.snapshot_index:
         yield _snapshot(log, end)
-    tiles = [*_tiles("tile", log.slice(shared + 1, log.last_index), log, end)][-_MOST_AT_START:]
+    tiles = [*_tiles("tile", log.slice(shared + 1, log.last_index), log, scope)][-_MOST_AT_START:]
     if folded := range(
         log.snapshot_index + 1, tiles[0].indexes[0] if tiles else log.last_index + 1
     ):

@@ -5,13 +5,17 @@ Two diagrams share the borders of their sentences, their past, and the events th
 
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from itertools import groupby
 
+from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.layout.folding import Column
 from raftviz.ui.stage.diagram.layout.track import Track
 
 # These lengths are multiples of the text size.
 _STEP, _LEAST_SECTION, _DELAY = 0.8, 1.8, 6
+
+_SIMULTANEOUS = Kind.CRASH, Kind.RESTART, Kind.PAUSE, Kind.RESUME
 
 Abreast = dict[int, Column]
 """The columns that share a position, by the indexes of their diagrams."""
@@ -73,12 +77,16 @@ def sweep(
     for section, steps in enumerate(sections):
         for track in tracks:
             track.border = borders[-1] + 0.3 * font
-        for abreast in steps:
-            x = max(tracks[side].earliest(column, spacing) for side, column in abreast.items())
-            if 0 in abreast and abreast[0][0].spot[0] == first.scope.awaited:
+        for _, (*group,) in groupby(steps, lambda abreast: _instant(tracks, abreast)):
+            columns = [(tracks[side], column) for it in group for side, column in it.items()]
+            x = max(track.earliest(column, spacing) for track, column in columns)
+            if any(0 in it and it[0][0].spot[0] == first.scope.awaited for it in group):
                 x = max(x, _awaited_x(tracks[-1]) + _DELAY * font)
-            while x < right and not _put(tracks, abreast, x):
+            while group[1:] and x < right and not all(it.attempt(own, x) for it, own in columns):
                 x += _STEP * font
+            for abreast in group:
+                while x < right and not _put(tracks, abreast, x):
+                    x += _STEP * font
             if x >= right or any(track.overhang > right for track in tracks):
                 return None
             for track in () if first.scope.stops else tracks:
@@ -87,6 +95,17 @@ def sweep(
         least = borders[-1] + _LEAST_SECTION * font * has_number
         borders.append(max(least, *(track.right + spacing / 2 * bool(steps) for track in tracks)))
     return borders[1:] if max(borders[-1], *(track.overhang for track in tracks)) <= right else None
+
+
+def _instant(tracks: Sequence[Track], abreast: Abreast) -> object:
+    """Return a value that only alike faults of one instant share, such as the crashes of a power failure."""
+    instants = []
+    for side, (head, *branches) in abreast.items():
+        scope, mark = tracks[side].diagram.scope, head.mark
+        if branches or not mark or mark.kind not in _SIMULTANEOUS or scope.is_focus(*head.spot):
+            return id(abreast)
+        instants.append((side, mark.kind, scope.end.branch[mark.number].time_us))
+    return instants
 
 
 def _put(tracks: Sequence[Track], abreast: Abreast, x: float) -> bool:

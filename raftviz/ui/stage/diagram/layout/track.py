@@ -260,7 +260,10 @@ class Track:
             tickets = [note for note in mark.notes if note.form == "ticket"]
             for index, note in enumerate(mark.notes):
                 if mark.covered:
-                    wishes[index] = [_gap_place(placed.box, sizes.note(note), index)]
+                    row = index + bool(
+                        self.diagram.scope.title
+                    )  # A title bar can replace the ruler.
+                    wishes[index] = [_gap_place(placed.box, sizes.note(note), row)]
                 elif note.form != "hint":
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
                     places = sorted(note_places(placed, room, self._ys, font))
