@@ -216,7 +216,7 @@ class DiagramDraft:
         if not isinstance(message, AppendEntriesRequest):
             return not isinstance(message, RESPONSES)
         if message.entries:
-            return any(map(scope.follows, message.entries))
+            return not scope.entry or any(it.index == scope.entry.index for it in message.entries)
         if serves_read(message, self._branch[request.cause].after, request.target):
             return True
         return not scope.entry and scope.end.secrecy.shows("heartbeats") and self._is_move(request)
