@@ -18,7 +18,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
     segment,
 )
-from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.diagram.events.marks import WITH_SYMBOL
 from raftviz.ui.stage.diagram.events.model import SHORTFALL, TILE_FORMS, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
@@ -104,7 +104,8 @@ def sign_drawing(
     elif sign.form == "yes":
         yield from pill(box, sign.shown_text, theme.surface, theme.text, sizes, color)
     elif sign.form == "no":
-        yield from pill(box, sign.text, theme.text, theme.surface, sizes)
+        fill = blend(theme.surface, theme.text, 0.12)
+        yield from pill(box, sign.shown_text, fill, theme.text, sizes, theme.muted)
     elif sign.form == "snapshot":
         yield Figure(rounded(box, 3), round_stroke(color, 1.5), theme.raised)
         yield sizes.typeface.in_box(sign.text, box, sizes.font, theme.text)
@@ -141,6 +142,9 @@ def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Draw
     elif sign.kind is Kind.COMMIT:
         yield Figure(rounded(box.grown(-1, -1), radius / 3), stroke, colors.solid)
         yield Figure(glyphs.tick(0.85 * radius, center), replace(stroke, color=colors.on_solid))
+    elif sign.kind is Kind.KNOWN_COMMIT:
+        yield Figure(oval(box), fill=theme.surface)
+        yield Figure(glyphs.tick(1.25 * radius, center), replace(stroke, width=0.16 * sizes.font))
     elif sign.kind is SHORTFALL:
         yield Figure(oval(box.grown(0.5, 0.5)), stroke, theme.surface)
     elif sign.kind in SAVES:

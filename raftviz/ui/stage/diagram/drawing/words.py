@@ -16,7 +16,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import COUNT_COPY, HOLD_COMMIT, LEADER_COMMITS
 from raftviz.raft.sentences import Text, say
 from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_description
-from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
+from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, WAITED_FOR_DISK
 from raftviz.ui.stage.diagram.events.model import NETWORK, LaneSign, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
@@ -28,6 +28,7 @@ STILL_SAVING = "{sender} sends this response only after its disk has saved the c
 STOPPED_SAVING = (
     "{sender} stopped before its disk had saved the change, so it never sent this response."
 )
+SENT_LATE = "The message left only after the disk had saved the change. By then, its sender had another role or term."
 
 _SIGN_WORDS = {
     "tile": "stores {text}",
@@ -85,7 +86,9 @@ def item_name(item: PlacedItem, now: Moment) -> str:
 def _sign_words(sign: LaneSign) -> str:
     if sign.kind is Kind.WIN:
         return "leader"
-    return _SIGN_WORDS.get(sign.form, "{text}").format(text=sign.text, term=sign.term)
+    if sign.kind is Kind.KNOWN_COMMIT:
+        return "learns of a commit"
+    return _SIGN_WORDS.get(sign.form, "{text}").format(text=sign.shown_text, term=sign.term)
 
 
 def explained_event(item: PlacedItem, now: Moment) -> int:
@@ -109,7 +112,11 @@ def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
             _missing_copies(after) or _caption(after),
         ]
     else:
-        sentences = [_caption(after), _fate(item.arrow, now)]
+        sentences = [
+            _caption(after),
+            SENT_LATE * (WAITED_FOR_DISK in item.arrow.note),
+            _fate(item.arrow, now),
+        ]
     return " ".join(filter(None, sentences)) or f"{item_name(item, now)}."
 
 

@@ -1,5 +1,6 @@
 """The notes about clients: their tickets, and the requests whose time or repetition matters."""
 
+from bisect import bisect_left
 from collections.abc import Iterator
 
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -9,6 +10,7 @@ from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.explain.wordings.message_words import answered_command
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import Request
+from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -23,6 +25,8 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
 _LONGEST_TEXT, _MOST_TICKETS = 22, 2
 
+RESENT = "(resent)"
+
 _SEARCHED_ENTRIES = 50
 """A request counts as repeated if a log has it among this number of last entries."""
 
@@ -36,6 +40,9 @@ class ClientNotes:
         arrivals = (scope.end.branch[receipt.number] for receipt in (*scope.harm.receipts, *twice))
         self.torn = {flight.id: flight for flight in map(ended_flight, arrivals) if flight}
         """The responses that are a part of the harm, by their ids."""
+        reason = LABELS[Kind.REDIRECT] * scope.end.secrecy.shows("roles")
+        self.redirection = LaneSign("no", "no", reason=reason)
+        """The answer of a server that does not lead."""
 
     def ticket(self, flight: Flight) -> LaneNote:
         """Return the note for a response to a client."""
@@ -49,7 +56,23 @@ class ClientNotes:
         is_torn = flight.id in self.torn or (flight.target, message.serial) in lost
         harms = self._scope.harms
         harmed_at = harms[-1].event if is_torn and harms else NEVER
-        return LaneNote("ticket", elided(text, _LONGEST_TEXT), harmed_at=harmed_at)
+        text = elided(text, _LONGEST_TEXT) + f" {RESENT}" * self._is_resent(flight, message.serial)
+        return LaneNote("ticket", text, harmed_at=harmed_at)
+
+    def _is_resent(self, response: Flight, serial: int) -> bool:
+        """Return whether a server has sent the same result for the same request before."""
+        end = self._end
+
+        def serial_at(count: int) -> int:
+            client = end.history.part_at(end.branch, response.target, count)
+            return client.serial if isinstance(client, Client) else 0
+
+        asked = bisect_left(range(response.cause), serial, key=serial_at)
+        return "result" not in response.unknown and any(
+            flight.target == response.target and flight.message == response.message
+            for record in end.branch.records(asked, response.cause)
+            for flight in record.flights
+        )
 
     def tickets(self, number: int) -> list[LaneNote]:
         """Return the results that an event has sent. Many results share a note, unless they are torn."""
@@ -110,9 +133,8 @@ class ClientNotes:
             or host.server.leader_id == host.id
         ):
             return None
-        words = LABELS[Kind.REDIRECT if end.secrecy.shows("roles") else Kind.REFUSAL]
-        notes = LaneNote("request", elided(act.command, _LONGEST_TEXT)), LaneNote("words", words)
-        return EventMark(number, host.id, Kind.REDIRECT, (LaneSign("no", "no"),), notes)
+        note = LaneNote("request", elided(act.command, _LONGEST_TEXT))
+        return EventMark(number, host.id, Kind.REDIRECT, (self.redirection,), (note,))
 
     def loss(self, number: int) -> EventMark | None:
         """Return the cross of a client's request or result that the network has lost in an event."""

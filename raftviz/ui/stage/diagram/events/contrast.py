@@ -58,8 +58,6 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
         return [*kept, f"replaces #{index}" if index else MISSING_LABELS[Kind.DELETION]]
     if choice is not None:
         plain, said = change_label(LABELS[choice.kind], choice, end), usual.get(choice.kind)
-        if choice.kind in (Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION):
-            return [f"{plain}: {said}" if said and not scope.values else plain]
         return [*kept, said or plain]
     if missing:
         return [*kept, usual.get(Kind.DECISION) or MISSING_LABELS[min(missing)]]

@@ -153,8 +153,7 @@ class DiagramDraft:
             if number not in named and is_routine(record):
                 continue
             request = ended_flight(record)
-            responses = self._messages.responses(request) if request else ()
-            mark = self._maker.mark(number, next(iter(responses), None))
+            mark = self._maker.mark(number, self._messages.answer(request) if request else None)
             if mark is None or not (
                 mark.lane in self._lanes or (mark.lane == NETWORK and len(self._lanes) > 1)
             ):
@@ -195,10 +194,19 @@ class DiagramDraft:
             is_news = self._says_something(request) and attempt not in tried
             if is_news or any(map(self._has_effect, exchange)):
                 tried.add(attempt)
-                yield from self._exchange(exchange)
+                is_routine_reply = not is_news and self._only_tells_commit(exchange)
+                yield from self._exchange([request] if is_routine_reply else exchange)
         for flight in self.scope.unsent:
             if self._lanes >= {flight.source, flight.target} and not secrecy.hides_explanations:
                 yield messages.stub(flight, NOT_SENT)
+
+    def _only_tells_commit(self, exchange: list[Flight]) -> bool:
+        """Return whether a heartbeat ends in a mere tick, and its responses change nothing."""
+        request, *responses = exchange
+        mark = self._marks.get((self._messages.endings.get(request.id, -1), request.target))
+        if mark is None or mark.kind is not Kind.KNOWN_COMMIT or mark.words:
+            return False
+        return not any(map(self._has_effect, responses))
 
     def _era_of(self, request: Flight) -> int:
         """Return a number that a retry shares with its first attempt. A move or a new timeout is no retry."""

@@ -13,7 +13,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.raft.server import Leader, role_name
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
 from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram, LaneSign
-from raftviz.ui.stage.diagram.events.tiles import entry_label
+from raftviz.ui.stage.diagram.events.tiles import entry_label, is_unsaved
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
 from raftviz.ui.stage.model.messages import shown_term
 
@@ -125,7 +125,6 @@ def log_tiles(
     """Return the tiles at the end of a server's lane, by their indexes."""
     host, secrecy, tiles = moment.state.hosts[lane], moment.secrecy, {}
     members = changes_in_log(moment, host)
-    shows_disk = secrecy.shows_saving and bool(host.disk.writes) and "durable" not in host.unknown
     for entry in (entry for index in columns for entry in shown_log(host).slice(index, index)):
         commit: Commitment = "known" if entry.index <= host.server.commit_index else "open"
         look = TileLook(
@@ -137,7 +136,7 @@ def log_tiles(
             commit=commit
             if secrecy.shows_known_commits and "commit_index" not in host.unknown
             else "hidden",
-            is_in_memory=shows_disk and host.disk.durable.log.term_at(entry.index) != entry.term,
+            is_in_memory=is_unsaved(moment, host, entry.index),
             is_harmed=(lane, entry.index) in harm.tiles,
         )
         if change := change_at(members, entry.index):

@@ -22,7 +22,7 @@ RESPONSES = (
     raft.RequestVoteResponse,
 )
 
-DELAYED, DUPLICATE = "delayed", "duplicate"
+DELAYED, DUPLICATE, WAITED_FOR_DISK = "delayed", "duplicate", "waited for the disk"
 NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waits for the disk"
 COPY, STILL_LEADER, STORED, SAVING = "copy", "leader?", "stored", "still saving"
 
@@ -80,6 +80,19 @@ class MessageIndex:
         """Return the response to a request, with its duplicates."""
         return self._responses.get(self.endings.get(request.id, -1), [])
 
+    def answer(self, request: Flight) -> Flight | None:
+        """Return the response to a request, even if it has never left the receiver's disk."""
+        return next(iter(self.responses(request) or self._saved_first(request)), None)
+
+    def _saved_first(self, request: Flight) -> Iterator[Flight]:
+        """Yield the responses to a request that had to wait for the disk, as if they were sent at once."""
+        if (end := self.endings.get(request.id)) is None:
+            return
+        asker, record = request.source, self._branch[end]
+        had = [*map(id, _waiting(record.before, asker))]
+        for message in (new for new in _waiting(record.after, asker) if id(new) not in had):
+            yield Flight(-1 - request.id, request.target, asker, message, end, 0, 0)
+
     def note_of(self, flight: Flight) -> tuple[str, int]:
         """Return whether a message was duplicated or delayed, and the event from which on this is known."""
         end, last = self.endings.get(flight.id), self._end.count - 1
@@ -114,9 +127,26 @@ class MessageIndex:
                 fate = "arrived"
         is_response, term = isinstance(flight.message, RESPONSES), self._term_of(flight)
         label = self._label(flight, term, end if fate == "arrived" else None)
+        note, noted_at = self.note_of(flight)
+        if note != DUPLICATE and origin >= flight.cause and self._outlives_role(flight):
+            secrecy = self._end.secrecy
+            tells_disk = secrecy.shows_saving and not secrecy.hides_explanations
+            notes = dict.fromkeys((WAITED_FOR_DISK if tells_disk else DELAYED, note))
+            note, noted_at = ", ".join(filter(None, notes)), max(noted_at, flight.cause)
         return MessageArrow(
-            flight, origin, end, fate, broadcast, is_response, label, term, *self.note_of(flight)
+            flight, origin, end, fate, broadcast, is_response, label, term, note, noted_at
         )
+
+    def _outlives_role(self, flight: Flight) -> bool:
+        """Return whether a sender's role or term has changed while a message waited for its disk."""
+        decision = decision_of(self._end, flight)
+        if decision in (-1, flight.cause):
+            return False
+        old, new = (self._branch[number].after for number in (decision, flight.cause))
+        assert isinstance(old, Host)
+        assert isinstance(new, Host)
+        is_same_term = old.server.current_term == new.server.current_term
+        return not (is_same_term and type(old.server.role) is type(new.server.role))
 
     def _term_of(self, flight: Flight) -> int:
         is_known = self._end.secrecy.shows_terms and "term" not in flight.unknown
@@ -145,12 +175,10 @@ class MessageIndex:
         if request.end is None or request.is_response or self.responses(request.flight):
             return
         (asker, me), record = request.lanes, self._branch[request.end]
-        had = [*map(id, _waiting(record.before, asker))]
-        for message in (new for new in _waiting(record.after, asker) if id(new) not in had):
+        for flight in self._saved_first(request.flight):
             later = enumerate(self._branch.records(request.end, self._end.count), request.end)
             own = ((number, event.after) for number, event in later if event.part == me)
-            gone = next((at for at, host in own if message not in _waiting(host, asker)), -1)
-            flight = Flight(-1 - request.flight.id, me, asker, message, request.end, 0, 0)
+            gone = next((at for at, host in own if flight.message not in _waiting(host, asker)), -1)
             is_slow = self._end.time_us - record.time_us > self._end.network.quality.latency_us[0]
             if gone >= 0 or is_slow or self._scope.shows_disks:
                 yield self.stub(flight, WAITS_FOR_DISK if gone < 0 else NEVER_SENT, gone)

@@ -40,11 +40,14 @@ class LaneSign(NamedTuple):
     """Whether a server knows at the start of its lane that the entries of a tile are committed."""
     candidate: str = ""
     """The name that follows a yes, if its term has rivals."""
+    reason: str = ""
+    """Why a server says no."""
 
     @property
     def shown_text(self) -> str:
         """What stands on the sign."""
-        return f"{self.text} {self.candidate}".rstrip()
+        words = f"{self.text} {self.candidate}".rstrip()
+        return f"{words}: {self.reason}" if self.reason else words
 
 
 DOT = LaneSign("symbol")

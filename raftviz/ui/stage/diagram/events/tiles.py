@@ -6,6 +6,7 @@ from itertools import groupby
 from raftviz.core.explain.findings.member_changes import change_between, members_after
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.raft.log import Entry, Log
 from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
@@ -27,6 +28,18 @@ _COMPARED_ENTRIES = 20
 def shows_log(moment: Moment, host: Host) -> bool:
     """Return whether the log of a server is known, and may be seen."""
     return not moment.secrecy.hides_cards and host.unknown.isdisjoint(("log", "entries"))
+
+
+def is_unsaved(moment: Moment, host: Host, index: int) -> bool:
+    """Return whether an entry is visibly only in memory. Without a running write, that can reveal a bug."""
+    saved = host.disk.durable.log
+    is_visible = moment.secrecy.shows_saving and "durable" not in host.unknown
+    return (
+        is_visible
+        and index > saved.snapshot_index
+        and saved.term_at(index) != shown_log(host).term_at(index)
+        and (bool(host.disk.writes) or not hides_rules(moment))
+    )
 
 
 def entry_label(entry: Entry, log: Log, moment: Moment) -> str:
@@ -58,6 +71,12 @@ def _tiles(
         yield LaneSign(form, text, first.term * moment.secrecy.shows_terms, indexes=indexes)
 
 
+def _stored_tiles(scope: DiagramScope, host: Host, entries: Sequence[Entry]) -> Iterator[LaneSign]:
+    for tile in _tiles("tile", entries, shown_log(host), scope):
+        has_stripes = scope.shows_disks and is_unsaved(scope.end, host, tile.indexes[-1])
+        yield tile._replace(form="unsaved") if has_stripes else tile
+
+
 def _snapshot(log: Log, moment: Moment, whose: str = "") -> LaneSign:
     last = log.snapshot_index
     term = (log.term_at(last) or 0) * moment.secrecy.shows_terms
@@ -81,10 +100,7 @@ def changed_tiles(
     yield from _tiles("struck", [*filter(scope.follows, deleted)], old, scope)
     if new.snapshot_index not in (0, old.snapshot_index):
         yield _snapshot(new, end, "own " * compacts)
-    is_unsaved = scope.shows_disks and end.secrecy.shows_saving and bool(after.disk.writes)
-    yield from _tiles(
-        "unsaved" if is_unsaved else "tile", [*filter(scope.follows, added)], new, scope
-    )
+    yield from _stored_tiles(scope, after, [*filter(scope.follows, added)])
 
 
 def starting_tiles(scope: DiagramScope, host: Host, shared: int) -> Iterator[LaneSign]:
@@ -94,7 +110,7 @@ def starting_tiles(scope: DiagramScope, host: Host, shared: int) -> Iterator[Lan
         return
     if log.snapshot_index:
         yield _snapshot(log, end)
-    tiles = [*_tiles("tile", log.slice(shared + 1, log.last_index), log, scope)][-_MOST_AT_START:]
+    tiles = [*_stored_tiles(scope, host, log.slice(shared + 1, log.last_index))][-_MOST_AT_START:]
     if folded := range(
         log.snapshot_index + 1, tiles[0].indexes[0] if tiles else log.last_index + 1
     ):

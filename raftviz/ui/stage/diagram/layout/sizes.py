@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Typeface
 from raftviz.ui.stage.diagram.events.marks import WITH_SYMBOL
@@ -11,7 +12,7 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 
 # These lengths are multiples of the text size.
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
-_DOT, _PADDING = 0.6, 0.7
+_DOT, _TICK, _PADDING = 0.6, 1.1, 0.7
 
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """At these distances, one row of notes fits between two lanes, or a row for each of them."""
@@ -50,7 +51,8 @@ class DiagramSizes:
         """Return the room for a sign."""
         half = SIGN_HEIGHT * self.font / 2
         if sign.form == "symbol":
-            radius = half if sign.kind in WITH_SYMBOL else _DOT * self.font / 2
+            small = _TICK if sign.kind is Kind.KNOWN_COMMIT else _DOT
+            radius = half if sign.kind in WITH_SYMBOL else small * self.font / 2
             return Box.around(0, 0, radius, radius)
         if sign.form in ("term", "gap", "fact"):
             return self.words(sign.text, bold=False).grown(1, 0)
