@@ -24,6 +24,8 @@ REWORDED = (
     ("ignored: has a leader", "ignored: just restarted"),
     ("refuses the change", "rejects the change"),
     ("steps down: no member", "steps down: not a voter"),
+    ("t{term}", "term {term}"),
+    ("(in t{term})", "(term {term})"),
     ("heals", "restored"),
     ("{server}–{other}", "{server} ↔ {other}"),
 )

@@ -108,12 +108,9 @@ class _LaneDrawing(PanelDrawing):
         theme, font = self._theme, self._font
         for lane, y in self._ys.items():
             box = Box(0.4 * font, y - font, self._area.x - 0.5 * font, 2 * font)
-            name = self._text(self.now.naming.name(lane), box, theme.text, -1, bold=True)
-            yield name
+            yield self._text(self.now.naming.name(lane), box, theme.text, -1, bold=True)
             if lane == self._scope.you:
-                yield self._text(
-                    "you", box.moved(name.width + 0.3 * font, 0), theme.accent, -1, bold=True
-                )
+                yield self._text("you", box.moved(0, 1.1 * font), theme.accent, -1, bold=True)
             elif (part := self.now.staging.label_of(lane)) and self._sizes.words(part).w <= box.w:
                 yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
             for left, right, state in self._spans(lane, partial(lane_state, self.now, lane)):
@@ -194,8 +191,9 @@ class _LaneDrawing(PanelDrawing):
         for lane, y in self._ys.items():
             old, new = (lane_state(self.now, lane, at) for at in (events.start, events.stop))
             if new and new.term and not (old and old.term == new.term):
-                room = self._sizes.pill(f"t{new.term}").moved(box.at(0.5, 0)[0], y)
-                yield self._text(f"t{new.term}", room, line_color(new.term, theme), bold=True)
+                for words, shift in (("term", -0.5), (str(new.term), 0.5)):
+                    room = self._sizes.pill(words).moved(box.at(0.5, 0)[0], y + shift * self._font)
+                    yield self._text(words, room, line_color(new.term, theme))
 
     def _arrow(self, placed: PlacedArrow, *, is_selected: bool) -> Drawing:
         theme, end, until = self._theme, placed.arrow.end, None
