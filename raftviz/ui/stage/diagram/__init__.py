@@ -6,14 +6,15 @@ and retries that change nothing, and what a question hides or an author has excl
 
 It saves room by *folding*. A *broadcast* is the requests of one event, with their responses. What each
 receiver did is a *sign* on its lane, such as “yes” or a stored tile. An open broadcast has arrows to these
-signs and back. A folded one is a comb with the same signs, and its responses are implied::
+signs and back. A folded one is a comb with the same signs. In both forms, each response that a result has
+counted is a thick arrow into this result. A comb omits the other responses, such as the late one of S3::
 
          open                        folded
-    S1 ──(t)────────(wins)──      ──(t)───────(wins)──
-           ╲        ╱                │
-    S2 ─────╲─(yes)─╱───────      ───├─(yes)──────────
-             ╲     ╱                 │
-    S3 ───────(yes)─────────      ───╰─(yes)──────────
+    S1 ──(t)──────(wins)────      ──(t)─────(wins)──
+           ╲      ╱   ╱              │      ╱
+    S2 ─────╲─(yes)──╱──────      ───├─(yes)────────
+             ╲      ╱                │
+    S3 ───────(yes)─────────      ───╰─(yes)────────
 
 Folding must not change the story. So a message keeps its arrow if it was delayed or duplicated, or if
 the comb would move it past a result, a fault or another event of its receiver. A response keeps its arrow

@@ -88,7 +88,7 @@ DIAGRAM_SAMPLES: dict[str, DiagramSample] = {
     "diagram:answers": LaneSample((_YES, _NO)),
     "diagram:roles": LaneSample(_symbols(Kind.ELECTION, Kind.WIN, Kind.STEP_DOWN)),
     "diagram:entries": LaneSample((_TILE, _TILE._replace(form="struck"))),
-    "diagram:count": LaneSample(_symbols(Kind.COMMIT), LaneNote("words", "3 copies", _TERM)),
+    "diagram:count": LaneSample(_symbols(Kind.COMMIT), LaneNote("words", "S1, S3", _TERM)),
     "diagram:shortfall": LaneSample(
         _symbols(SHORTFALL), LaneNote("words", "1 vote, needs 2", _TERM)
     ),

@@ -167,12 +167,12 @@ diagram:lane | Lane | The events of a server, from left to right, in the color o
     that change nothing are left out. Click an arrow or a mark to see why it happened.
 diagram:start | Starting state | A lane begins with the log, the role and the term that its server already has.
 diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
-    receiver. Their responses have arrived, unless an arrow shows something else.
+    receiver. A response without an arrow has arrived, but no result has counted it.
 diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote.
 diagram:roles | Timeout, win, step down | The server starts an election, becomes the leader, or stops leading.
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
-diagram:count | Commit, count | The leader commits entries. A commit or a win says how many copies or votes the
-    server has counted, including its own.
+diagram:count | Commit, count | The leader commits entries. A commit or a win names the servers that it has
+    counted, or says their number. Their responses are thick arrows.
 diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
     than it needs.
 diagram:ticket | Ticket | The server sends this result to a client.

@@ -2,6 +2,7 @@
 
 import re
 from itertools import combinations, pairwise
+from math import isclose
 
 from raftviz.core.sim.events import Delivered, Lost, Wrote
 from raftviz.core.sim.host import Host, shown_log
@@ -13,7 +14,9 @@ from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS
 from raftviz.ui.stage.diagram.events.model import NETWORK, SHORTFALL, TILE_FORMS
 from tests.ui.stage.diagram.sheets import labels_of
 
-_COUNT = r"(\d+ old \+ )?\d+( (new )?[a-z-]+)?( of \d+( members?)?)?"
+_NUMBER = r"(\d+ old \+ )?\d+( (new )?[a-z-]+)?"
+_NAMES = r"(pre-votes: |confirmations: )?(old )?S\d+((,| \+ new) S\d+)*"
+_COUNT = rf"({_NUMBER}|{_NAMES})( of \d+( members?)?)?"
 
 
 def check_sheet(sheet):
@@ -157,7 +160,7 @@ def _facts(record):
         "COPY": ("appends", gains),
         "DELETION": (r"deletes|replaces #\d+", loses),
         "LOST_ENTRIES": ("loses entries", loses),
-        "COMMIT": (f"commits( [^:]+)?(: {_COUNT})?", commits and (led or leads)),
+        "COMMIT": (rf"commits( [^:]+)?(: {_COUNT})?( \(.+ with it\))?", commits and (led or leads)),
         "KNOWN_COMMIT": (f"marks #{new.commit_index} committed", commits),
         "SNAPSHOT": ("snapshot", compacts),
         "INSTALL": ("installs", compacts and receives),
@@ -304,6 +307,13 @@ def _check_majority(mark, diagram):
         mark,
         counted,
     )
+    if not end.variants and (
+        said := re.search(r"(wins|commits)[^:]*: (S\d+(, S\d+)*)", mark.words)
+    ):
+        voters = {*map(int, re.findall(r"\d+", said[2]))} - {mark.lane}
+        assert voters == counted.keys() or (" of " in mark.words and voters < counted.keys()), mark
+        drawn = {(at if at >= diagram.since else -1, lane) for at, lane in mark.counted}
+        assert drawn >= {(counted[it] if counted[it] >= diagram.since else -1, it) for it in voters}
     if counted and not end.variants and (said := re.search(r": (\d+) (votes|copies)$", mark.words)):
         assert int(said[1]) - len(counted) in (0, 1), (mark, counted)
 
@@ -321,7 +331,7 @@ def check_positions(places):
     for placed in places.arrows:
         arrow, (start, *_, tip) = placed.arrow, placed.path
         assert all(one[0] <= other[0] for one, other in pairwise(placed.path)), arrow
-        assert start[1] == ys[arrow.flight.source], arrow
+        assert isclose(start[1], ys[arrow.flight.source]), arrow
         assert arrow.start not in boxes or boxes[arrow.start].contains(*start), arrow
         if arrow.fate == "arrived" and arrow.goal in boxes:
             assert boxes[arrow.goal].grown(0.1, 0.1).contains(*tip), arrow
@@ -331,14 +341,26 @@ def check_positions(places):
 
 
 def check_covering(places):
-    """Check that no note, sign or cross covers another one."""
+    """Check that no note, sign or cross covers another one, and no note or sign covers a counted response."""
     marks, radius = (*places.starts, *places.marks), 0.25 * places.sizes.font
     parts = [pair for placed in marks for pair in placed.signs]
     parts += [pair for placed in (*marks, *places.arrows) for pair in placed.notes]
+    _check_counted_lines(places)
     lost = (placed for placed in places.arrows if placed.arrow.fate == "lost")
     parts += [("cross", Box.around(*placed.path[-1], radius, radius)) for placed in lost]
     for (part, box), (other_part, other) in combinations(parts, 2):
         assert not box.touches(other), (part, other_part)
+
+
+def _check_counted_lines(places):
+    marks = *places.starts, *places.marks
+    counted = {arrival for placed in marks for arrival in placed.mark.counted}
+    paths = [placed.path for placed in places.arrows if placed.arrow.arrival in counted]
+    notes = [pair for placed in (*marks, *places.arrows) for pair in placed.notes]
+    for path in (*paths, *(link.path for link in places.links)):
+        passed = (it for it in marks if not any(it.box.contains(*path[end]) for end in (0, -1)))
+        for part, box in (*notes, *(pair for placed in passed for pair in placed.signs)):
+            assert not any(box.meets(*line) for line in pairwise(path)), (part, path)
 
 
 def check_labels(sheet, present=None):

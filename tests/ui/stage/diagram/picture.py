@@ -4,6 +4,9 @@ import attrs
 
 from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Figure
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.diagram.drawing.glyphs import counted_arrow, sheet_drawing
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
 
 
@@ -41,6 +44,18 @@ class SeenLine:
     is_from_edge: bool
     term: int
     token: str
+    is_thick: bool
+    tip: tuple
+
+
+@attrs.frozen
+class SeenLink:
+    """A thick line that begins on the lane ``source``: at the tip of an arrow, or else at the lane's start."""
+
+    source: int
+    target: int
+    start: tuple
+    right: float
 
 
 @attrs.frozen
@@ -51,6 +66,17 @@ class Picture:
     lines: list
     columns: range
     ends: dict
+    links: list
+
+    def senders_into(self, mark):
+        """Return the lanes from which thick arrows lead into a mark."""
+        thick = {line.tip: line.source for line in self.lines if line.is_thick and line.has_head}
+        links = [link for link in self.links if mark.is_at(link.target, link.right)]
+        return {
+            *(line.source for line in self.lines_into(mark) if line.is_thick),
+            *(thick[link.start] for link in links if link.start in thick),
+            *(link.source for link in links if link.source != link.target),
+        }
 
     def lines_into(self, mark):
         return [
@@ -61,8 +87,13 @@ class Picture:
         return [line for line in self.lines if mark.is_at(line.source, line.left)]
 
 
+def outlines(drawing):
+    return (it.contour for it in drawing if isinstance(it, Figure))
+
+
 def picture_of(sheet, side=0):
     places, columns = sheet.panels[side].places, sheet.log_columns
+    drawn, font = {*outlines(sheet_drawing(sheet, LIGHT))}, sheet.sizes.font
 
     def lane_at(y):
         return min(places.ys, key=lambda lane: abs(places.ys[lane] - y))
@@ -87,7 +118,15 @@ def picture_of(sheet, side=0):
             left <= places.edge,
             placed.arrow.term,
             next(tokens, ""),
+            is_thick(placed.path),
+            (right, bottom),
         )
+
+    def is_thick(path):
+        return all(figure in drawn for figure in outlines(counted_arrow(path, "", font)))
+
+    def seen_link(path):
+        return SeenLink(lane_at(path[0][1]), lane_at(path[-1][1]), path[0], path[-1][0])
 
     def end_of(lane):
         tiles = log_tiles(places.diagram.scope.end, lane, columns, NO_HARM, 13) if columns else {}
@@ -99,4 +138,5 @@ def picture_of(sheet, side=0):
         [*map(seen_line, places.arrows)],
         columns,
         {lane: end_of(lane) for lane in places.ys},
+        [seen_link(link.path) for link in places.links if is_thick(link.path)],
     )

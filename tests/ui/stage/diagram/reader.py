@@ -11,6 +11,20 @@ from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import TILE_FORMS
 
+_NAMES = r"((?:old )?S\d+(?:(?:,| \+ new) S\d+)*)(?: of (\d+) member)?"
+
+_RESULTS = {
+    "vote": "wins[^:]*",
+    "cop": "commits[^:]*",
+    "pre-vote": "pre-votes",
+    "confirmation": "confirmations",
+}
+"""For each thing that is counted, the words before the names of the servers."""
+
+
+def _lanes_in(names):
+    return {*map(int, re.findall(r"S(\d+)", names))}
+
 
 class MissingEvidenceError(AssertionError):
     """The picture makes correct Raft look illegal."""
@@ -87,6 +101,7 @@ class DiagramReader:
                 server.term = sign.term
         if "confirmation" in mark.words and "needs" not in mark.words:
             self._confirm(mark, server)
+        self._check_senders(mark)
         if learned := re.search(r"#(\d+) committed", mark.words):
             server.committed = int(learned[1])
         for ticket in mark.texts("ticket"):
@@ -177,9 +192,25 @@ class DiagramReader:
             and re.match(replies, line.token)
         }
 
+    def _check_senders(self, mark):
+        """Check that thick arrows come from no other servers than those that a result counts."""
+        senders, named = self._picture.senders_into(mark), re.findall(f": {_NAMES}", mark.words)
+        numbers = re.findall(r"(\d+) (?:old|new|vote|pre-vote|cop|confirmation|of \d)", mark.words)
+        if named and not numbers:
+            lanes = _lanes_in(" ".join(names for names, _ in named))
+            require(senders == lanes - {mark.lane}, "the arrows differ from the names", mark)
+        elif numbers and not named:
+            require(len(senders) <= sum(map(int, numbers)), "a result has too many arrows", mark)
+
     def _is_majority(self, mark, noun, others):
-        """Return whether a mark says a number that is a majority, and whether so many lanes have agreed."""
-        seen = len({mark.lane, *others})
+        """Return whether a mark counts a majority, whose lanes have agreed and have thick arrows into it."""
+        senders = self._picture.senders_into(mark)
+        if named := re.search(rf"{_RESULTS[noun]}: {_NAMES}", mark.words):
+            groups = [_lanes_in(group) for group in named[1].split("+")]
+            is_seen = set().union(*groups) <= {mark.lane, *(others & senders)}
+            members = int(named[2] or len(self.servers))
+            return is_seen and (bool(groups[1:]) or len(groups[0]) > members / 2)
+        seen = len({mark.lane, *(others & senders)})
         if joint := re.search(rf"(\d+) old \+ (\d+) new {noun}", mark.words):
             return seen >= max(map(int, joint.groups()))
         said = re.search(rf"(\d+) {noun}\w*(?: of (\d+))?", mark.words)
@@ -247,7 +278,7 @@ class DiagramReader:
             for index in meant
             if index > server.committed
             and server.log[index].term in (None, server.term)
-            and self._is_majority(mark, "cop", self._confirmers(mark, index, server.term))
+            and self._is_majority(mark, "cop", {*self._confirmers(mark, index, server.term)})
         ]
         require(proven, "a commit lacks copies", mark)
         server.committed = min(proven)

@@ -19,6 +19,7 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 from tests.course import shipped_course, shipped_lessons
 from tests.random_runs import runs
+from tests.ui.stage.diagram import oracle
 from tests.ui.stage.diagram.picture import picture_of
 from tests.ui.stage.diagram.reader import DiagramReader, MissingEvidenceError
 from tests.ui.stage.diagram.sheets import (
@@ -47,7 +48,9 @@ BARE_MAJORITIES = {
 
 def read_at_each_width(scope):
     for width in WIDTHS:
-        reader = DiagramReader(picture_of(sheet_of(scope, width=width)))
+        sheet = sheet_of(scope, width=width)
+        reader = DiagramReader(picture_of(sheet))
+        oracle.check_covering(sheet.panels[0].places)
         # The ends of the lanes show only a few columns, but the replay must give the whole logs.
         for lane, server in reader.servers.items():
             log = shown_log(scope.end.state.hosts[lane])
@@ -110,11 +113,11 @@ def test_each_result_of_a_shipped_diagram_has_its_evidence(moments):
     assert read
 
 
-def bare_picture(result):
+def bare_picture(result, **fields):
     moves, cluster = BARE_MAJORITIES[result]
     script = f"raft 1; cluster {cluster}; {moves}; until leader".replace("; ", "\n")
     session = after_script(script) if "pre_vote" in cluster else board(moves, cluster)
-    return picture_of(sheet_of(scope_of(session), width=2500))
+    return picture_of(sheet_of(scope_of(session, **fields), width=2500))
 
 
 def without_one_sign(picture):
@@ -143,6 +146,43 @@ def test_the_reader_fails_if_the_last_response_seems_lost(result):
     *others, last = sorted(picture.lines, key=lambda line: line.right)
     with pytest.raises(MissingEvidenceError):
         DiagramReader(attrs.evolve(picture, lines=[*others, attrs.evolve(last, has_head=False)]))
+
+
+@pytest.mark.parametrize("has_combs", [False, True], ids=["open", "folded"])
+@pytest.mark.parametrize("result", BARE_MAJORITIES)
+def test_the_reader_fails_if_one_counted_arrow_is_removed(result, has_combs):
+    picture = bare_picture(result, has_combs=has_combs)
+    DiagramReader(picture)
+    thick = [line for line in picture.lines if line.is_thick]
+    assert thick
+    for removed in thick:
+        lines = [line for line in picture.lines if line is not removed]
+        with pytest.raises(MissingEvidenceError):
+            DiagramReader(attrs.evolve(picture, lines=lines))
+
+
+def last_result(session, **fields):
+    """Return the words of the last commit, and the lanes from which thick arrows lead into it."""
+    picture = picture_of(sheet_of(scope_of(session, **fields), width=2500))
+    *_, mark = (mark for mark in picture.marks if mark.has(Kind.COMMIT))
+    return mark.words, picture.senders_into(mark)
+
+
+def test_a_response_that_arrived_before_a_fault_leads_on_to_its_commit():
+    session = board(f"{WRITTEN}; copy S1 -> S2; partition S2; copy S1 -> S4")
+    assert last_result(session) == ("commits x=A: S1, S2, S4", {2, 4})
+
+
+def test_a_response_from_before_the_diagram_leads_from_the_start_of_its_lane():
+    moves = f"{WRITTEN}; copy S1 -> S2"
+    session = board(f"{moves}; copy S1 -> S4")
+    assert last_result(session, first=board(moves).count) == ("commits x=A: S1, S2, S4", {2, 4})
+
+
+def test_an_entry_of_an_earlier_term_is_committed_with_the_counted_one():
+    moves = "elect S1 with S2; request x=A to S1; crash S1; restart S1; elect S1 with S3"
+    session = board(f"{moves}; request x=B to S1; copy S1 -> S3", "3")
+    assert last_result(session) == ("commits x=B: S1, S3 (x=A with it)", {3})
 
 
 @pytest.mark.parametrize(("voter", "shows_logs"), [("S2", True), ("S4", False)])

@@ -42,11 +42,8 @@ def test_the_first_broadcast_and_the_decisive_one_fold_last():
     first, middle, decisive = sorted({arrow.broadcast for arrow in arrows})
 
     def open_broadcasts(places):
-        return {
-            it.arrow.broadcast
-            for it in places.arrows
-            if it.arrow.is_response and it.arrow.end != arrows[-1].end
-        }
+        combs = {it.arrow.broadcast for it in places.arrows if it.is_branch}
+        return {first, middle, decisive} - combs
 
     found = stages(attrs.evolve(scope, focus=arrows[-1].end), open_broadcasts)
     assert found[:4] == [{first, middle, decisive}, {first, decisive}, {decisive}, set()]

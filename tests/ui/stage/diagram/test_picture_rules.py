@@ -71,12 +71,16 @@ def test_two_runs_have_the_same_past(bug, width):
 
 def test_a_pre_vote_and_its_election_are_not_two_failed_elections():
     draft = DiagramDraft(scope_of(later(led("crash S1", "pre_vote=on"), 600)))
-    assert {*words_of(draft.diagram(joins_elections=True), Kind.ELECTION)} == {"3 pre-votes"}
+    words = words_of(draft.diagram(joins_elections=True), Kind.ELECTION)
+    assert {re.sub(r"S\d", "S", it) for it in words} == {"pre-votes: S, S, S"}
 
 
-def test_a_result_says_how_many_responses_it_has_counted():
-    win, commit = words_of(places_of(board(COMMITTED)).diagram, Kind.WIN, Kind.COMMIT)
-    assert ("3 votes" in win, "3 copies" in commit) == (True, True)
+def test_a_result_names_the_servers_that_it_has_counted_or_says_their_number():
+    notes = [it.notes[0] for it in places_of(board(COMMITTED)).diagram.marks if it.is_result]
+    assert [(note.text, note.short) for note in notes] == [
+        ("wins term 1: S1, S2, S3", "wins: 3 votes"),
+        ("commits x=A: S1, S2, S3", "commits: 3 copies"),
+    ]
 
 
 @pytest.mark.parametrize("bug", ["", "variant-on commit_any_term;"])
@@ -136,9 +140,8 @@ def test_chosen_servers_keep_their_exchanges():
 
 def test_a_count_names_the_servers_without_a_lane():
     diagram = places_of(board(COMMITTED), servers=frozenset({1, 2})).diagram
-    assert [re.findall(r"S\d", words) for words in words_of(diagram, Kind.WIN, Kind.COMMIT)] == [
-        ["S3"]
-    ] * 2
+    notes = [mark.notes[0] for mark in diagram.marks if mark.is_result]
+    assert [("S3" in it.text, re.findall(r"S\d", it.short)) for it in notes] == [(True, ["S3"])] * 2
 
 
 def test_idle_servers_keep_their_lanes_on_a_low_sheet():

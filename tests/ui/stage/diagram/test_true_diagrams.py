@@ -45,7 +45,10 @@ SECRETS = {
         NO_SECRETS.without({"roles"}),
         r"wins|steps down|^starts term|failed elect|follower|candidate|ask S",
     ),
-    "votes": (NO_SECRETS.without({"votes", "voted_for"}), r"votes for|voted|its vote|\d votes?"),
+    "votes": (
+        NO_SECRETS.without({"votes", "voted_for"}),
+        r"votes for|voted|its vote|\d votes?|wins.*: |pre-votes: ",
+    ),
     "commits": (NO_SECRETS.without({"commits", "commit_index"}), r"commit|\d cop"),
     "other servers": (NO_SECRETS.without({"other_servers"}), r"^S[2-9]|(with|for) S[2-9]|copies"),
     "disks": (

@@ -128,10 +128,14 @@ def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
         return mark
     record = scope.end.branch[mark.number]
     counts = event_counts(moment_after(scope.end, mark.number + 1), record)
+    if record.has(HOLD_COMMIT):
+        counts.pop(Counted.COPIES, None)
+    # A ticket shows the result also to an audience that does not know commits yet.
+    has_ticket = any(note.form == "ticket" for note in mark.notes)
     arrivals = {
         arrival
         for what, count in counts.items()
-        if shows_count(what, scope.end) and not (what is Counted.COPIES and record.has(HOLD_COMMIT))
+        if has_ticket or shows_count(what, scope.end)
         for arrival in _arrivals(scope, mark, count, since)
     }
     return attrs.evolve(mark, counted=tuple(sorted(arrivals)))

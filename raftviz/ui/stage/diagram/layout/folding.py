@@ -152,6 +152,7 @@ def _counted_heads(diagram: Diagram) -> dict[MessageArrow, Spot]:
             passed = busy[bisect_left(busy, (first, 0)) : bisect_left(busy, (last, 0))]
             stays = (
                 arrow.origin < diagram.since
+                or any(lane == arrow.flight.source and at > first for at, lane in result.counted)
                 or any(lane in (NETWORK, result.lane) for _, lane in passed)
                 or scope.section_of(first) != scope.section_of(last)
                 or first < (scope.fork or 0) <= last

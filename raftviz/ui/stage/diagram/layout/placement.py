@@ -117,6 +117,12 @@ class Placement:
             for arrow, path in self._paths.items()
             for line in pairwise(path[:2] if self._is_branch(arrow) else path)
         ]
+        radius = CROSS_WIDTH * sizes.font / 2
+        self._crosses = [
+            Box.around(*path[-1], radius, radius)
+            for arrow, path in self._paths.items()
+            if arrow.fate == "lost"
+        ]
         for placed in events:
             self._improve_tokens(placed)
         for placed in reversed(events):
@@ -275,6 +281,7 @@ class Placement:
             for box in notes
             if box.x - margin < right and box.x + box.w + margin > left
         ]
+        taken += (box for box in self._crosses if box.x < right and box.x + box.w > left)
         broadcast = key.broadcast if isinstance(key, MessageArrow) else None
         lines = [
             line
