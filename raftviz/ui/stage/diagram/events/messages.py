@@ -23,6 +23,7 @@ RESPONSES = (
 )
 
 DELAYED, DUPLICATE, WAITED_FOR_DISK = "delayed", "duplicate", "waited for the disk"
+SENT_BEFORE = "sent before"
 NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waits for the disk"
 COPY, STILL_LEADER, STORED, SAVING = "copy", "leader?", "stored", "still saving"
 
@@ -94,12 +95,23 @@ class MessageIndex:
             yield Flight(-1 - request.id, request.target, asker, message, end, 0, 0)
 
     def note_of(self, flight: Flight) -> tuple[str, int]:
-        """Return whether a message was duplicated or delayed, and the event from which on this is known."""
+        """Return whether a message was duplicated, delayed or overtaken by a cut, and from which event on."""
         end, last = self.endings.get(flight.id), self._end.count - 1
         if self._originals[_identity(flight)] != flight.id:
             return DUPLICATE, max(flight.cause, min(flight.id // FLIGHTS_PER_EVENT, last))
         is_late = isinstance(flight, HeldFlight) if end is None else self._is_delayed(flight, end)
+        if not is_late and end is not None and self._passes_cut(flight, end):
+            return SENT_BEFORE, end
         return (DELAYED, self._held_at.get(flight.id, end or last)) if is_late else ("", -1)
+
+    def _passes_cut(self, flight: Flight, end: int) -> bool:
+        """Return whether a message arrives although its link was cut while it was on its way."""
+        old, new = (self._end.history.network_at(self._branch, at) for at in (flight.cause, end))
+        link, arrives = (
+            (flight.source, flight.target),
+            isinstance(self._branch[end].event, Delivered),
+        )
+        return arrives and new.is_cut(*link) and not old.is_cut(*link)
 
     def _is_delayed(self, flight: Flight, end: int) -> bool:
         """Return whether a message was held back, overtaken by a move, or unusually slow."""
