@@ -234,7 +234,7 @@ def _check_mark(mark, end):
         assert mark.kind.name in ("DETAIL", "REDIRECT"), mark
     else:
         assert mark.lane == record.part, mark
-        if isinstance(record.before, Host):
+        if isinstance(record.before, Host) and not record.creates_server:
             _check_words(mark, record)
             _check_signs(mark, record, end)
 

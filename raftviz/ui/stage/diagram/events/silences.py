@@ -43,10 +43,10 @@ def _content(end: Moment, events: range) -> str:
     if not arrivals:
         is_certain = len(sample) == len(events) or _is_disconnected(end, events.stop)
         return "no message arrived" if is_certain and not end.history.is_recording else "no change"
-    if not end.secrecy.shows("heartbeats"):
-        return "no change"
-    contents = {"heartbeats" if _is_heartbeat(record) else "retries" for record in arrivals}
-    return f"only {' and '.join(sorted(contents))}"
+    # A response to a client is drawn as a ticket, at the event that has sent it.
+    contents = {"heartbeats" if _is_heartbeat(it) else "retries" for it in arrivals if it.part >= 0}
+    is_told = contents and end.secrecy.shows("heartbeats")
+    return f"only {' and '.join(sorted(contents))}" if is_told else "no change"
 
 
 def _is_heartbeat(record: Record) -> bool:
