@@ -60,6 +60,7 @@ class Layouts(QObject):
         self._named: tuple[str, ...] = ()
         """The ids of the panels that belong to the current step or slide."""
         self._page: Place | None = None
+        self._is_diagram_large = False
         self._picture: tuple[object, ...] = ()
         """What decides about the stage and the sizes, apart from the situation."""
         self._answer: Session | None = None
@@ -85,6 +86,7 @@ class Layouts(QObject):
         for card in window.places.cards.values():
             card.panel_wanted.connect(self._arrangement.open)
             card.close_wanted.connect(self._close)
+        window.places.enlarge_button.clicked.connect(self.toggle_diagram_size)
 
     @property
     def name(self) -> str:
@@ -121,6 +123,12 @@ class Layouts(QObject):
         from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 
         self._window.context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
+
+    def toggle_diagram_size(self) -> None:
+        """Give the whole window to *Diagram*, or put it back into the drawer."""
+        was_large = self._arrangement.is_diagram_large
+        self._window.context.show_panel(PanelId.DIAGRAM)
+        self._arrangement.enlarge_diagram(is_large=not was_large)
 
     def reset(self) -> None:
         """Close what the user has opened, and move the splitters to their default positions."""
@@ -253,6 +261,11 @@ class Layouts(QObject):
         self.fit()
         self._show_panels()
         self._let_esc_close_page()
+        if arrangement.is_diagram_large != self._is_diagram_large:
+            self._is_diagram_large = arrangement.is_diagram_large
+            mode = Mode("Shrink diagram", lambda: self._is_diagram_large, self.toggle_diagram_size)
+            window.context.modes.enter(mode, has_hint=True)
+            window.context.update_actions()
 
     def _show_panels(self) -> None:
         window, arrangement = self._window, self._arrangement

@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSpacerItem, QSplitter, QStackedWidget, QWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.arrangement import (
     FULL_PAGES,
@@ -14,6 +15,7 @@ from raftviz.ui.base.session.arrangement import (
     Place,
     WindowMode,
 )
+from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.card import GAP, Card
 from raftviz.ui.base.widgets.layouts import column_layout
 
@@ -94,6 +96,12 @@ class Places(QWidget):
             self.cards[place] = card
         self.cards[Place.RULES].remove_frame()
         self.cards[Place.WHY].has_header = False
+        self.enlarge_button = tool_button(
+            "", tip="Give the whole window to the diagram, or take it back."
+        )
+        self.enlarge_button.setObjectName("enlarge-diagram")
+        self.enlarge_button.setProperty("compact", "true")
+        self.cards[Place.DRAWER].add_button(self.enlarge_button)
 
     def add_footer(self, footer: QWidget) -> None:
         """Show a widget below all cards."""
@@ -108,7 +116,13 @@ class Places(QWidget):
         arrangement = self._arrangement
         column, wide = arrangement.column, arrangement.wide
         shown = {self.card_of(panel): panel for panel in arrangement.shown}
-        is_covered = wide is not None and arrangement.covers_stage(wide)
+        is_large = arrangement.is_diagram_large
+        is_covered = is_large or (wide is not None and arrangement.covers_stage(wide))
+        self.enlarge_button.setText("Shrink" if is_large else "Enlarge")
+        self.enlarge_button.setAccessibleName(f"{self.enlarge_button.text()} diagram")
+        self.enlarge_button.setVisible(
+            wide == PanelId.DIAGRAM and not arrangement.situation.is_slide
+        )
         shows_stage = has_stage and not (has_comparison or is_covered)
         if not shows_stage:
             self.stage_card.hide()  # Otherwise, it would first grow into the room of the closing cards.

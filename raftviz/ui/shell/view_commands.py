@@ -281,6 +281,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
         PanelId.DIAGRAM, "View", ("Ctrl+Shift+A",),
         "Show the latest messages as a sequence diagram, or message chart.",
     ),
+    WindowCommand(
+        "enlarge-diagram", "Enlarge diagram", "View", (),
+        "Give the whole window to the diagram, and zoom in on a period, such as one election.",
+        lambda c: c.get(Layouts).toggle_diagram_size(),
+        says=lambda c: "Shrink diagram" if c.arrangement.is_diagram_large else "Enlarge diagram",
+        formerly=("Maximize diagram",),
+    ),
     WindowCommand.for_panel(
         # On a French keyboard, the key of 6 is also the minus of “Smaller text”.
         PanelId.TIMELINE, "View", ("Ctrl+6", "Alt+T"), "Show the events of each server over time.",

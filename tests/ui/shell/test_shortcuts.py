@@ -67,7 +67,7 @@ def test_every_command_with_a_shortcut_shows_one(system: str) -> None:
 def test_only_these_commands_have_no_shortcut() -> None:
     assert {command.id for command in COMMANDS if not command.keys} == {
         *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
-        *("ask-again", "try-a-setting", "copy-diagram", "save-diagram"),
+        *("ask-again", "try-a-setting", "copy-diagram", "save-diagram", "enlarge-diagram"),
         *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard", "moves"),
         *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
         *("add-server", "change-members", "finish-apply"),

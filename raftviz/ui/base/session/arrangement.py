@@ -89,6 +89,7 @@ class Arrangement(QObject):
         self._dismissed: set[str] = set()
         """The named panels that the user has closed."""
         self._is_deciding = False
+        self._enlarged_in: WindowMode | None = None
 
     # What is visible
 
@@ -97,6 +98,8 @@ class Arrangement(QObject):
         """The ids of the panels in the side column, from top to bottom. Only a text stays beside a full page."""
         wanted = [panel for panel in self._wanted() if not self._is_wide(panel)]
         others = [panel for panel in wanted if panel != "lessons"]
+        if self.is_diagram_large:
+            return ["lessons"] if self.situation.has_text else []
         if self.wide in (*FULL_PAGES, PanelId.WHY) and not self.situation.has_text:
             return []
         if self.situation.has_text or others != wanted:
@@ -138,6 +141,19 @@ class Arrangement(QObject):
         if is_large != self.is_selection_large:
             self.is_selection_large = is_large
             self.room_changed.emit()
+
+    @property
+    def is_diagram_large(self) -> bool:
+        """Whether *Diagram* has the room of the stage and of the side column."""
+        return self._enlarged_in is self.situation.mode and self.wide == PanelId.DIAGRAM
+
+    def enlarge_diagram(self, *, is_large: bool) -> None:
+        """Give the window to the open *Diagram*, or put it back into the drawer. A slide keeps its picture."""
+        if is_large and self.situation.is_slide:
+            self.page_refused.emit(PanelId.DIAGRAM)
+            return
+        self._enlarged_in = self.situation.mode if is_large else None
+        self.changed.emit()
 
     def is_requested(self, panel: str) -> bool:
         """Return whether the user has opened a panel, even if another one covers it."""
@@ -194,6 +210,8 @@ class Arrangement(QObject):
             return
         if self.situation.is_slide and self.is_stray_key and not self._is_invited(panel):
             return
+        if place not in PAGES and panel != self.wide:
+            self._enlarged_in = None
         replaced = [place]
         if place not in PAGES and not self.situation.has_text:
             replaced.append(Place.WHY)  # It would hide the side column.
@@ -213,6 +231,8 @@ class Arrangement(QObject):
 
     def close(self, panel: str) -> None:
         """Close a panel, if the user can close it."""
+        if panel == PanelId.DIAGRAM:
+            self._enlarged_in = None
         if panel in self._requests:
             self._requests.remove(panel)
         if panel in self.shown and self.is_closable(panel):
@@ -220,7 +240,8 @@ class Arrangement(QObject):
         self.changed.emit()
 
     def uncover_stage(self) -> None:
-        """Close the pages that replace the stage."""
+        """Close the pages that replace the stage, and shrink *Diagram*."""
+        self._enlarged_in = None
         self._requests[:] = [panel for panel in self._requests if not self.covers_stage(panel)]
         self._dismissed.update(filter(self.covers_stage, self.situation.named))
         self.changed.emit()
@@ -230,6 +251,7 @@ class Arrangement(QObject):
         for mode in modes:
             self._opened[mode].clear()
         self._dismissed.clear()
+        self._enlarged_in = None
         self.changed.emit()
 
     def suspend(self) -> Callable[[], None]:
@@ -262,7 +284,7 @@ class Arrangement(QObject):
     def set_deciding(self, *, is_deciding: bool) -> None:
         """Give the whole side column to *Selection* while it shows a decision, or take it back."""
         if is_deciding != self._is_deciding:
-            self._is_deciding = is_deciding
+            self._is_deciding, self._enlarged_in = is_deciding, None
             self._withdraw([*_BELOW_SELECTION, Place.WHY])
             self.changed.emit()
 

@@ -50,7 +50,7 @@ class Card(QFrame):
         self.close_button.setObjectName("close-card")
         self.close_button.clicked.connect(lambda: self.close_wanted.emit(self.panel))
         parts = self.title, self.tabs, None, self.close_button
-        row_layout(self.header, *parts, margins=(12, 4, 4, 0), spacing=12)
+        self._header_row = row_layout(self.header, *parts, margins=(12, 4, 4, 0), spacing=12)
         self.title.setVisible(bool(title))
         self.column.addWidget(self.header)
         self._cover = text_label(tone="muted")
@@ -66,6 +66,11 @@ class Card(QFrame):
         self.tabs.setCurrentIndex([*self._panels].index(panel))
         self.header.setVisible(is_closable and self.has_header)
         self._show_contents()
+
+    def add_button(self, button: QWidget) -> None:
+        """Show a button beside the close button."""
+        self._header_row.insertWidget(self._header_row.indexOf(self.close_button), button)
+        self.setTabOrder(self.tabs, button)
 
     def remove_frame(self) -> None:
         """Show neither a frame nor a header, because the panel has its own cards and its own close button."""

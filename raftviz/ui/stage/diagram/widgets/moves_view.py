@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.frame import frame_of
@@ -64,6 +65,7 @@ class MovesView(DiagramView):
         super().__init__(theme)
         self._shown: tuple[Moment, list[Violation]] | DiagramScope | None = None
         self._fitted_for: object = None
+        self._scrolled_for: object = None
         self.empty_text = NO_MOVES
         self.first = 0
         """The event at which the first shown move can begin."""
@@ -98,3 +100,14 @@ class MovesView(DiagramView):
             self.show_scopes([scope])
             self._selected_key = key if goes_on else None
         return super().sheet
+
+    def _lay_out(self) -> None:
+        """Scroll to the newest leader's lane if the leader or the room has changed."""
+        super()._lay_out()
+        for panel in self._sheet.panels if self._sheet else ():
+            end, ys = panel.places.diagram.scope.end, panel.places.ys
+            states = ((lane_state(end, lane, end.count), y) for lane, y in ys.items())
+            leader = max(((it.term, y) for it, y in states if it and it.leads), default=None)
+            if leader and self._scrolled_for != (leader, self.size()):
+                self._bar.setValue(round(leader[1] - self._row_top / 2))
+            self._scrolled_for = leader, self.size()

@@ -1,0 +1,106 @@
+"""The diagram of the drawer, in which the user can choose a period by dragging, or with Shift and arrow keys."""
+
+from collections.abc import Mapping
+
+from PySide6.QtCore import QRect, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent
+from PySide6.QtWidgets import QApplication, QGraphicsOpacityEffect, QRubberBand
+
+from raftviz.ui.base.qt.key_events import original_key
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
+from raftviz.ui.stage.diagram.layout.placement import PlacedMark
+from raftviz.ui.stage.diagram.widgets.moves_view import MovesView
+
+_Key = Qt.Key
+_STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
+
+
+class PeriodView(MovesView):
+    """Shows a band over the events that the user is choosing."""
+
+    period_chosen = Signal(object)
+    """Emitted with the range of the events in the band."""
+
+    def __init__(self, theme: Theme) -> None:
+        super().__init__(theme)
+        self.can_choose = False
+        self._band = QRubberBand(QRubberBand.Shape.Rectangle, self)
+        self._band.setGraphicsEffect(QGraphicsOpacityEffect(self, opacity=0.45))
+        self._band.hide()
+        self._anchor = 0.0
+        """Where the band began."""
+
+    def select(self, target: DiagramTarget | None) -> None:
+        """Select a mark or an arrow, and remove the band."""
+        self._band.hide()
+        super().select(target)
+
+    @property
+    def _xs(self) -> Mapping[int, float]:
+        """The position of each drawn event."""
+        return sheet.panels[0].places.xs if (sheet := self.sheet) and sheet.panels else {}
+
+    def _x_of(self, target: DiagramTarget) -> float:
+        item = target.item
+        number = item.mark.number if isinstance(item, PlacedMark) else item.arrow.origin
+        return self._xs.get(number, item.box.x)
+
+    def _show_band(self, x: float, margin: int = 0) -> None:
+        left, right = sorted((round(self._anchor), round(x)))
+        area = QRect(left, 0, right - left + 1, int(self._row_top))
+        self._band.setGeometry(area.adjusted(-margin, 0, margin, 0))
+        self._band.show()
+
+    def _choose_band(self) -> None:
+        band = self._band.geometry()
+        numbers = [number for number, x in self._xs.items() if band.left() <= x <= band.right()]
+        self.select(None)
+        if numbers:
+            self.period_chosen.emit(range(min(numbers), max(numbers) + 1))
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        super().mousePressEvent(event)
+        self._anchor = event.position().x()
+        if self.can_choose:
+            event.accept()
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        super().mouseMoveEvent(event)
+        x = event.position().x()
+        if self.can_choose and event.buttons() == Qt.MouseButton.LeftButton:
+            self._show_band(x)
+            self._band.setVisible(abs(x - self._anchor) >= QApplication.startDragDistance())
+
+    @guarded
+    def mouseReleaseEvent(self, _: QMouseEvent) -> None:
+        if self._band.isVisible():
+            self._choose_band()
+
+    def _extends_band(self, event: QKeyEvent) -> bool:
+        key, modifiers = original_key(event)
+        has_shift = modifiers == Qt.KeyboardModifier.ShiftModifier
+        return self.can_choose and has_shift and key in _STEPS and bool(self.targets)
+
+    def _uses_key(self, event: QKeyEvent) -> bool:
+        return self._extends_band(event) or super()._uses_key(event)
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        key = original_key(event)[0]
+        if self._extends_band(event):
+            targets, step = self.targets, _STEPS[key]
+            old = self.selected or targets[0 if step > 0 else -1]
+            if self._band.isHidden():
+                self._anchor = self._x_of(old)
+            ahead = targets[[target.key for target in targets].index(old.key) :: step]
+            new = next((target for target in ahead[1:] if isinstance(target.item, PlacedMark)), old)
+            self.select(new)
+            self._show_band(self._x_of(new), self._sizes.font // 2)
+        elif key in (_Key.Key_Return, _Key.Key_Enter) and self._band.isVisible():
+            self._choose_band()
+        else:
+            super().keyPressEvent(event)
