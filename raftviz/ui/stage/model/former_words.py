@@ -28,6 +28,10 @@ REWORDED = (
     ("(in t{term})", "(term {term})"),
     ("heals", "restored"),
     ("{server}–{other}", "{server} ↔ {other}"),
+    ("{count} votes", "S{server}, S{other}"),
+    ("{count} copies", "S{server}, S{other}"),
+    ("{count} pre-votes", "pre-votes"),
+    ("{count} confirmations", "confirmations"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

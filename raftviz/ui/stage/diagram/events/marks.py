@@ -184,6 +184,7 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
     """Yield words for a mark that a lesson can quote even where only its signs have room."""
     record, shown = moment.branch[mark.number], shown_kinds(moment)
     yield from (note.text for note in mark.notes if note.form != "ticket")
+    yield from (note.short for note in mark.notes if note.short)
     for sign in (sign for sign in mark.signs if sign.reason):
         yield sign.shown_text
         yield f"{LABELS[Kind.REJECTION if Kind.REJECTION in kinds_of(record) else Kind.REFUSAL]}: {sign.reason}"
