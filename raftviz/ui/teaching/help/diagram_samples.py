@@ -15,6 +15,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.drawing.symbols import note_drawing, sign_drawing
+from raftviz.ui.stage.diagram.events.lanes import term_signs
 from raftviz.ui.stage.diagram.events.model import DOT, SHORTFALL, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
@@ -83,7 +84,7 @@ def _symbols(*kinds: Kind) -> tuple[LaneSign, ...]:
 
 DIAGRAM_SAMPLES: dict[str, DiagramSample] = {
     "diagram:lane": LaneSample((DOT, DOT)),
-    "diagram:start": LaneSample((_TILE, *_symbols(Kind.WIN), LaneSign("term", f"t{_TERM}", _TERM))),
+    "diagram:start": LaneSample((*term_signs(_TERM), _TILE)),
     "diagram:comb": CombSample(),
     "diagram:answers": LaneSample((_YES, _NO)),
     "diagram:roles": LaneSample(_symbols(Kind.ELECTION, Kind.WIN, Kind.STEP_DOWN)),

@@ -165,7 +165,7 @@ mark:read_index | Read index | A read waits at this server. The server must appl
 Message diagram
 diagram:lane | Lane | The events of a server, from left to right, in the color of its term. Heartbeats and retries
     that change nothing are left out. Click an arrow or a mark to see why it happened.
-diagram:start | Starting state | A lane begins with the log, the role and the term that its server already has.
+diagram:start | Starting state | A lane begins with the term, the log and the role that its server already has.
 diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
     receiver. A response without an arrow has arrived, but no result has counted it.
 diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote.

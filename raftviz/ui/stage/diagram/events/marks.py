@@ -176,7 +176,7 @@ class MarkMaker:
             signs.append(LaneSign("yes", "would"))
         signs += tiles
         if kinds & {Kind.TERM, Kind.LOST_TERM}:
-            signs = [*(signs or [DOT]), LaneSign("term", f"t{term}", term)]
+            signs = [*(signs or [DOT]), LaneSign("term", f"term {term}", term)]
         return signs
 
 

@@ -99,6 +99,15 @@ class EventMark:
         """What the mark says about its server."""
         return next((note.text for note in self.notes if note.form == "words"), "")
 
+    @property
+    def crowded(self) -> "EventMark":
+        """The mark with the reason of a refusal beside its lane, where it takes no room from later signs."""
+        reasons = [LaneNote("words", sign.reason) for sign in self.signs if sign.reason]
+        if not reasons:
+            return self
+        signs = tuple(sign._replace(reason="") for sign in self.signs)
+        return attrs.evolve(self, signs=signs, notes=(*self.notes, *reasons))
+
 
 Fate = Literal["arrived", "lost", "flying", "unsent"]
 
@@ -166,6 +175,12 @@ class Diagram:
     is_cut: bool = False
     """Whether the diagram begins later than its scope."""
     joins_elections: bool = False
+    is_crowded: bool = False
+
+    @property
+    def crowded(self) -> "Diagram":
+        """The diagram with its narrowest marks."""
+        return attrs.evolve(self, marks=tuple(it.crowded for it in self.marks), is_crowded=True)
 
     @property
     def spots(self) -> list[Spot]:

@@ -17,8 +17,8 @@ Route = tuple[Point, ...]
 _MARGIN = SIGN_HEIGHT / 2 + 0.02
 """The distance between a lane and its margin, in text sizes."""
 
-_LEAST_SLANT = 0.12
-"""A line goes at least this far to the right for each pixel of its height."""
+_LEAST_SLANT, _TIGHT_RUN = 0.12, 0.8
+"""A line goes this far to the right for each pixel of its height. In a tight diagram, this many text sizes suffice."""
 
 _STRAIGHTENING = 2.4
 """A result moves this number of text sizes to the right if a line then needs no corner."""
@@ -44,7 +44,11 @@ def route_to(
 ) -> Route | None:
     """Return a free line from the signs at ``origin`` to a tip, or None if the tip must move to the right."""
     right, y = origin.at(1, 0.5)
-    start, last = (right - 0.3 * font, y), tip[0] - _LEAST_SLANT * abs(tip[1] - y)
+    run = _LEAST_SLANT * abs(tip[1] - y)
+    start, last = (
+        (right - 0.3 * font, y),
+        tip[0] - (min(run, _TIGHT_RUN * font) if is_tight else run),
+    )
     top, bottom = sorted((y, tip[1]))
     near = [
         box.grown(0.2 * font, 0)

@@ -37,6 +37,10 @@ class _Form(IntEnum):
     DECISIVE_OPEN = auto()
     FOLDED = auto()
     TIGHT = auto()
+    CROWDED = auto()
+
+    def shown(self, diagram: Diagram) -> Diagram:
+        return diagram.crowded if self is _Form.CROWDED else diagram
 
     def open_broadcasts(self, diagram: Diagram) -> Container[int]:
         if diagram.scope.has_combs:
@@ -73,8 +77,10 @@ class _Fitter:
 
     def fit(self, diagrams: Sequence[Diagram], form: _Form) -> _Fit | None:
         """Return the diagrams in a form without spare room, or None if they are too wide."""
-        is_tight = form is _Form.TIGHT
-        columns = [columns_of(it, form.open_broadcasts(it), is_tight=is_tight) for it in diagrams]
+        columns = [
+            columns_of(it, form.open_broadcasts(it), is_tight=form >= _Form.TIGHT)
+            for it in map(form.shown, diagrams)
+        ]
         return self.placed(diagrams, form, aligned(diagrams, columns), 0)
 
     def placed(
@@ -85,8 +91,8 @@ class _Fitter:
         spacing: float,
     ) -> _Fit | None:
         tracks = [
-            Track(diagram, frame.ys, frame.area.x, self.sizes, is_tight=form is _Form.TIGHT)
-            for diagram, frame in zip(diagrams, self.frames, strict=True)
+            Track(diagram, frame.ys, frame.area.x, self.sizes, is_tight=form >= _Form.TIGHT)
+            for diagram, frame in zip(map(form.shown, diagrams), self.frames, strict=True)
         ]
         borders = sweep(tracks, sections, self.right, self.sizes.font, spacing)
         return None if borders is None else _Fit(diagrams, form, sections, tracks, borders)
@@ -114,7 +120,7 @@ class _Fitter:
         def fit_from(place: int) -> _Fit | None:
             pairs = zip(drafts, starts[place], strict=True)
             return self.fit(
-                [draft.diagram(at, joins_elections=True) for draft, at in pairs], _Form.TIGHT
+                [draft.diagram(at, joins_elections=True) for draft, at in pairs], _Form.CROWDED
             )
 
         # The states at a later start can need more room than the first events.
@@ -176,14 +182,14 @@ def _tight_fit(
     """
     short = with_ends(ends="short")
     fitter = _Fitter(short.panels, sizes)
-    if fit := fitter.fit(diagrams, _Form.TIGHT):
+    if fit := fitter.fit(diagrams, _Form.CROWDED):
         full = with_ends()
         has_room = fit.right <= _Fitter(full.panels, sizes).right
         return (full, fit, _Form.OPEN) if has_room else (short, fit, _Form.FOLDED)
     fit = fitter.shortened(drafts)
     if fit is None or any(diagram.is_cut for diagram in fit.diagrams):
         bare, whole = with_ends(ends="none"), [draft.diagram(draft.scope.first) for draft in drafts]
-        if saved := _Fitter(bare.panels, sizes).fit(whole, _Form.TIGHT):
+        if saved := _Fitter(bare.panels, sizes).fit(whole, _Form.CROWDED):
             return bare, saved, _Form.TIGHT
     return short, fit, _Form.DECISIVE_OPEN
 
@@ -194,7 +200,7 @@ def _answer_fit(
     """Return the same as ``_tight_fit`` for an answer, which gives up detail and never begins later."""
     frames = with_ends(), with_ends(ends="short")
     for diagram in draft.diagrams():
-        if fit := _Fitter(frames[-1].panels, sizes).fit([diagram], _Form.TIGHT):
+        if fit := _Fitter(frames[-1].panels, sizes).fit([diagram], _Form.CROWDED):
             frame = next(it for it in frames if fit.right <= _Fitter(it.panels, sizes).right)
             return frame, fit, _Form.OPEN
     return frames[-1], None, _Form.TIGHT
@@ -245,7 +251,8 @@ def lay_out(
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
     fit = _Fitter(frame.panels, sizes).opened(fit, widest)
-    frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
+    if widest is _Form.OPEN:  # Otherwise, events or logs have had to give way.
+        frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
     fit = _Fitter(frame.panels, sizes).spread(fit)
     panels = (
         DiagramPanel(room, Placement(drafts[side], fit.tracks[side], room.ys, room.area, sizes))

@@ -106,7 +106,11 @@ def frame_of(
 
 def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: DiagramSizes) -> float:
     end = scope.end
-    texts = "you" * (scope.you in lanes), *map(end.naming.name, lanes), *map(end.staging.label_of, lanes)
+    texts = (
+        "you" * (scope.you in lanes),
+        *map(end.naming.name, lanes),
+        *map(end.staging.label_of, lanes),
+    )
     return min(max(sizes.words(text).w for text in texts), width / 5) + 0.8 * sizes.font
 
 

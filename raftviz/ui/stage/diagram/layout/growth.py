@@ -41,9 +41,10 @@ def _as_seen(places: Placement, present: Moment) -> Diagram:
     diagram = places.diagram
     if present.secrecy == diagram.scope.end.secrecy:
         return diagram
-    return places.draft.seen_with(present.secrecy).diagram(
+    seen = places.draft.seen_with(present.secrecy).diagram(
         diagram.since, joins_elections=diagram.joins_elections
     )
+    return seen.crowded if diagram.is_crowded else seen
 
 
 def _marks(
