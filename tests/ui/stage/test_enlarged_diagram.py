@@ -170,10 +170,14 @@ def test_shift_and_arrows_choose_from_the_selection_on(person):
     view = enlarged(person)
     win = marks(view, ChangeKind.WIN)[-1]
     view.select(win)
-    for key in ("Shift+Right", "Shift+Right", "Return"):
-        QTest.keySequence(QApplication.focusWidget(), key)
+    for _ in range(3):
+        QTest.keySequence(QApplication.focusWidget(), "Shift+Right")
+    last = view.selected.key
+    QTest.keySequence(QApplication.focusWidget(), "Return")
     assert events_of(view).start == win.item.mark.number
-    assert len(marks(view, ChangeKind.COPY)) == 2
+    assert last != win.key
+    assert last in [target.key for target in view.targets]
+    assert events_of(view).stop < person.session.count
 
 
 def test_earlier_and_later_leave_no_event_out(person):

@@ -97,9 +97,11 @@ class PeriodView(MovesView):
             if self._band.isHidden():
                 self._anchor = self._x_of(old)
             ahead = targets[[target.key for target in targets].index(old.key) :: step]
-            new = next((target for target in ahead[1:] if isinstance(target.item, PlacedMark)), old)
+            margin = self._sizes.font // 2  # The signs of a comb share one column.
+            beyond = (it for it in ahead if (self._x_of(it) - self._x_of(old)) * step > margin)
+            new = next((it for it in beyond if isinstance(it.item, PlacedMark)), old)
             self.select(new)
-            self._show_band(self._x_of(new), self._sizes.font // 2)
+            self._show_band(self._x_of(new), margin)
         elif key in (_Key.Key_Return, _Key.Key_Enter) and self._band.isVisible():
             self._choose_band()
         else:
