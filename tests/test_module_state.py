@@ -9,7 +9,7 @@ import pytest
 ALLOWED = {
     # Decorators fill these tables while their module is imported.
     "teaching/lessons/parsing/bug_questions.py": {"CODE_DESCRIPTIONS", "WRONG_REPAIRS", "_EFFECTS"},
-    "raft/phrases.py": {"PHRASES"},
+    "core/reason_words/fields.py": {"FIELDS"},
     "core/scenario/statement_grammar.py": {"STATEMENTS"},
     # Each item belongs to one object, and is deleted with this object.
     "core/scenario/condition_names.py": {"_RESPONSE_READERS"},
