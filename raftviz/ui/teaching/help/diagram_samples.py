@@ -90,6 +90,7 @@ DIAGRAM_SAMPLES: dict[str, DiagramSample] = {
     "diagram:roles": LaneSample(_symbols(Kind.ELECTION, Kind.WIN, Kind.STEP_DOWN)),
     "diagram:entries": LaneSample((_TILE, _TILE._replace(form="struck"))),
     "diagram:count": LaneSample(_symbols(Kind.COMMIT), LaneNote("words", "S1, S3", _TERM)),
+    "diagram:tick": LaneSample(_symbols(Kind.KNOWN_COMMIT), message_end=(0.35 * WIDTH, 3)),
     "diagram:shortfall": LaneSample(
         _symbols(SHORTFALL), LaneNote("words", "1 vote, needs 2", _TERM)
     ),

@@ -168,14 +168,15 @@ diagram:lane | Lane | The events of a server, from left to right, in the color o
 diagram:start | Starting state | A lane begins with the term, the log and the role that its server already has.
 diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
     receiver. A response without an arrow has arrived, but no result has counted it.
-diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote.
+diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote. A “no” gives its reason.
 diagram:roles | Timeout, win, step down | The server starts an election, becomes the leader, or stops leading.
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
 diagram:count | Commit, count | The leader commits entries. A commit or a win names the servers that it has
     counted, or says their number. Their responses are thick arrows.
+diagram:tick | Small tick | A follower learns that entries are committed. Only its last such message is drawn.
 diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
     than it needs.
-diagram:ticket | Ticket | The server sends this result to a client.
+diagram:ticket | Ticket | The server sends this result to a client. If it is “resent”, it is no second ticket.
 diagram:storage | Save, snapshot | The server saves to its disk, or stores a snapshot.
 diagram:faults | Crash, pause, restart | While the server does not run, its lane is dotted.
 diagram:cross | Cross | The message is lost, so this server never receives it.
