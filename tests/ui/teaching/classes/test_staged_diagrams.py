@@ -232,12 +232,18 @@ OLD_ENTRY = WRITE + "crash S1\nrestart S1\nelect S1 with S2\ncopy S1 -> S2\n"
         (REPEATED, 1, "result lost"),
         (WRITE + "elect S2 with S3\nwake C1 to S2", 2, "asks again"),
         (OLD_ENTRY + "request x=2 to S1", 1, "2 copies, but old term"),
-        (WRITE + "elect S2 with S1", 1, "my log is newer"),
     ],
-    ids=["lost result", "other leader", "old entry", "refusing leader"],
+    ids=["lost result", "other leader", "old entry"],
 )
 def test_what_decides_has_one_note_of_its_own(moves, lane, note):
     assert notes_on(lane, marks_after(moves)).count(note) == 1
+
+
+def test_the_reason_for_a_refusal_is_not_read_as_that_for_stepping_down():
+    marks = marks_after(WRITE + "elect S2 with S1")
+    (mark,) = (mark for mark in marks if mark.kind is ChangeKind.STEP_DOWN)
+    assert mark.words == "steps down"
+    assert "no: my log is newer" in [sign.shown_text for sign in mark.signs]
 
 
 def test_a_copy_names_a_sender_without_a_lane():

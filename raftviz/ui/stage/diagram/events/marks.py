@@ -185,9 +185,10 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
     record, shown = moment.branch[mark.number], shown_kinds(moment)
     yield from (note.text for note in mark.notes if note.form != "ticket")
     yield from (note.short for note in mark.notes if note.short)
-    for sign in (sign for sign in mark.signs if sign.reason):
-        yield sign.shown_text
-        yield f"{LABELS[Kind.REJECTION if Kind.REJECTION in kinds_of(record) else Kind.REFUSAL]}: {sign.reason}"
+    verb = LABELS[Kind.REJECTION if Kind.REJECTION in kinds_of(record) else Kind.REFUSAL]
+    for sign in mark.signs:
+        if sign.reason or (sign.form == "no" and mark.kind is Kind.REDIRECT):
+            yield from (sign.shown_text, f"{verb}: {sign.reason}")
     for change in changes_of(record, mark.number) if record.part == mark.lane else ():
         for labels in (LABELS, LABELS_WITH_TERMS):
             if change.kind in shown & _MARKED & labels.keys():
