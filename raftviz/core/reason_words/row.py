@@ -39,7 +39,7 @@ class ReasonWords:
     note: str = ""
     """The note on the server's card."""
     reply: str = ""
-    """What a refusal says after “no:” on its token, and beside the “no” in a diagram. It can have a second line."""
+    """What a refusal says after “no:” on its token and in a diagram. It can have a second line."""
     doubted_reply: str = ""
     """Replaces ``reply`` if a changed rule could make it false."""
     label: str | None = None

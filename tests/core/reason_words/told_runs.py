@@ -193,7 +193,9 @@ def texts_of(session):
     marks = MarkMaker(DiagramScope(end, shows_disks=True))
     for number, record in enumerate(session.branch.records()):
         mark = marks.mark(number, _response_to(session, number, record))
-        yield from (("diagram", note.text) for note in (mark.notes if mark else ()))
+        if mark:
+            yield from (("diagram", sign.shown_text) for sign in mark.signs if sign.reason)
+            yield from (("diagram", note.text) for note in mark.notes)
 
 
 def _response_to(session, number, record):

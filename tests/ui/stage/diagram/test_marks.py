@@ -92,6 +92,14 @@ class TestLearnedCommit:
         (mark,) = ticks(diagram_of(scope_of(board(f"{moves}; copy S1 -> S2", "3"))))
         assert [sign.text for sign in mark.signs] == ["", "x=2"]
 
+    @pytest.mark.parametrize("border", ["focus", "fork"])
+    def test_a_shared_past_has_the_ticks_of_the_other_run(self, scope, border):
+        other = on_clock(f"{LED}; request x=1 to S1; run 150ms")
+        compared = attrs.evolve(scope, other_end=other.end, **{border: other.end.count})
+        spots = {mark.spot for mark in ticks(diagram_of(other))}
+        assert spots
+        assert spots < {mark.spot for mark in ticks(diagram_of(compared))}
+
     def test_a_question_hides_the_tick(self, scope):
         assert not ticks(diagram_of(scope, OPEN_QUESTION))
 

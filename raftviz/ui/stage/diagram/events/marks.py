@@ -140,16 +140,16 @@ class MarkMaker:
 
     def _is_last_commit(self, change: Change) -> bool:
         """Return whether a follower learns of the commit that makes the last tiles of its lane solid."""
-        scope, host = self._scope, self._end.state.hosts[change.record.part]
-        if (
-            scope.cited
-            or not self._end.secrecy.shows_known_commits
-            or self._end.secrecy.hides_cards
-        ):
+        scope, secrecy = self._scope, self._end.secrecy
+        if scope.cited or secrecy.hides_cards or not secrecy.shows_known_commits:
             return False
         if scope.entry:
             return any(map(scope.follows, change.entries))
-        return change.value == host.server.commit_index
+        # The past that two runs share must look the same in both, so it has its own last commits.
+        shared = scope.fork or (scope.other_end and scope.focus) or 0
+        count = shared if change.number < shared else scope.end.count
+        host = scope.end.history.host_at(scope.end.branch, change.record.part, count)
+        return host.server.commit_index == change.value
 
     def _signs(
         self, changes: Sequence[Change], tiles: list[LaneSign], term: int, response: Flight | None
