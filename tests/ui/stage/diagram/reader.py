@@ -105,7 +105,7 @@ class DiagramReader:
         if learned := re.search(r"#(\d+) committed", mark.words):
             server.committed = int(learned[1])
         for ticket in mark.texts("ticket"):
-            self._check_ticket(ticket, mark, server)
+            self._check_ticket(ticket.removesuffix(" (resent)"), mark, server)
 
     # Logs
 
