@@ -97,7 +97,7 @@ def _check_stub(arrow, end, other_end):
 
 def _check_token(arrow):
     message = arrow.flight.message
-    label, term = re.fullmatch(r"(.*?)(?:,? t(\d+))?", arrow.label).groups()
+    label, term = re.fullmatch(r"(.*?)(?:,? term (\d+))?", arrow.label).groups()
     assert {arrow.term, int(term or 0)} <= {0, getattr(message, "term", 0)}, arrow
     assert label.startswith("copy") == bool(getattr(message, "entries", ())), arrow
     if arrow.flight.unknown & {"success", "vote_granted"}:
@@ -307,9 +307,8 @@ def _check_majority(mark, diagram):
         mark,
         counted,
     )
-    if not end.variants and (
-        said := re.search(r"(wins|commits)[^:]*: (S\d+(, S\d+)*)", mark.words)
-    ):
+    is_known = not end.variants and (counted or not end.history.is_recording)
+    if is_known and (said := re.search(r"(wins|commits)[^:]*: (S\d+(, S\d+)*)", mark.words)):
         voters = {*map(int, re.findall(r"\d+", said[2]))} - {mark.lane}
         assert voters == counted.keys() or (" of " in mark.words and voters < counted.keys()), mark
         drawn = {(at if at >= diagram.since else -1, lane) for at, lane in mark.counted}

@@ -15,7 +15,14 @@ from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, pl
 from tests.ui.stage.diagram import oracle
 from tests.ui.stage.diagram.picture import picture_of
 from tests.ui.stage.diagram.reader import DiagramReader
-from tests.ui.stage.diagram.sheets import after_script, labels_of, scope_of, sheet_of
+from tests.ui.stage.diagram.sheets import (
+    WHOLE_WIDTH,
+    after_script,
+    in_recording,
+    labels_of,
+    scope_of,
+    sheet_of,
+)
 from tests.work_counter import work_of
 
 FAILURES = "elect S1; elect S1; elect S1"
@@ -29,15 +36,20 @@ def candidates(diagram):
     return [mark.lane for mark in diagram.marks if mark.kind is Kind.ELECTION]
 
 
-def stages(scope, describe):
+def stages(scope, describe, widths=range(1500, 200, -15)):
     """Return the different descriptions of a diagram while its sheet gets narrower."""
-    sheets = (sheet_of(scope, width=width) for width in range(1500, 200, -15))
+    sheets = (sheet_of(scope, width=width) for width in widths)
     return [stage for stage, _ in groupby(describe(sheet.panels[0].places) for sheet in sheets)]
 
 
 @pytest.mark.slow
 def test_the_first_broadcast_and_the_decisive_one_fold_last():
-    scope = scope_of(board(f"{COMMITTED}; request x=B to S1; copy S1 -> S4 S5"))
+    followers = "S2 S3 S4 S5 S6 S7"
+    session = board(f"elect S1 with {followers}", "7")
+    elected = session.count
+    for value in "ABC":
+        play(session, f"request x={value} to S1; copy S1 -> {followers}")
+    scope = scope_of(session, first=elected)
     arrows = DiagramDraft(scope).arrows
     first, middle, decisive = sorted({arrow.broadcast for arrow in arrows})
 
@@ -45,7 +57,7 @@ def test_the_first_broadcast_and_the_decisive_one_fold_last():
         combs = {it.arrow.broadcast for it in places.arrows if it.is_branch}
         return {first, middle, decisive} - combs
 
-    found = stages(attrs.evolve(scope, focus=arrows[-1].end), open_broadcasts)
+    found = stages(attrs.evolve(scope, focus=arrows[-1].end), open_broadcasts, range(1100, 700, -5))
     assert found[:4] == [{first, middle, decisive}, {first, decisive}, {decisive}, set()]
 
 
@@ -54,6 +66,15 @@ def test_elections_are_joined_before_the_diagram_begins_later():
     scope = scope_of(board(f"{FAILURES}; {COMMITTED}"))
     found = stages(scope, lambda places: (places.diagram.joins_elections, places.diagram.is_cut))
     assert found == [(False, False), (True, False), (True, True)]
+
+
+@pytest.mark.slow
+def test_a_comb_keeps_its_responses_if_a_recording_does_not_say_which_were_counted():
+    scope = attrs.evolve(in_recording(1), has_combs=True)
+    places = sheet_of(scope, width=WHOLE_WIDTH).panels[0].places
+    responses = {arrow for arrow in places.diagram.arrows if arrow.is_response}
+    assert responses
+    assert responses <= {placed.arrow for placed in places.arrows}
 
 
 def test_text_never_shrinks():

@@ -75,8 +75,13 @@ def test_a_pre_vote_and_its_election_are_not_two_failed_elections():
     assert {re.sub(r"S\d", "S", it) for it in words} == {"pre-votes: S, S, S"}
 
 
+def result_notes(diagram):
+    results = (mark for mark in diagram.marks if mark.kind in (Kind.WIN, Kind.COMMIT))
+    return [note for mark in results for note in mark.notes if note.form == "words"]
+
+
 def test_a_result_names_the_servers_that_it_has_counted_or_says_their_number():
-    notes = [it.notes[0] for it in places_of(board(COMMITTED)).diagram.marks if it.is_result]
+    notes = result_notes(places_of(board(COMMITTED)).diagram)
     assert [(note.text, note.short) for note in notes] == [
         ("wins term 1: S1, S2, S3", "wins: 3 votes"),
         ("commits x=A: S1, S2, S3", "commits: 3 copies"),
@@ -140,7 +145,7 @@ def test_chosen_servers_keep_their_exchanges():
 
 def test_a_count_names_the_servers_without_a_lane():
     diagram = places_of(board(COMMITTED), servers=frozenset({1, 2})).diagram
-    notes = [mark.notes[0] for mark in diagram.marks if mark.is_result]
+    notes = result_notes(diagram)
     assert [("S3" in it.text, re.findall(r"S\d", it.short)) for it in notes] == [(True, ["S3"])] * 2
 
 

@@ -173,6 +173,9 @@ def _is_implied(
         or diagram.scope.cites(arrow.end)
     ):
         return False
+    end = diagram.scope.end
+    if end.history.is_recording and not end.branch[goal.spot[0]].because:
+        return False  # Without a reason, it is unknown whether the response was counted.
     has_sign = arrow.start in answers or arrow.broadcast >= diagram.since
     return has_sign and (goal.mark is None or goal.mark.is_result)
 
