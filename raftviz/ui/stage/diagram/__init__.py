@@ -20,8 +20,9 @@ Folding must not change the story. So a message keeps its arrow if it was delaye
 the comb would move it past a result, a fault or another event of its receiver. A response keeps its arrow
 if it was lost, is still on its way, or does more than add to a count.
 
-If combs are not enough, failed elections become one mark, and at last the diagram begins later. Each lane
-starts with its server's state, so the evidence for each result is still on the sheet. Text never shrinks.
+If combs are not enough, labels get shorter, and the reason of a refusal moves beside its lane. Then failed
+elections become one mark, and at last the diagram begins later. Each lane starts with its server's state,
+so the evidence for each result is still on the sheet. Text never shrinks, but it grows into spare room.
 
 Only the diagram of *Why?* chooses among events, and its gaps say what they hold (``events/answer_draft.py``).
 

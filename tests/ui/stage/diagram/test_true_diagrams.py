@@ -58,7 +58,10 @@ SECRETS = {
     "logs": (Secrecy(hides_cards=True), r"^copy|^#\d|^no-op|deletes|appends|entries"),
     "results": (Secrecy(hides_clients=True, hides_responses=True), r"ok: |: ok|results|^read \w+:"),
     "explanations": (NO_SECRETS.before_answer, r"ignored|no commit|but old term|needs"),
-    "question": (OPEN_QUESTION, r"commit|ignored|deletes| sent|disk|^term|^no, t|needs"),
+    "question": (
+        OPEN_QUESTION,
+        r"commit|ignored|deletes| sent|disk|^term(?!( \d+)?$)|^no, t|needs",
+    ),
     "decision": (NO_SECRETS.seen_from(Viewpoint(1, 0)), r"."),
 }
 """Each kind of secrecy, and the labels that would reveal its secret."""

@@ -159,6 +159,7 @@ class _LaneDrawing(PanelDrawing):
             if placed.arrow.flight is chosen or placed.arrow.arrival not in counted:
                 yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
         yield from self._counted(marks, [it for it in arrows if it.arrow.flight is not chosen])
+        yield from (tie for placed in marks for tie in self._ties(placed))
         for mark in (*shown_starts(self._places, self.now), *marks):
             yield from self._mark(mark)
         for placed in arrows:
@@ -206,16 +207,16 @@ class _LaneDrawing(PanelDrawing):
             return symbols.arrow_line(placed, theme.accent, theme, 1.7 * self._font, until)
         return symbols.arrow_line(placed, color, theme, self._font, until)
 
+    def _ties(self, placed: PlacedMark) -> Drawing:
+        """Draw a line from a mark to each of its notes, because a note can reach over other marks."""
+        x, y = placed.box.at(0.5, 0.5)
+        for _, box in placed.notes if placed.mark.signs else ():
+            tie = min(max(x, box.x + 3), box.x + box.w - 3), box.at(0, 0.2 if box.y > y else 0.8)[1]
+            yield Figure(segment((x, y), tie), Stroke(self._theme.muted))
+
     def _mark(self, placed: PlacedMark) -> Drawing:
         mark, theme, now = placed.mark, self._theme, self.now
         is_focus = self._scope.is_focus(*mark.spot) and not now.secrecy.hides_marks
-        x, y = placed.box.at(0.5, 0.5)
-        for _, box in (
-            placed.notes if mark.signs and mark.number >= self._places.diagram.since else ()
-        ):
-            # A line ties each note to its mark, because the note can reach over other marks.
-            tie = min(max(x, box.x + 3), box.x + box.w - 3), box.at(0, 0.2 if box.y > y else 0.8)[1]
-            yield Figure(segment((x, y), tie), Stroke(theme.muted))
         for note, box in placed.notes:
             color = theme.broken if note.harmed_at < now.count else ""
             if note.form == "words" and (is_focus or mark.lane == NETWORK):

@@ -101,11 +101,14 @@ class EventMark:
 
     @property
     def crowded(self) -> "EventMark":
-        """The mark with the reason of a refusal beside its lane, where it takes no room from later signs."""
+        """The mark with the reason of a refusal beside its lane, and without the term that a vote implies."""
         reasons = [LaneNote("words", sign.reason) for sign in self.signs if sign.reason]
-        if not reasons:
-            return self
-        signs = tuple(sign._replace(reason="") for sign in self.signs)
+        implied = {sign.term for sign in self.signs if sign.form == "yes"}
+        signs = tuple(
+            sign._replace(reason="")
+            for sign in self.signs
+            if sign.form != "term" or sign.term not in implied
+        )
         return attrs.evolve(self, signs=signs, notes=(*self.notes, *reasons))
 
 

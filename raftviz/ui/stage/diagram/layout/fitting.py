@@ -19,11 +19,14 @@ from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
 from raftviz.ui.stage.diagram.layout.frame import NARROW, PanelFrame, SheetFrame, frame_of
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
-from raftviz.ui.stage.diagram.layout.sizes import MOST_GROWTH, MOST_PITCH, DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import Track
 
 _SHARES = 3, 2.2, 1.6, 1.25, 0.95
 """The multiples of an equal share of the spare width that a gap can get. Many gaps are wide already, because of their notes."""
+
+_MOST_SPACING = 1 / 8
+"""A gap gets at most this part of the width, so that a few events still belong together."""
 
 _FILLED = 0.94
 """Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
@@ -103,11 +106,11 @@ class _Fitter:
         return next(filter(None, fits), tight)
 
     def spread(self, fit: _Fit) -> _Fit:
-        """Share the spare room among the gaps between the columns. They get no wider than those of lanes."""
+        """Share the spare room among the gaps between the columns."""
         share = (self.right - fit.right) / (sum(map(len, fit.sections)) + len(fit.sections) / 2)
         if fit.right > _FILLED * self.right + self.sizes.font:
             return fit
-        spacings = [min(factor * share, MOST_PITCH * self.sizes.font) for factor in _SHARES]
+        spacings = [min(factor * share, _MOST_SPACING * self.right) for factor in _SHARES]
         spaced = cache(partial(self.placed, fit.diagrams, fit.form, fit.sections))
         widest = bisect_left(spacings, 1, key=lambda spacing: bool(spaced(spacing)))
         return next(filter(None, map(spaced, spacings[widest:])), fit)
@@ -215,7 +218,7 @@ def _enlarged(
 ) -> tuple[SheetFrame, _Fit, DiagramSizes]:
     """Return the same diagrams in the same form and with the same logs, in the largest text that fits."""
     width, spare = frame.panels[0].title.w, _Fitter(frame.panels, sizes).right - fit.right
-    growth = min(MOST_GROWTH, _FILLED * width / (width - spare), height / frame.roomy_height)
+    growth = min(sizes.most_growth, _FILLED * width / (width - spare), height / frame.roomy_height)
     # Nearly all lengths are multiples of the text size, so the first size fits in most cases.
     for font in range(int(min(growth * sizes.font, width / NARROW)), sizes.font, -2):
         larger = attrs.evolve(sizes, font=font)

@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow, Spot
 from raftviz.ui.stage.diagram.layout.counted_lines import Route, continuation, covers
-from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
     CROSS_WIDTH,
     STUB_WIDTH,
@@ -112,6 +112,7 @@ class Placement:
         }
         self.links = [*self._links(events)]
         self._routes = [route for placed in events for route in placed.routes.values()]
+        self._open_ends = [path[-1] for it, path in self._paths.items() if it.fate != "arrived"]
         self._lines = [
             (arrow, line)
             for arrow, path in self._paths.items()
@@ -222,9 +223,17 @@ class Placement:
         return (x, y), tip
 
     def _improve_tokens(self, placed: PlacedStation) -> None:
-        """Move the tokens of single arrows onto their lines."""
+        """Move the tokens of single arrows onto their lines, or beside a line that has not arrived."""
         for arrow in placed.station.tokens:
-            if arrow.goal and not self._is_branch(arrow) and arrow not in self._counted:
+            if arrow.fate == "flying":
+                (x, y), token = (
+                    LineSegment(*self._paths[arrow][0], *self._paths[arrow][1]).at(0.6),
+                    placed.notes[arrow],
+                )
+                beside = Box(x + self.sizes.font, y - token.h / 2, token.w, token.h)
+                if self._pitch >= ROOMY_PITCH * self.sizes.font:
+                    self._choose(placed, arrow, [(0, beside)])
+            elif arrow.goal and not self._is_branch(arrow) and arrow not in self._counted:
                 choices = self._along(self._paths[arrow], placed.notes[arrow])
                 self._choose(
                     placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
@@ -282,6 +291,8 @@ class Placement:
             if box.x - margin < right and box.x + box.w + margin > left
         ]
         taken += (box for box in self._crosses if box.x < right and box.x + box.w > left)
+        radius = CROSS_WIDTH * self.sizes.font / 2
+        taken += (Box.around(*tip, radius, radius) for tip in self._open_ends)
         broadcast = key.broadcast if isinstance(key, MessageArrow) else None
         lines = [
             line

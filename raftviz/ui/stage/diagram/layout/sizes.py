@@ -20,9 +20,6 @@ LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (
 MOST_PITCH = 5 * SIGN_HEIGHT
 """Lanes that are further apart do not look like one diagram."""
 
-MOST_GROWTH = 1.6
-"""Spare room enlarges symbols and text by at most this factor."""
-
 
 @attrs.frozen
 class DiagramSizes:
@@ -30,6 +27,8 @@ class DiagramSizes:
 
     typeface: Typeface
     font: int = FONT_PX
+    most_growth: float = 1.6
+    """Spare room enlarges symbols and text by at most this factor."""
 
     def words(self, text: str, *, bold: bool = True) -> Box:
         """Return the room for a line of text."""

@@ -34,6 +34,9 @@ _GAP, _STAGGER, _BRANCH, _BAND = 0.3, 0.15, 0.9, 2.3
 _SLANT = 0.17
 """An arrow goes at least this far to the right for each pixel of its height, unless its lanes have spread."""
 
+_TWO_ROWS = SIGN_HEIGHT + 3.5 * NOTE_HEIGHT
+"""From this distance between lanes on, a note in the second row is still nearer to its own lane."""
+
 STUB_WIDTH, CROSS_WIDTH = 1.6, 0.7
 
 
@@ -107,7 +110,9 @@ class Track:
         self.diagram, self._ys, self._left, self._sizes = diagram, ys, left, sizes
         self._font, self._is_tight = sizes.font, is_tight
         # Lanes that spread over a spare height must not make the diagram wider.
-        pitch = min((below - above for above, below in pairwise(ys.values())), default=1)
+        self._pitch = pitch = min(
+            (below - above for above, below in pairwise(ys.values())), default=1
+        )
         self._slant = _SLANT * min(
             1, (LEAST_PITCH if is_tight else ROOMY_PITCH) * sizes.font / pitch
         )
@@ -197,7 +202,9 @@ class Track:
             origin = self.placed.get(
                 arrow.start if arrow and is_drawn else (self.diagram.since - 1, lane)
             )
-            origins[lane] = origin.box if origin else Box(self.edge, self._ys[lane], 0, 0)
+            origins[lane] = box = origin.box if origin else Box(self.edge, self._ys[lane], 0, 0)
+            if origin and is_drawn and self.diagram.is_crowded:
+                origins[lane] = box._replace(w=origin.out - box.x + _GAP * self._font)
         routes = routes_into(
             head.signs[0], origins, self._taken, self._font, is_tight=self._is_tight
         )
@@ -270,7 +277,8 @@ class Track:
                     # Further to the left, a single ticket would seem to come before its commit.
                     first = placed.box.x if tickets == [note] else 0
                     wishes[index] = [box for box in places if box.at(0.5, 0)[0] >= first]
-        for key, places in wishes.items():
+        for key, nearest in wishes.items():
+            places = [*nearest, *self._second_row(placed, nearest)]
             own = [
                 box.grown(_GAP * font / 2, 0) for other in column for box in other.notes.values()
             ]
@@ -306,6 +314,15 @@ class Track:
                 return False
             placed.notes[key] = found
         return True
+
+    def _second_row(self, placed: PlacedStation, places: list[Box]) -> Iterator[Box]:
+        """Yield places one row further from a lane, if a crowded diagram has the height to keep them on its side."""
+        y, row = self._ys.get(placed.station.spot[1]), NOTE_HEIGHT * self._font + 1
+        if y is None or not self.diagram.is_crowded or self._pitch < _TWO_ROWS * self._font:
+            return
+        for box in places:
+            if min(self._ys.values()) < box.y < max(self._ys.values()):
+                yield box.moved(0, row if box.y > y else -row)
 
     def _token_places(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> list[Box]:
         """Return the places on the side of a station at which its arrows leave or arrive."""

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from math import ceil
 
+import attrs
 from PySide6.QtCore import QEvent, QPointF, Qt, Signal
 from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QWheelEvent
 from PySide6.QtWidgets import QScrollBar, QWidget
@@ -212,8 +213,9 @@ class DiagramView(QWidget):
         scope, bar = self._drafts[0].scope, self._side_bar
         are_endings_cut = scope.other_end and scope.stops and self._sheet.is_cut
         if are_endings_cut or (scope.cited and not self._sheet.panels):
+            sizes = attrs.evolve(self._sizes, most_growth=1)
             sheets = (
-                lay_out(self._drafts, factor * width, height, self._sizes, self._only)
+                lay_out(self._drafts, factor * width, height, sizes, self._only)
                 for factor in _WIDER
             )
             self._sheet = next((sheet for sheet in sheets if sheet.is_whole), self._sheet)
