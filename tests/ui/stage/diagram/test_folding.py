@@ -101,9 +101,9 @@ def test_a_later_start_has_the_role_the_term_and_the_log_of_each_lane():
     since = session.count
     starts = DiagramDraft(scope_of(play(session, "copy S1 -> S4"))).diagram(since).starts
     assert [[sign.text or sign.kind for sign in starts[lane].signs] for lane in (1, 2, 3)] == [
-        ["x=A", Kind.WIN, "t1"],
-        ["x=A", "t1"],
-        ["t1", "crashed"],
+        ["term 1", "x=A", Kind.WIN],
+        ["term 1", "x=A"],
+        ["term 1", "crashed"],
     ]
 
 

@@ -300,7 +300,7 @@ def test_in_a_comparison_a_voter_without_arrows_starts_with_its_vote(barest_riva
 def test_a_starting_vote_of_an_earlier_term_names_this_term():
     session = board("elect S1 with S3; timeout S2; elect S2 with S3", "5")
     start = DiagramDraft(scope_of(session, first=session.count)).diagram().starts[3]
-    assert [sign.text for sign in start.signs] == ["t2", "voted S1", "(in t1)", "voted S2"]
+    assert [sign.text for sign in start.signs] == ["term 2", "voted S1", "(term 1)", "voted S2"]
 
 
 def test_two_results_for_one_request_are_two_tickets():

@@ -201,7 +201,7 @@ def followed_diagram(blocks: str = ""):
 
 def test_a_followed_entry_has_arrows_only_for_votes_and_copies():
     requests = [arrow for arrow in followed_diagram().arrows if not arrow.is_response]
-    assert [arrow.label for arrow in requests] == ["vote? t2", "copy x=1"]
+    assert [arrow.label for arrow in requests] == ["vote? term 2", "copy x=1"]
 
 
 @pytest.mark.parametrize("is_asked", [False, True])

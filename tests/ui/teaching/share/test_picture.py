@@ -153,7 +153,7 @@ def test_a_png_has_the_colors_of_the_theme() -> None:
 @pytest.mark.parametrize(("times", "has_entry"), [("--to 40", False), ("--from 50", True)])
 def test_a_diagram_shows_the_chosen_period(times: str, has_entry: bool) -> None:
     texts = texts_of(exported(f"own.raft a.svg --diagram {times}"))
-    assert ("x=7" in texts, "vote? t1" in texts) == (has_entry, not has_entry)
+    assert ("x=7" in texts, "vote? term 1" in texts) == (has_entry, not has_entry)
 
 
 def test_the_svg_of_a_diagram_describes_its_events() -> None:
@@ -203,7 +203,7 @@ def test_the_diagram_of_figure_8_is_whole() -> None:
 @pytest.mark.slow
 def test_a_diagram_finds_the_events_before_many_heartbeats() -> None:
     add_to_scenario("run 10s\n")
-    assert "vote? t1" in texts_of(exported("own.raft a.svg --diagram"))
+    assert "vote? term 1" in texts_of(exported("own.raft a.svg --diagram"))
 
 
 @pytest.mark.parametrize("option", ["", "--diagram"])
@@ -408,7 +408,7 @@ class TestTheWindow:
     def test_a_diagram_can_be_saved(self, person, dialog, tmp_path) -> None:
         dialog.kinds["diagram"].click()
         self.save_svg(person, dialog, tmp_path / "mine")
-        assert "vote? t1" in texts_of((tmp_path / "mine.svg").read_bytes())
+        assert "vote? term 1" in texts_of((tmp_path / "mine.svg").read_bytes())
 
     def test_the_preview_names_a_missing_font(self, shared_window, monkeypatch) -> None:
         monkeypatch.setattr(missing_font, "can_draw", str.isascii)

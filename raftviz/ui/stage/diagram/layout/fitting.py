@@ -254,7 +254,7 @@ def lay_out(
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
     fit = _Fitter(frame.panels, sizes).opened(fit, widest)
-    if widest is _Form.OPEN:  # Otherwise, events or logs have had to give way.
+    if widest is _Form.OPEN and fit.form < _Form.CROWDED:  # Otherwise, the room is scarce.
         frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
     fit = _Fitter(frame.panels, sizes).spread(fit)
     panels = (

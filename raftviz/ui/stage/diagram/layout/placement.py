@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow, Spot
 from raftviz.ui.stage.diagram.layout.counted_lines import Route, continuation, covers
-from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, SIGN_HEIGHT, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
     CROSS_WIDTH,
     STUB_WIDTH,
@@ -225,19 +225,23 @@ class Placement:
     def _improve_tokens(self, placed: PlacedStation) -> None:
         """Move the tokens of single arrows onto their lines, or beside a line that has not arrived."""
         for arrow in placed.station.tokens:
-            if arrow.fate == "flying":
-                (x, y), token = (
-                    LineSegment(*self._paths[arrow][0], *self._paths[arrow][1]).at(0.6),
-                    placed.notes[arrow],
+            if arrow.fate == "flying" and self._pitch >= ROOMY_PITCH * self.sizes.font:
+                self._choose(
+                    placed, arrow, [*self._beside(self._paths[arrow], placed.notes[arrow])]
                 )
-                beside = Box(x + self.sizes.font, y - token.h / 2, token.w, token.h)
-                if self._pitch >= ROOMY_PITCH * self.sizes.font:
-                    self._choose(placed, arrow, [(0, beside)])
             elif arrow.goal and not self._is_branch(arrow) and arrow not in self._counted:
                 choices = self._along(self._paths[arrow], placed.notes[arrow])
                 self._choose(
                     placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
                 )
+
+    def _beside(self, stub: tuple[Point, ...], token: Box) -> Iterator[tuple[float, Box]]:
+        """Yield the places of a token to the right of a stub and near its sender, each with its cost."""
+        line = LineSegment(*stub[0], *stub[1])
+        nearest = (SIGN_HEIGHT * self.sizes.font + token.h) / 2 + 1
+        for cost, distance in enumerate((self._pitch / 2, nearest)):
+            x, y = line.at(distance / abs(line.y2 - line.y1))
+            yield cost, Box(x + self.sizes.font / 2, y - token.h / 2, token.w, token.h)
 
     def _along(self, path: tuple[Point, ...], token: Box) -> Iterator[Box]:
         if path[2:]:

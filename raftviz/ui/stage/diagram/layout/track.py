@@ -318,7 +318,9 @@ class Track:
     def _second_row(self, placed: PlacedStation, places: list[Box]) -> Iterator[Box]:
         """Yield places one row further from a lane, if a crowded diagram has the height to keep them on its side."""
         y, row = self._ys.get(placed.station.spot[1]), NOTE_HEIGHT * self._font + 1
-        if y is None or not self.diagram.is_crowded or self._pitch < _TWO_ROWS * self._font:
+        # A past that is drawn only if there is room does not justify the clutter.
+        is_needed = self.diagram.is_crowded and self.diagram.since >= self.diagram.scope.first
+        if y is None or not is_needed or self._pitch < _TWO_ROWS * self._font:
             return
         for box in places:
             if min(self._ys.values()) < box.y < max(self._ys.values()):
