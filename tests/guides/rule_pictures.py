@@ -26,6 +26,7 @@ from raftviz.ui.stage.diagram.events.model import (
     LaneNote,
     LaneSign,
 )
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramHeading
 from raftviz.ui.stage.diagram.widgets import view as diagram_view
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from tests.guides.tables import GUIDES
@@ -137,23 +138,22 @@ class RuleDraft(DiagramDraft):
         culprit = branch[focus].after.server
         self._names_terms = excerpt.names_terms
         self._values = {number_of(*event): text for event, text in excerpt.values.items()}
-        if values := story.endings[-1].scope.values:
+        if values := story.endings[-1].scope.other.values:
             self._values.setdefault(whole.focus, values)
         scope = attrs.evolve(
             whole,
-            title="Without this rule",
-            text=_HARMS[name],
+            heading=DiagramHeading("Without this rule", _HARMS[name]),
             first=first,
             past=first,
             end=end,
-            stops=(),
+            story=attrs.evolve(whole.story, stops=()),
             violations=tuple(violation for violation in found if violation.property in harms),
-            entry=culprit.log.slice(1, 1)[0] if excerpt.omits_repair else None,
+            filter=DiagramFilter(
+                entry=culprit.log.slice(1, 1)[0] if excerpt.omits_repair else None
+            ),
             focus=focus,
             focus_words=f"the mistake: S{culprit.id} {excerpt.words}",
-            instead=None,
-            unsent=(),
-            values="",
+            other=attrs.evolve(whole.other, instead=None, unsent=(), values=""),
         )
         super().__init__(scope)
         # The last response is still on its way, which says nothing about the rule.

@@ -26,7 +26,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.stage.diagram.events.periods import named_periods, period_scope
 from raftviz.ui.stage.diagram.events.recent import ChangeIndex, recent_scope
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope, StoryOutline
 from raftviz.ui.stage.diagram.widgets.moves_view import moves_scope
 from raftviz.ui.stage.diagram.widgets.period_view import PeriodView
 from raftviz.ui.stage.diagram.widgets.view import NO_EVENTS
@@ -203,9 +203,11 @@ class RecentDiagram(View):
         scope = period_scope(session.moment, period, session.violations, self._index)
         if not scope.end.network.is_whiteboard:
             return scope
-        moves = moves_scope(scope.end, (), period.stop)
+        moves = moves_scope(scope.end, (), period.stop).story
         skipped = max(0, bisect_right(moves.stops, period.start) - 1)
-        return attrs.evolve(scope, stops=moves.stops[skipped:], numbers=moves.numbers[skipped:])
+        return attrs.evolve(
+            scope, story=StoryOutline(moves.stops[skipped:], moves.numbers[skipped:])
+        )
 
     def _show_period(self, period: range, title: str = _CHOOSE) -> None:
         now = self._controller.session.moment

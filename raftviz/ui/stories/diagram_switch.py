@@ -109,8 +109,12 @@ class DiagramSwitch(QWidget):
         self.switch.setAccessibleName(self.switch.text())
         self.other_run.setVisible(omitted is not None)
         line, size = self.other_ending, self._buttons.sizeHint()
-        line.setText(f"{omitted.title}: {omitted.text}" if omitted and omitted.text else "")
-        set_style_property(line, "tone", omitted.tone if omitted else "")
+        line.setText(
+            f"{omitted.heading.title}: {omitted.heading.text}"
+            if omitted and omitted.heading.text
+            else ""
+        )
+        set_style_property(line, "tone", omitted.heading.tone if omitted else "")
         left = self.width() - size.width()
         height = max(size.height(), line.heightForWidth(left) if line.text() else 0)
         top = self.height() - height

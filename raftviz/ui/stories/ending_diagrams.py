@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.running.against_raft import same_stops_with_raft
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.search.verdict.model import StoryMove
 from raftviz.ui.stage.diagram.events.comparison import compared
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope, StoryOutline
 from raftviz.ui.stories.session import ContinuationSession
 
 YOU_DECIDE = "you decide"
@@ -48,22 +48,22 @@ def scope_of(run: ContinuationSession, first_number: int = 1) -> DiagramScope:
     """Go to the end of a run, and return the scope of its moves. A move without a sentence has no number."""
     run.finish(-1)
     numbers = count(first_number)
-    return DiagramScope(
-        run.moment,
-        run.stops[0].count,
-        tuple(run.violations),
-        stops=tuple(stop.count for stop in run.stops),
-        numbers=tuple(str(next(numbers)) if text else "" for text in run.texts),
-        you=run.staging.own_server,
+    story = StoryOutline(
+        tuple(stop.count for stop in run.stops),
+        tuple(str(next(numbers)) if text else "" for text in run.texts),
+        run.staging.own_server,
     )
+    return DiagramScope(run.moment, story.stops[0], tuple(run.violations), story=story)
 
 
 def decision_scope(run: ContinuationSession, told: Continuation, title: str) -> DiagramScope:
     """Return the scope of a run that begins with an answer. The server follows it in the next event."""
     scope = scope_of(run)
     if told.delay is not None:
-        scope = attrs.evolve(scope, awaited=told.delay.event, delay_words=told.delay.words)
-    return attrs.evolve(scope, focus=scope.first + 1, focus_words=YOU_DECIDE, title=title)
+        story = attrs.evolve(scope.story, awaited=told.delay.event, delay_words=told.delay.words)
+        scope = attrs.evolve(scope, story=story)
+    heading = DiagramHeading(title)
+    return attrs.evolve(scope, focus=scope.first + 1, focus_words=YOU_DECIDE, heading=heading)
 
 
 def beside_raft(

@@ -4,7 +4,7 @@ import attrs
 
 from raftviz.raft.sentences import Phrase, Text, paragraph
 from raftviz.system.wide_text import SENTENCE_END
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stories.session import ContinuationSession
 
@@ -29,8 +29,8 @@ class RunEnding:
     @property
     def titled_scope(self) -> DiagramScope:
         """The scope with the line, and with the title of the cards unless it has its own."""
-        title = self.scope.title or self.title
-        return attrs.evolve(self.scope, title=title, text=self.text, tone=self.tone)
+        title = self.scope.heading.title or self.title
+        return attrs.evolve(self.scope, heading=DiagramHeading(title, self.text, self.tone))
 
 
 @attrs.frozen

@@ -222,7 +222,7 @@ def test_a_period_on_the_whiteboard_keeps_the_numbers_of_its_moves(shared_window
     session.go_to_end()
     view = enlarged(person := shared_window.open(session))
     choose(person, ELECTION.format(3))
-    assert diagram_of(view).scope.numbers == ("5",)
+    assert diagram_of(view).scope.story.numbers == ("5",)
 
 
 def test_a_recording_has_periods(shared_window):

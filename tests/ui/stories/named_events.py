@@ -52,7 +52,7 @@ class SentenceColumn:
 
     def claims(self, text):
         """Yield each event that a text names, and whether it is drawn."""
-        text = re.sub(r"\b[Yy]ou\b", f"S{self._places.diagram.scope.you}", text)
+        text = re.sub(r"\b[Yy]ou\b", f"S{self._places.diagram.scope.story.you}", text)
         for sentence in re.split(r"(?<=[.:]) ", re.sub(r"“.*?”", "a command", text)):
             if subject := re.match(_SERVERS, sentence):
                 for lane in _lanes(subject[0]):

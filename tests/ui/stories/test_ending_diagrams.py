@@ -44,16 +44,16 @@ def test_the_brackets_of_a_delay_end_at_the_wins_and_agree_with_the_sentences():
     found = result_of(find_consequence(session.checker, start, decision, NO))
     for ending in of_decision(session, start, decision, found).endings:
         scope = ending.scope
-        assert scope.end.branch[scope.focus].part == scope.you == 2
-        assert type(scope.end.branch[scope.awaited].after.server.role).__name__ == "Leader"
-        assert scope.delay_words
-        assert scope.delay_words in ending.text
+        assert scope.end.branch[scope.focus].part == scope.story.you == 2
+        assert type(scope.end.branch[scope.story.awaited].after.server.role).__name__ == "Leader"
+        assert scope.story.delay_words
+        assert scope.story.delay_words in ending.text
 
 
 def test_the_moves_before_the_first_played_one_are_the_past():
     story = of_changed_rule("no_log_check", Secrecy())
     past = stored_verdict(["no_log_check"]).story.moves[: -story.moves]
-    assert [ending.scope.stops[0] for ending in story.endings] == [past[-1].end] * 2
+    assert [ending.scope.story.stops[0] for ending in story.endings] == [past[-1].end] * 2
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ class TestSwitch:
 
     def test_the_wrong_run_stands_above_rafts(self, view):
         assert view.diagram.isVisible()
-        assert [scope.tone for scope in shown_scopes(view)] == ["broken", "good"]
+        assert [scope.heading.tone for scope in shown_scopes(view)] == ["broken", "good"]
 
     def test_the_chosen_cards_stay_after_a_resize(self, view):
         view.switch.click()
@@ -114,7 +114,7 @@ class TestSwitch:
         view.resize(1400, 330)
         (wrong,) = shown_scopes(view)
         view.other_run.click()
-        assert [scope.tone for scope in shown_scopes(view)] == ["good"]
+        assert [scope.heading.tone for scope in shown_scopes(view)] == ["good"]
         assert wrong.text in view.other_ending.text()
 
     @pytest.mark.parametrize("size", [(220, 900), (1400, 120)])

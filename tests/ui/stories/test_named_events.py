@@ -29,7 +29,7 @@ def claims_of(story, width):
     diagram = sheet.panels[0].places.diagram
     assert sheet.is_whole or width < WHOLE_WIDTH
     for section, text in enumerate(story.run.texts, 1):
-        if sheet.is_whole or diagram.scope.stops[section - 1] >= diagram.since:
+        if sheet.is_whole or diagram.scope.story.stops[section - 1] >= diagram.since:
             yield from SentenceColumn(sheet, section).claims(str(text))
 
 

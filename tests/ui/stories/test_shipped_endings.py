@@ -60,7 +60,9 @@ def only_focus(diagram):
 
 
 def at_focus(diagram):
-    return [(it.notes, it.signs) for it in only_focus(diagram).marks], bool(diagram.scope.unsent)
+    return [(it.notes, it.signs) for it in only_focus(diagram).marks], bool(
+        diagram.scope.other.unsent
+    )
 
 
 def test_each_seat_has_a_passenger(endings):
@@ -111,4 +113,4 @@ def test_two_tickets_for_one_seat_have_wide_columns_in_a_narrow_ending(endings, 
 @pytest.mark.slow
 def test_each_ending_says_how_many_copies_its_own_rule_needs():
     endings = of_changed_rule("commit_needs_all", NO_SECRETS).endings
-    assert [ending.scope.values[-1] for ending in endings] == ["3", "2"]
+    assert [ending.scope.other.values[-1] for ending in endings] == ["3", "2"]

@@ -33,7 +33,7 @@ from raftviz.ui.panels.compare.outcome_text import outcome_text, own_actions_tex
 from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.stage.diagram.drawing.words import explained_event
 from raftviz.ui.stage.diagram.events.branches import forked
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
 
 IDENTICAL = "Both branches are identical so far."
 SHOW_STAGES, SHOW_DIAGRAMS = "Show clusters", "Show diagrams"
@@ -218,13 +218,9 @@ class CompareView(QWidget):
         if not _is_asking(beside):
             texts += self._outcome(beside, side), own_actions_text(beside.comparison, side, end)
         is_broken = harmful(cursor.violations) and not end.secrecy.hides_harm
-        return DiagramScope(
-            end,
-            violations=tuple(cursor.violations),
-            title=_short_title(cursor),
-            text=" ".join(" ".join(texts).split()),
-            tone="broken" if is_broken else "",
-        )
+        text = " ".join(" ".join(texts).split())
+        heading = DiagramHeading(_short_title(cursor), text, "broken" if is_broken else "")
+        return DiagramScope(end, violations=tuple(cursor.violations), heading=heading)
 
     def _outcome(self, beside: LinkedCursors, side: Side) -> str:
         cursor, leaderless_us = beside.cursor(side), 0

@@ -28,6 +28,7 @@ from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.row_list import AnyIndex
+from raftviz.ui.stage.diagram.events.scope import DiagramHeading
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.table import LogsTable
@@ -244,8 +245,8 @@ class StoryView(QWidget):
         played = last_moves(run, story.moves, [move.text for move in story.moves[first:]])
         _, (changed, rafts) = beside_raft(played, first + 1)
         scopes = (
-            attrs.evolve(changed, title=WITH_YOUR_RULE, tone="broken"),
-            attrs.evolve(rafts, title=WITH_RAFTS_RULE, tone="good"),
+            attrs.evolve(changed, heading=DiagramHeading(WITH_YOUR_RULE, tone="broken")),
+            attrs.evolve(rafts, heading=DiagramHeading(WITH_RAFTS_RULE, tone="good")),
         )
         self.view.show_scopes(scopes)
         self.moves_link.setVisible(is_solution)

@@ -81,7 +81,8 @@ def of_decision(
     own = decision_scope(yours, found.yours, f"With {answer_name}{premise}")
     correct = decision_scope(rafts, found.rafts, f"With {rafts.branch.name}{premise}")
     rules = [function.__name__ for function in RULES[decision.case.rule].code]
-    scopes = compared(own, attrs.evolve(correct, numbers=own.numbers), rules)
+    story = attrs.evolve(correct.story, numbers=own.story.numbers)
+    scopes = compared(own, attrs.evolve(correct, story=story), rules)
     endings = (
         RunEnding(titles[0] + premise, tables[0], found.yours.ending, tone, scopes[0]),
         RunEnding(titles[1] + premise, tables[1], found.rafts.ending, "good", scopes[1]),

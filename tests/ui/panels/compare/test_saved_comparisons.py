@@ -150,4 +150,7 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_shipped(person, "returning-server")
     person.window.controller.seek(1_560_000)
-    assert ["Only here" in scope.text for scope in view_of(person).scopes()] == [False, True]
+    assert ["Only here" in scope.heading.text for scope in view_of(person).scopes()] == [
+        False,
+        True,
+    ]

@@ -37,7 +37,9 @@ def test_the_timeline_numbers_the_last_moves_as_history_does(person, moves):
         scope_of(moves),
         [(row.number, row.margin) for row in rows(person, HistoryRowKind.MOVE)],
     )
-    assert [*zip(scope.stops[:-1], scope.numbers, strict=True)] == listed[-len(scope.numbers) :]
+    assert [*zip(scope.story.stops[:-1], scope.story.numbers, strict=True)] == listed[
+        -len(scope.story.numbers) :
+    ]
 
 
 def test_the_timeline_ends_at_the_displayed_move(person, moves):

@@ -299,7 +299,7 @@ def _counted(mark, branch):
 
 
 def _check_majority(mark, diagram):
-    if mark.kind.name not in ("WIN", "COMMIT") or diagram.scope.servers:
+    if mark.kind.name not in ("WIN", "COMMIT") or diagram.scope.filter.servers:
         return
     end = diagram.scope.end
     counted, ends = _counted(mark, end.branch), {arrow.end for arrow in diagram.arrows}

@@ -18,7 +18,12 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import (
+    DiagramFilter,
+    DiagramHeading,
+    DiagramScope,
+    StoryOutline,
+)
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.core.recordings.recording_builder import lines_of, read_history, write_recording
@@ -134,7 +139,7 @@ def after_script(text):
 def unhidden(scope):
     """Return a scope in which nothing is hidden or narrowed."""
     end = attrs.evolve(scope.end, secrecy=NO_SECRETS)
-    return attrs.evolve(scope, end=end, servers=frozenset(), entry=None)
+    return attrs.evolve(scope, end=end, filter=DiagramFilter(has_combs=scope.filter.has_combs))
 
 
 def on_whiteboard(seed):
@@ -178,6 +183,11 @@ def story_scopes(bug):
         session.go_to_end()
         stops = *sorted(session.branch.act_numbers(0, session.count))[-6:], session.count
         scopes.append(
-            scope_of(session, first=stops[0], stops=stops, title="A run", text="It ends.")
+            scope_of(
+                session,
+                first=stops[0],
+                story=StoryOutline(stops),
+                heading=DiagramHeading("A run", "It ends."),
+            )
         )
     return scopes

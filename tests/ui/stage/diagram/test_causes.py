@@ -73,7 +73,7 @@ def numbered_events(sheet):
 
 
 def cited_events(scope):
-    return {(at, number) for at, events in enumerate(scope.cited, 1) for number in events}
+    return {(at, number) for at, events in enumerate(scope.cited.events, 1) for number in events}
 
 
 @pytest.mark.long
@@ -91,7 +91,7 @@ def test_any_event_is_drawn_with_the_number_of_its_sentence(run, seed):
 
 
 def test_a_cited_event_has_its_message():
-    assert {it.arrow.end for it in places_of(refusal()).arrows} == {*refusal().cited[1]}
+    assert {it.arrow.end for it in places_of(refusal()).arrows} == {*refusal().cited.events[1]}
 
 
 def test_the_faults_and_healings_between_the_sentences_have_words():
@@ -138,7 +138,7 @@ def test_a_gap_counts_the_faults_that_have_no_room():
 def test_compared_entries_are_outlined_even_if_they_are_far_apart():
     sheet = sheet_of(refusal(), width=980)
     drawing, ys = [*sheet_drawing(sheet, LIGHT)], sheet.panels[0].places.ys
-    for server, index in refusal().outlined:
+    for server, index in refusal().cited.outlined:
         assert halo(sheet.log_cell(index, ys[server]), LIGHT.accent, LIGHT) in drawing
 
 
@@ -147,7 +147,12 @@ def test_the_lanes_end_in_the_present_roles_and_terms():
 
 
 def test_a_narrow_sheet_has_no_words_after_its_lanes():
-    sheet = sheet_of(attrs.evolve(refusal(), cited=refusal().cited[1:]), width=440)
+    sheet = sheet_of(
+        attrs.evolve(
+            refusal(), cited=attrs.evolve(refusal().cited, events=refusal().cited.events[1:])
+        ),
+        width=440,
+    )
     area = sheet.panels[0].places.area
     assert max(label.x for label in labels_of(sheet)) < area.x + area.w
     assert area.x + area.w > sheet.width - sheet.sizes.font

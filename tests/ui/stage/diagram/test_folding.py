@@ -10,6 +10,7 @@ from raftviz.core.sim.secrecy.rules import NO_SECRETS, Viewpoint
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.messages import DELAYED, DUPLICATE, STILL_LEADER
 from raftviz.ui.stage.diagram.events.model import SHORTFALL
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter
 from raftviz.ui.stage.diagram.layout.folding import columns_of
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, play
 from tests.ui.stage.diagram import oracle
@@ -70,7 +71,7 @@ def test_elections_are_joined_before_the_diagram_begins_later():
 
 @pytest.mark.slow
 def test_a_comb_keeps_its_responses_if_a_recording_does_not_say_which_were_counted():
-    scope = attrs.evolve(in_recording(1), has_combs=True)
+    scope = attrs.evolve(in_recording(1), filter=DiagramFilter(has_combs=True))
     places = sheet_of(scope, width=WHOLE_WIDTH).panels[0].places
     responses = {arrow for arrow in places.diagram.arrows if arrow.is_response}
     assert responses
@@ -180,7 +181,9 @@ def test_a_hidden_cluster_has_no_lanes():
 
 
 def test_a_chosen_server_that_does_not_exist_yet_has_no_lane():
-    sheet = sheet_of(scope_of(board(f"partition S5; {COMMITTED}"), servers=frozenset({6})))
+    sheet = sheet_of(
+        scope_of(board(f"partition S5; {COMMITTED}"), filter=DiagramFilter(frozenset({6})))
+    )
     oracle.check_labels(sheet)
     assert not sheet.panels[0].places.ys
 

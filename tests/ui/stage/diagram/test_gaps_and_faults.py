@@ -9,6 +9,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.lanes import log_columns
 from raftviz.ui.stage.diagram.events.model import NETWORK
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.teaching.share.diagram_picture import exported_sheet
 from tests.ui.stage.diagram import oracle
@@ -103,7 +104,7 @@ def test_the_logs_show_the_stolen_entry_and_the_one_whose_copies_were_counted(th
 
 def test_a_followed_entry_is_drawn_with_the_entry_that_commits_it(theft):
     first = shown_log(theft.end.state.hosts[3]).slice(1, 1)[0]
-    marks = DiagramDraft(attrs.evolve(theft, entry=first)).marks
+    marks = DiagramDraft(attrs.evolve(theft, filter=DiagramFilter(entry=first))).marks
     assert {sign.text for mark in marks for sign in mark.signs if sign.indexes} == {
         "Cy",
         "Bob",
@@ -118,7 +119,7 @@ def test_a_followed_entry_is_drawn_with_the_entry_that_lets_its_rival_win():
         "3 no_op=off",
     )
     lost = shown_log(scope.end.state.hosts[1]).slice(1, 1)[0]
-    marks = DiagramDraft(attrs.evolve(scope, entry=lost)).marks
+    marks = DiagramDraft(attrs.evolve(scope, filter=DiagramFilter(entry=lost))).marks
     assert "c=1" in {sign.text for mark in marks for sign in mark.signs}
 
 

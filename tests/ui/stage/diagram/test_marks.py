@@ -9,6 +9,7 @@ from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
 from raftviz.ui.stage.diagram.events.marks import meanings_of
+from raftviz.ui.stage.diagram.events.scope import OtherRun
 from tests.core.sim.whiteboards import board, play
 from tests.ui.stage.diagram.sheets import after_script, labels_of, scope_of, sheet_of
 
@@ -95,7 +96,7 @@ class TestLearnedCommit:
     @pytest.mark.parametrize("border", ["focus", "fork"])
     def test_a_shared_past_has_the_ticks_of_the_other_run(self, scope, border):
         other = on_clock(f"{LED}; request x=1 to S1; run 150ms")
-        compared = attrs.evolve(scope, other_end=other.end, **{border: other.end.count})
+        compared = attrs.evolve(scope, other=OtherRun(other.end), **{border: other.end.count})
         spots = {mark.spot for mark in ticks(diagram_of(other))}
         assert spots
         assert spots < {mark.spot for mark in ticks(diagram_of(compared))}

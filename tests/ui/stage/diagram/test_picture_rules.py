@@ -21,6 +21,7 @@ from raftviz.ui.stage.diagram.events.messages import (
     WAITS_FOR_DISK,
 )
 from raftviz.ui.stage.diagram.events.model import NETWORK
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter, OtherRun, StoryOutline
 from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, play, server
 from tests.ui.stage.diagram import oracle
@@ -112,7 +113,8 @@ def test_only_a_cut_diagram_says_that_events_are_left_out(width):
 def test_a_story_with_too_many_sentences_shows_its_end():
     session = board(FIGURE_8_D)
     sheet = sheet_of(
-        scope_of(session, stops=(*range(0, session.count, 2), session.count)), width=600
+        scope_of(session, story=StoryOutline((*range(0, session.count, 2), session.count))),
+        width=600,
     )
     assert sheet.is_cut
     oracle.check_sheet(sheet)
@@ -124,13 +126,15 @@ def test_a_bracket_gives_the_length_of_a_delay():
     awaited = play(session, "copy S1 -> S2 S3").count - 1  # The client gets its result.
     took_us = session.branch[awaited].time_us - session.branch[focus].time_us
     assert duration_words(took_us) in text_of(
-        sheet_of(scope_of(session, focus=focus, awaited=awaited))
+        sheet_of(scope_of(session, focus=focus, story=StoryOutline(awaited=awaited)))
     )
 
 
 def test_only_the_followed_entry_has_tiles():
     session = board(f"{COMMITTED}; request x=B to S1; copy S1 -> S2")
-    marks = places_of(session, entry=[*server(session, 1).log][-1]).diagram.marks
+    marks = places_of(
+        session, filter=DiagramFilter(entry=[*server(session, 1).log][-1])
+    ).diagram.marks
     assert [(mark.lane, sign.text) for mark in marks for sign in mark.signs if sign.indexes] == [
         (1, "x=B"),
         (2, "x=B"),
@@ -138,13 +142,13 @@ def test_only_the_followed_entry_has_tiles():
 
 
 def test_chosen_servers_keep_their_exchanges():
-    places = places_of(board(COMMITTED), servers=frozenset({1, 2}))
+    places = places_of(board(COMMITTED), filter=DiagramFilter(frozenset({1, 2})))
     assert [*places.ys] == [1, 2]
     assert [arrow.lanes for arrow in places.diagram.arrows] == [(1, 2), (2, 1)] * 2
 
 
 def test_a_count_names_the_servers_without_a_lane():
-    diagram = places_of(board(COMMITTED), servers=frozenset({1, 2})).diagram
+    diagram = places_of(board(COMMITTED), filter=DiagramFilter(frozenset({1, 2}))).diagram
     notes = result_notes(diagram)
     assert [("S3" in it.text, re.findall(r"S\d", it.short)) for it in notes] == [(True, ["S3"])] * 2
 
@@ -232,7 +236,7 @@ def test_a_stub_has_the_words_of_the_run_that_has_sent_it():
     play(sessions[0], "crash S2")
     answer = play(sessions[1], "deliver AppendEntries S1 -> S2").branch
     flight = [it for record in answer.records() for it in record.flights if it.source == 2][-1]
-    scope = attrs.evolve(scope_of(sessions[0]), other_end=sessions[1].moment, unsent=(flight,))
+    scope = attrs.evolve(scope_of(sessions[0]), other=OtherRun(sessions[1].moment, (flight,)))
     assert scope.words_of(flight).label == "#1"
 
 
@@ -270,7 +274,7 @@ def test_a_cause_stays_while_the_story_leaves_room_for_it():
     session = board("elect S1 with S2 S3; elect S3 with S4 S5")
     past = session.count
     play(session, "crash S2")
-    scope = scope_of(session, first=past, stops=(past, session.count), past=0)
+    scope = scope_of(session, first=past, story=StoryOutline((past, session.count)), past=0)
     diagram = sheet_of(scope, width=600).panels[0].places.diagram
     assert [mark.lane for mark in diagram.marks if mark.kind is Kind.WIN] == [1, 3]
 
@@ -283,7 +287,7 @@ def barest_rivals():
         session = board(f"{bug}; elect S1 with S2 S3")
         past = session.count
         play(session, "elect S5 with S3 S4")
-        scopes.append(scope_of(session, first=past, stops=(past, session.count)))
+        scopes.append(scope_of(session, first=past, story=StoryOutline((past, session.count))))
     return DiagramDraft(compared(*scopes)[0]).diagram(past)
 
 

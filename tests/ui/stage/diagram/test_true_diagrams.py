@@ -114,7 +114,7 @@ def test_each_secret_hides_labels_that_are_otherwise_drawn(name):
         "elect S1 with S2; request x=A to S1; crash S1; restart S1; elect S1 with S3; copy S1 -> S3"
     )
     scope = scope_of(board(f"{moves}; request x=B to S1; copy S1 -> S3", "3"), shows_disks=True)
-    scope = attrs.evolve(scope, servers=frozenset({1, 3}))
+    scope = attrs.evolve(scope, filter=attrs.evolve(scope.filter, servers=frozenset({1, 3})))
     sheet = sheet_of(scope, width=2500)
     assert any(re.search(SECRETS[name][1], it.text) for it in labels_of(sheet))
     check_secret(scope, sheet, name)

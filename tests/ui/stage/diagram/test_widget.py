@@ -31,7 +31,7 @@ from raftviz.ui.stage.diagram.drawing.words import (
 )
 from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, MessageIndex
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope, OtherRun, StoryOutline
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark
 from raftviz.ui.stage.diagram.widgets import view as widget
@@ -45,7 +45,7 @@ Key, PLAIN, NO_BUTTON = Qt.Key, Qt.KeyboardModifier.NoModifier, Qt.MouseButton.N
 @cache
 def election() -> DiagramScope:
     end = now(world(until_ms=400, seed=4))
-    return DiagramScope(end, stops=(0, end.count))
+    return DiagramScope(end, story=StoryOutline((0, end.count)))
 
 
 @pytest.fixture
@@ -222,7 +222,7 @@ def test_the_stub_of_a_compared_run_does_not_blame_the_disk() -> None:
     arrow = MessageIndex(election(), 0, ()).stub(flight, NEVER_SENT)
     reason = item_reason(
         PlacedArrow(arrow, (), (), is_branch=False, is_pale=False),
-        DiagramScope(end, unsent=(flight,)),
+        DiagramScope(end, other=OtherRun(unsent=(flight,))),
         end,
     )
     assert ONLY_IN_OTHER_RUN.format(sender=f"S{flight.source}") in reason

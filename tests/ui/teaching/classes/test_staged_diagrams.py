@@ -175,7 +175,7 @@ def test_a_slide_grows_on_one_sheet(tmp_path, item):
 def test_a_slide_follows_an_entry_on_chosen_lanes(tmp_path):
     item = MOMENT.replace("(b)", "(b)\n  lanes: s1, S2\n  follow: S1 2")
     places = next(sheets_of(prepared(item, tmp_path)))[0].panels[0].places
-    assert ([*places.ys], places.diagram.scope.entry.text) == ([1, 2], "x=B")
+    assert ([*places.ys], places.diagram.scope.filter.entry.text) == ([1, 2], "x=B")
 
 
 def test_a_vote_hides_the_commit_until_the_answer(tmp_path):

@@ -119,6 +119,6 @@ def compared(shared_window):
 
 @pytest.mark.slow
 def test_the_outcomes_of_a_comparison_name_no_term(compared):
-    texts = [scope.text for scope in compared.compare.view.scopes()]
+    texts = [scope.heading.text for scope in compared.compare.view.scopes()]
     assert all("leader" in text for text in texts)
     assert not terms_in(*texts)

@@ -72,7 +72,7 @@ class EndDrawing(PanelDrawing):
             log = shown_log(now.state.hosts[lane])
             for index, look in log_tiles(now, lane, columns, harm, font).items():
                 yield from tile(cell(index, y), look, theme, self._sizes.typeface)
-                if (lane, index) in self._scope.outlined and not now.secrecy.hides_marks:
+                if (lane, index) in self._scope.cited.outlined and not now.secrecy.hides_marks:
                     yield symbols.halo(cell(index, y), theme.accent, theme)
             if covered := sum(index <= log.snapshot_index for index in columns):
                 box = cell(columns[0], y)

@@ -31,19 +31,21 @@ class FrameDrawing(PanelDrawing):
         box, scope, theme, font = self._panel.frame.title, self._scope, self._theme, self._font
         if not box.h:
             return
-        color = {"broken": theme.broken, "good": theme.good}.get(scope.tone, theme.text)
+        color = {"broken": theme.broken, "good": theme.good}.get(scope.heading.tone, theme.text)
         yield Figure(rounded(box.grown(0, -1), 0.5 * font), fill=blend(theme.surface, color, 0.08))
-        row = Box(2 * font if scope.tone else font, box.y + 0.22 * font, box.w, LINE_HEIGHT * font)
-        if scope.tone:
+        row = Box(
+            2 * font if scope.heading.tone else font, box.y + 0.22 * font, box.w, LINE_HEIGHT * font
+        )
+        if scope.heading.tone:
             at = font, row.y + row.h / 2
             sign = (
                 glyphs.tick(0.7 * font, at)
-                if scope.tone == "good"
+                if scope.heading.tone == "good"
                 else glyphs.cross(0.3 * font, at)
             )
             yield Figure(sign, round_stroke(color, 0.16 * font))
         write = partial(self._sizes.typeface.in_box, size=font * TITLE_SCALE, bold=True, align=-1)
-        yield write(scope.title, row, color=theme.text)
+        yield write(scope.heading.title, row, color=theme.text)
         for number, line in enumerate(self._panel.frame.lines):
             x = row.x if number else text_start(scope, self._sizes)
             yield write(line, row._replace(x=x).moved(0, number * row.h), color=color)
@@ -87,10 +89,10 @@ class FrameDrawing(PanelDrawing):
     def _columns(self) -> dict[int, tuple[float, float]]:
         """Return where the past and each visible sentence begin and end."""
         scope, edges = self._scope, [self._area.x, *self._sheet.borders]
-        told = [at for at in self._places.xs if scope.section_of(at) == 1]
+        told = [at for at in self._places.xs if scope.story.section_of(at) == 1]
         if told and min(told) == scope.focus and self._focus_x:
             edges[1] = self._focus_x  # The past lasts until the decision.
-        spans = enumerate(pairwise(edges) if scope.stops else ())
+        spans = enumerate(pairwise(edges) if scope.story.stops else ())
         return {section: (left, right) for section, (left, right) in spans if right - left >= 1}
 
     def _ruler(self) -> Drawing:
@@ -129,7 +131,11 @@ class FrameDrawing(PanelDrawing):
         """Return the numbers of the sentences, each in the middle of its column or else at an edge."""
         numbers, radius = dict[Box, str](), 0.7 * self._font
         for section, (left, right) in self._columns().items():
-            number = self._scope.numbers[section - 1] if self._scope.numbers else str(section)
+            number = (
+                self._scope.story.numbers[section - 1]
+                if self._scope.story.numbers
+                else str(section)
+            )
             half = max(radius, self._sizes.words(number).w / 2 + 2)
             places = (
                 Box.around(x, y, half, radius)
@@ -144,10 +150,14 @@ class FrameDrawing(PanelDrawing):
         scope, theme, font, area = self._scope, self._theme, self._font, self._area
         xs, bottom = dict(self._past), area.y + area.h
         yield Figure(segment((x, area.y - 2), (x, bottom)), Stroke(theme.accent, 1.3, (3, 2.5)))
-        if scope.focus is not None and scope.awaited is not None and scope.awaited in xs:
-            branch, end, y = self.now.branch, xs[scope.awaited], bottom + 0.6 * font
-            waited_us = branch[scope.awaited].time_us - branch[scope.focus].time_us
-            words = scope.delay_words or duration_words(waited_us)
+        if (
+            scope.focus is not None
+            and scope.story.awaited is not None
+            and scope.story.awaited in xs
+        ):
+            branch, end, y = self.now.branch, xs[scope.story.awaited], bottom + 0.6 * font
+            waited_us = branch[scope.story.awaited].time_us - branch[scope.focus].time_us
+            words = scope.story.delay_words or duration_words(waited_us)
             corners = (x, y - 0.6 * font), (x, y), (end, y), (end, y - 0.6 * font)
             yield Figure(polylines(corners), round_stroke(theme.text, 1.3))
             box = self._sizes.pill(words)

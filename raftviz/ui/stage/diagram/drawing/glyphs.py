@@ -109,7 +109,7 @@ class _LaneDrawing(PanelDrawing):
         for lane, y in self._ys.items():
             box = Box(0.4 * font, y - font, self._area.x - 0.5 * font, 2 * font)
             yield self._text(self.now.naming.name(lane), box, theme.text, -1, bold=True)
-            if lane == self._scope.you:
+            if lane == self._scope.story.you:
                 yield self._text("you", box.moved(0, 1.1 * font), theme.accent, -1, bold=True)
             elif (part := self.now.staging.label_of(lane)) and self._sizes.words(part).w <= box.w:
                 yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
@@ -226,7 +226,7 @@ class _LaneDrawing(PanelDrawing):
             )
         if mark.signs and mark.number in self._scope.step and not now.secrecy.hides_marks:
             yield symbols.halo(placed.box, theme.text, theme)
-        compared = [index for lane, index in self._scope.outlined if lane == mark.lane]
+        compared = [index for lane, index in self._scope.cited.outlined if lane == mark.lane]
         for sign, box in placed.signs:
             # A deleted entry is missing at the end of its lane, so it has its outline here.
             is_deleted = sign.form == "struck" and not (mark.is_quiet or now.secrecy.hides_marks)
@@ -240,7 +240,7 @@ class _LaneDrawing(PanelDrawing):
 
     def footnote(self) -> Drawing:
         """Say that the diagram begins later, or that its author follows one entry."""
-        sheet, entry, height = self._sheet, self._scope.entry, FOOT_HEIGHT * self._font
+        sheet, entry, height = self._sheet, self._scope.filter.entry, FOOT_HEIGHT * self._font
         others = " and the entries that decide about it" if self._scope.deciding_entries else ""
         notes = [ONLY_THE_END] * sheet.is_cut + (
             [f"follows only entry #{entry.index}{others}"] if entry else []

@@ -48,8 +48,10 @@ def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str
         diagram, scope = panel.places.diagram, panel.places.diagram.scope
         now = present or scope.end
         sentences = (
-            f"Message diagram: {scope.title}." if scope.title else "Message diagram.",
-            scope.text,
+            f"Message diagram: {scope.heading.title}."
+            if scope.heading.title
+            else "Message diagram.",
+            scope.heading.text,
             BEGINS_LATER if diagram.is_cut else "",
             *(
                 f"At the start, {item_name(it, now)}."
@@ -139,7 +141,7 @@ def _missing_copies(after: Moment) -> str:
 
 
 def _why_unsent(arrow: MessageArrow, scope: DiagramScope) -> str:
-    if arrow.flight in scope.unsent:
+    if arrow.flight in scope.other.unsent:
         return ONLY_IN_OTHER_RUN
     return STOPPED_SAVING if arrow.note == NEVER_SENT else STILL_SAVING
 

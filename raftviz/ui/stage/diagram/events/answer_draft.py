@@ -77,7 +77,7 @@ class AnswerDraft(DiagramDraft):
 
     def _read(self) -> None:
         scope = self.scope
-        self._cited = {number for events in scope.cited for number in events}
+        self._cited = {number for events in scope.cited.events for number in events}
         self._last = max(self._cited, default=0)
         ways = [flight for number in self._cited for flight in self._way_to(number)]
         senders = self._cited.union(map(self._decision, ways))

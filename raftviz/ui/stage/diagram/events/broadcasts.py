@@ -40,7 +40,9 @@ def with_joined_follow_ups(
     last: Spot | None = None
     for spot in sorted(others | {arrow.start for arrow in requests}, reverse=True):
         is_same = (
-            last and last[1] == spot[1] and scope.section_of(last[0]) == scope.section_of(spot[0])
+            last
+            and last[1] == spot[1]
+            and scope.story.section_of(last[0]) == scope.story.section_of(spot[0])
         )
         if last and is_same and spot in follow_ups - others:
             joined[spot[0]] = last[0]

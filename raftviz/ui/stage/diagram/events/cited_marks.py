@@ -18,7 +18,7 @@ _LONGEST_ACTION = 26
 
 def with_numbers(mark: EventMark, scope: DiagramScope) -> EventMark:
     """Return a mark whose words begin with the numbers of the sentences that cite its event."""
-    numbers = tuple(at for at, events in enumerate(scope.cited, 1) if mark.number in events)
+    numbers = tuple(at for at, events in enumerate(scope.cited.events, 1) if mark.number in events)
     notes = [*mark.notes]
     has_words = notes and notes[0].form in ("words", "hint")
     first = notes.pop(0) if has_words else LaneNote("words", "")

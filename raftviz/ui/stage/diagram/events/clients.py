@@ -110,7 +110,7 @@ class ClientNotes:
         again = " again" * (command.serial in serials)
         text = "" if has_tile else self._scope.words_of(flight).label
         # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
-        if end.secrecy.shows("sessions") or (serials and self._scope.other_end):
+        if end.secrecy.shows("sessions") or (serials and self._scope.other.end):
             text = ": ".join(filter(None, (f"request {command.serial}{again}", text)))
         elif again:
             text = f"{text or 'asks'}{again}"
@@ -155,10 +155,10 @@ class ClientNotes:
     def wait(self, number: int) -> EventMark | None:
         """Return the mark of an awaited result, or of a request with which a story ends."""
         scope, record = self._scope, self._end.branch[number]
-        if number == scope.awaited and (result := ended_flight(record)):
+        if number == scope.story.awaited and (result := ended_flight(record)):
             note = LaneNote("words", "answer arrives")
             return EventMark(number, result.source, Kind.DETAIL, notes=(note,))
-        for flight in record.flights if scope.other_end and number == scope.end.count - 1 else ():
+        for flight in record.flights if scope.other.end and number == scope.end.count - 1 else ():
             note = LaneNote("request", f"{scope.words_of(flight).label}, on its way")
             return EventMark(number, flight.target, Kind.REQUEST, notes=(note,))
         return None

@@ -19,7 +19,7 @@ from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import is_refused_action, outgoing
 from raftviz.ui.stage.diagram.events.counts import missing_copies
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope, OtherRun
 
 PARTING = "first difference"
 
@@ -48,18 +48,17 @@ def compared(
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
         record, other = scope.end.branch[focus], other_end.branch[focus]
         is_same_event = other.part == record.part or is_refused_action(record)
-        return attrs.evolve(
-            scope,
-            focus=focus,
-            focus_words=scope.focus_words or PARTING,
-            past=past,
-            tells_harm=bool(yours.violations),
-            tickets=tickets,
-            values=own_values if scope is yours else values,
-            shows_disks=scope.shows_disks or shows_disks,
+        contrast = OtherRun(
+            other_end,
+            _unsent(record, other),
             instead=tuple(changes_of(other)) if is_same_event else None,
-            other_end=other_end,
-            unsent=_unsent(record, other),
+            tickets=tickets,
+            tells_harm=bool(yours.violations),
+            values=own_values if scope is yours else values,
+        )
+        words, disks = scope.focus_words or PARTING, scope.shows_disks or shows_disks
+        return attrs.evolve(
+            scope, focus=focus, focus_words=words, past=past, shows_disks=disks, other=contrast
         )
 
     return prepared(yours, rafts.end), prepared(rafts, yours.end)

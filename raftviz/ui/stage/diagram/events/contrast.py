@@ -38,7 +38,7 @@ def is_refused_action(record: Record) -> bool:
 def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[Kind]) -> list[str]:
     """Return the labels of the focus: what it has done unlike the other run, if possible in its ``usual`` words."""
     assert scope.focus is not None
-    if scope.instead is None:
+    if scope.other.instead is None:
         return [*usual.values()]
     end, record = scope.end, scope.end.branch[scope.focus]
 
@@ -46,9 +46,9 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
         named = (it for it in sorted(changes, key=rank) if it.kind in shown & LABELS.keys() - SAVES)
         return {(it.kind, it.value, *map(tile_text, it.entries)): it for it in named}
 
-    own, theirs = told(changes_of(record, scope.focus)), told(scope.instead)
+    own, theirs = told(changes_of(record, scope.focus)), told(scope.other.instead)
     choice = next((change for key, change in own.items() if key not in theirs), None)
-    missing = {change.kind for change in scope.instead} & shown & MISSING_LABELS.keys()
+    missing = {change.kind for change in scope.other.instead} & shown & MISSING_LABELS.keys()
     missing -= {change.kind for change in changes_of(record)}
     if Kind.ELECTION in usual:  # With a bug, an election can begin without a new term.
         missing.discard(Kind.ELECTION)
@@ -61,7 +61,7 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
         return [*kept, said or plain]
     if missing:
         return [*kept, usual.get(Kind.DECISION) or MISSING_LABELS[min(missing)]]
-    withholds = any(flight.target < 0 for flight in scope.unsent)
+    withholds = any(flight.target < 0 for flight in scope.other.unsent)
     return [
         *usual.values(),
         "does not answer yet" if withholds else _differing_value(scope, scope.focus, shown),
@@ -79,7 +79,7 @@ def _replaced_index(record: Record) -> int:
 
 def _differing_value(scope: DiagramScope, number: int, shown: set[Kind]) -> str:
     """Say how the focus differs from the other run, if both have the same signs."""
-    end, secrecy, other = scope.end, scope.end.secrecy, scope.other_end
+    end, secrecy, other = scope.end, scope.end.secrecy, scope.other.end
     is_secret = secrecy.hides_conclusions or secrecy.hides_cards or hides_rules(end)
     is_taught = secrecy.shows_terms and secrecy.shows_commits and secrecy.shows_saving
     if other and is_taught and not is_secret and (words := _contrast(number, end, other)):

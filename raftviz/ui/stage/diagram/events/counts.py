@@ -102,7 +102,7 @@ def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: boo
     elif len(count.voters) != len(scope.end.servers):
         agreed, voters = len(count.groups[-1].agreed), len(count.voters)
         words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
-    unseen = [*filter(scope.excludes, count.agreed)]
+    unseen = [*filter(scope.filter.excludes, count.agreed)]
     return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
 
 

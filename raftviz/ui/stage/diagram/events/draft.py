@@ -147,7 +147,7 @@ class DiagramDraft:
 
     def _read_marks(self) -> Iterator[EventMark]:
         scope, said = self.scope, defaultdict[int, set[object]](set)
-        named = {scope.focus, scope.awaited, *(harm.event for harm in scope.harms)}
+        named = {scope.focus, scope.story.awaited, *(harm.event for harm in scope.harms)}
         for number in self._numbers:
             record = self._branch[number]
             if number not in named and is_routine(record):
@@ -174,7 +174,7 @@ class DiagramDraft:
 
     def _move_of(self, number: int) -> object:
         """Return a value that changes with each sentence and each action. After them, a retry is news again."""
-        return self.scope.section_of(number), bisect_right(self._actions, number)
+        return self.scope.story.section_of(number), bisect_right(self._actions, number)
 
     @cached_property
     def _actions(self) -> list[int]:
@@ -196,7 +196,7 @@ class DiagramDraft:
                 tried.add(attempt)
                 is_routine_reply = not is_news and self._only_tells_commit(exchange)
                 yield from self._exchange([request] if is_routine_reply else exchange)
-        for flight in self.scope.unsent:
+        for flight in self.scope.other.unsent:
             if self._lanes >= {flight.source, flight.target} and not secrecy.hides_explanations:
                 yield messages.stub(flight, NOT_SENT)
 
@@ -224,21 +224,27 @@ class DiagramDraft:
         if not isinstance(message, AppendEntriesRequest):
             return not isinstance(message, RESPONSES)
         if message.entries:
-            return not scope.entry or any(it.index == scope.entry.index for it in message.entries)
+            return not scope.filter.entry or any(
+                it.index == scope.filter.entry.index for it in message.entries
+            )
         if serves_read(message, self._branch[request.cause].after, request.target):
             return True
-        return not scope.entry and scope.end.secrecy.shows("heartbeats") and self._is_move(request)
+        return (
+            not scope.filter.entry
+            and scope.end.secrecy.shows("heartbeats")
+            and self._is_move(request)
+        )
 
     def _has_effect(self, flight: Flight) -> bool:
         """Return whether a message ends in a mark or adds to a count, or whether an action has touched it."""
         end, message = self._messages.endings.get(flight.id), flight.message
         if end is None:
-            return isinstance(flight, HeldFlight) and not self.scope.entry
+            return isinstance(flight, HeldFlight) and not self.scope.filter.entry
         record = self._branch[end]
         has_result = end in self._counted or (end, flight.target) in self._marks
         if has_result or record.has(COUNT_VOTE, COUNT_PRE_VOTE):
             return True
-        if self.scope.entry:
+        if self.scope.filter.entry:
             return False
         if isinstance(record.event, Lost):
             return record.event.why == "dropped" and carries_data(message)
@@ -285,7 +291,9 @@ class DiagramDraft:
     def _origin_of(self, flight: Flight) -> int:
         """Return the event in which the sender decided, unless something happened while it saved the decision."""
         decision, sent = decision_of(self.scope.end, flight), flight.cause
-        if decision < 0 or self.scope.section_of(decision) != self.scope.section_of(sent):
+        if decision < 0 or self.scope.story.section_of(decision) != self.scope.story.section_of(
+            sent
+        ):
             return sent
         lanes = self._events[flight.source], self._events[NETWORK]
         is_direct = all(bisect_right(own, decision) == bisect_right(own, sent) for own in lanes)

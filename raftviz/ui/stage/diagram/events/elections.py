@@ -114,7 +114,7 @@ def _failed(
     effects = {
         mark.spot
         for mark in marks
-        if mark.kind < Kind.ELECTION or mark.number in (scope.focus, scope.awaited)
+        if mark.kind < Kind.ELECTION or mark.number in (scope.focus, scope.story.awaited)
     }
     for attempt in attempts:
         others = (other.spots for other in attempts if other is not attempt)
@@ -135,7 +135,7 @@ def _series(
     """Group the attempts between which nothing else happens to their servers or to the network."""
     marked = {mark.spot for mark in marks}
     others = {*marked, *(arrow.start for arrow in arrows)}.difference(*(it.spots for it in failed))
-    borders = [*scope.stops, *filter(None, [scope.focus])]
+    borders = [*scope.story.stops, *filter(None, [scope.focus])]
 
     def is_undisturbed(series: list[_Attempt]) -> bool:
         spots = {spot for attempt in series for spot in attempt.spots}

@@ -53,7 +53,9 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
 
     signs = tuple(sign._replace(harmed_at=harmed_at(sign)) for sign in mark.signs)
     notes = mark.notes
-    is_told = scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.text
+    is_told = (
+        scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.heading.text
+    )
     has_red_crown = rivalry_at(scope, mark.lane, 0) < NEVER
     is_first = any(harm.event == mark.number for harm in scope.first_harms)
     if is_first and not has_red_crown and signs == mark.signs and is_told:

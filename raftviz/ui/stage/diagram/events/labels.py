@@ -78,7 +78,9 @@ def word_notes(
     if number == scope.focus:
         choice = decision_labels(scope, usual, shown)
         text, short = _joined([*choice, usual.get(Kind.KNOWN_COMMIT, "")]), ""
-    unseen = (it for it in changes if it.kind in LABELS_WITHOUT_ARROW and scope.excludes(it.source))
+    unseen = (
+        it for it in changes if it.kind in LABELS_WITHOUT_ARROW and scope.filter.excludes(it.source)
+    )
     sender = _joined(change_label(LABELS_WITHOUT_ARROW[it.kind], it, scope.end) for it in unseen)
     if text:
         yield LaneNote("words", text, term * has_result, short=short)
@@ -86,13 +88,13 @@ def word_notes(
         yield LaneNote("words", sender, term * has_result)
     if not (text or sender or has_result or record.has(extensions.TAKE_OVER)):
         yield from (LaneNote("hint", hint) for it in changes if (hint := _hint(it, scope)))
-    if number == scope.focus and scope.values:
-        yield LaneNote("values", scope.values)
+    if number == scope.focus and scope.other.values:
+        yield LaneNote("values", scope.other.values)
 
 
 def _has_words(change: Change, scope: DiagramScope) -> bool:
     if change.kind is Kind.KNOWN_COMMIT:
-        return scope.cites(change.number) or is_telling_commit(change, scope)
+        return change.number in scope.cited or is_telling_commit(change, scope)
     return change.kind in WITH_WORDS or bool(own_label(change))
 
 
@@ -126,7 +128,7 @@ def _template(change: Change, end: Moment, shown: set[Kind]) -> str:
 
 def _hint(change: Change, scope: DiagramScope) -> str:
     """Name a sign. A copy of the followed entry tells its server's term, which its color does not."""
-    is_copy = change.kind in LABELS_WITH_TERMS and scope.entry in change.entries
+    is_copy = change.kind in LABELS_WITH_TERMS and scope.filter.entry in change.entries
     labels = LABELS_WITH_TERMS if is_copy and not scope.end.secrecy.hides_explanations else _HINTS
     return change_label(labels[change.kind], change, scope.end) if change.kind in labels else ""
 

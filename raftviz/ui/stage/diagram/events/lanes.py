@@ -97,7 +97,11 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     forms = {sign.form for diagram in diagrams for mark in diagram.marks for sign in mark.signs}
     scope = diagrams[0].scope
     harm = scope.harm
-    wanted = [scope.entry.index] if scope.entry else [index for _, index in harm.tiles | harm.gaps]
+    wanted = (
+        [scope.filter.entry.index]
+        if scope.filter.entry
+        else [index for _, index in harm.tiles | harm.gaps]
+    )
     hosts = [host for diagram in diagrams for host in diagram.scope.end.state.hosts.values()]
     is_unknown = any("log" in host.unknown for host in hosts)
     log_ends = {(log.last_index, log.last_term) for log in map(shown_log, hosts)}
@@ -106,7 +110,7 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     if not logs_matter or is_unknown or scope.end.secrecy.hides_cards:
         return range(0)
     last = max(shown_log(host).last_index for host in hosts)
-    if outlined := sorted({index for _, index in scope.outlined if 0 < index <= last}):
+    if outlined := sorted({index for _, index in scope.cited.outlined if 0 < index <= last}):
         # The compared entries can be far from each other, and from the ends of the logs.
         ranked = outlined[0], *outlined[::-1], *wanted, *range(last, 0, -1)[:most]
         return sorted([*dict.fromkeys(ranked)][: max(len(outlined[:_MOST_OUTLINED]), most)])

@@ -62,7 +62,7 @@ class MarkMaker:
     def __init__(self, scope: DiagramScope) -> None:
         self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
         secrecy = scope.end.secrecy
-        if scope.other_end and not (secrecy.hides_conclusions or "commits" in secrecy.untaught):
+        if scope.other.end and not (secrecy.hides_conclusions or "commits" in secrecy.untaught):
             self._shown.add(Kind.COMMIT)  # The sentences of a story name each commit of a leader.
         self.clients = ClientNotes(scope)
 
@@ -87,7 +87,7 @@ class MarkMaker:
         mark = with_harm(
             EventMark(number, after.id, kind, signs or (DOT,), notes, has_result), scope
         )
-        is_needed = kind is Kind.STOP_ASKING or number in (scope.focus, scope.awaited)
+        is_needed = kind is Kind.STOP_ASKING or number in (scope.focus, scope.story.awaited)
         return mark if signs or mark.notes or is_needed else None
 
     def _mark_without_decision(self, number: int, record: Record) -> EventMark | None:
@@ -97,10 +97,10 @@ class MarkMaker:
             return EventMark(
                 number, after.id, Kind.DETAIL, (start,), (LaneNote("words", "starts"),)
             )
-        if number == scope.focus and scope.instead and is_refused_action(record):
+        if number == scope.focus and scope.other.instead and is_refused_action(record):
             words = "".join(decision_labels(scope, {}, self._shown))
             notes = (LaneNote("words", words),) if words else ()
-            return EventMark(number, scope.instead[0].record.part, Kind.DETAIL, notes=notes)
+            return EventMark(number, scope.other.instead[0].record.part, Kind.DETAIL, notes=notes)
         if is_refused_action(record):
             return self.clients.refusal(number) if Kind.REDIRECT in self._shown else None
         if isinstance(before, Network) and isinstance(after, Network) and not ended_flight(record):
@@ -118,20 +118,20 @@ class MarkMaker:
             return scope.shows_disks and kind is not Kind.SAVED_TERM
         if kind is Kind.KNOWN_COMMIT:
             is_alone = kinds_of(change.record).isdisjoint(_MARKED - SAVES - {kind})
-            is_needed = scope.cites(change.number) and is_alone
+            is_needed = change.number in scope.cited and is_alone
             return is_needed or is_telling_commit(change, scope) or self._is_last_commit(change)
         if kind is Kind.REJECTION:
             request = ended_flight(change.record)
             is_repair = change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
             has_data = request is not None and carries_data(request.message)
-            is_seen = has_data or not scope.excludes(change.source)
-            return is_seen and not (scope.entry and is_repair)
+            is_seen = has_data or not scope.filter.excludes(change.source)
+            return is_seen and not (scope.filter.entry and is_repair)
         return not change.entries or any(map(scope.follows, change.entries))
 
     def _is_marked_decision(self, change: Change) -> bool:
         """Return whether a reason without a change has a label, which is neither secret nor routine."""
         reason = change.because and change.because.reason
-        is_named = change.number == self._scope.focus or self._scope.cites(change.number)
+        is_named = change.number == self._scope.focus or change.number in self._scope.cited
         if reason is why.HOLD_COMMIT:
             return Kind.COMMIT in self._shown and (is_named or _counts_new_copy(change))
         if reason is why.IGNORE_REJECTION:
@@ -143,10 +143,10 @@ class MarkMaker:
         scope, secrecy = self._scope, self._end.secrecy
         if scope.cited or secrecy.hides_cards or not secrecy.shows_known_commits:
             return False
-        if scope.entry:
+        if scope.filter.entry:
             return any(map(scope.follows, change.entries))
         # The past that two runs share must look the same in both, so it has its own last commits.
-        shared = scope.fork or (scope.other_end and scope.focus) or 0
+        shared = scope.fork or (scope.other.end and scope.focus) or 0
         count = shared if change.number < shared else scope.end.count
         host = scope.end.history.host_at(scope.end.branch, change.record.part, count)
         return host.server.commit_index == change.value

@@ -23,45 +23,71 @@ _MOST_FRAMED = 8
 
 
 @attrs.frozen
-class DiagramScope:
-    """The events from ``first`` up to the moment ``end``, whose secrecy applies."""
+class DiagramHeading:
+    """The line above a diagram."""
 
-    end: Moment
-    first: int = 0
-    violations: tuple[Violation, ...] = ()
-    past: int = NEVER
-    """If there is room, the diagram begins at this earlier event, which explains the ``focus``."""
+    title: str = ""
+    text: str = ""
+    tone: str = ""
+    """``broken``, ``good``, or another word for a neutral ``text``."""
+
+
+@attrs.frozen
+class DiagramFilter:
+    """What an author has chosen to show."""
+
     servers: frozenset[int] = frozenset()
     """If there are any, only these servers have lanes."""
     entry: Entry | None = None
-    """An entry to follow. Only it, its rivals at the same index and the ``deciding_entries`` get tiles."""
+    """An entry to follow. Only it, its rivals and the ``deciding_entries`` get tiles."""
+    has_combs: bool = False
+    """Whether broadcasts fold even if there is room for their arrows."""
+
+    def excludes(self, server: int) -> bool:
+        """Return whether an author has left out the lane of a server."""
+        return bool(self.servers) and server > 0 and server not in self.servers
+
+
+@attrs.frozen
+class StoryOutline:
+    """The sentences of a story, which divide its diagram into sections."""
+
     stops: tuple[int, ...] = ()
-    """In a story, the number of events before its first sentence, and after each sentence."""
+    """The number of events before the first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
     """The numbers of these sentences, unless they are simply counted."""
-    cited: tuple[tuple[int, ...], ...] = ()
-    """In an answer of *Why?*, the events of each sentence."""
-    outlined: frozenset[tuple[int, int]] = frozenset()
-    """The servers and indexes of the entries that this answer compares."""
-    changes: tuple[int, ...] = ()
-    """In the panel *Diagram*, the events that change something. Silences lie between them."""
-    step: tuple[int, ...] = ()
-    """The events of the present step, which get an outline."""
-    focus: int | None = None
-    """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
-    focus_words: str = ""
-    fork: int | None = None
-    """The number of events that two compared branches share. The line then stands after them."""
+    you: int = 0
     awaited: int | None = None
     """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
     delay_words: str = ""
     """What this bracket says instead, for example because times on the whiteboard mean nothing."""
-    you: int = 0
-    shows_disks: bool = False
-    has_combs: bool = False
-    """Whether broadcasts fold even if there is room for their arrows."""
-    other_end: Moment | None = None
-    """The end of the compared run."""
+
+    def section_of(self, number: int) -> int:
+        """Return the number of the sentence that tells an event, or 0 for the time before the story."""
+        return bisect_right(self.stops[:-1], number)
+
+
+@attrs.frozen
+class Citations:
+    """What an answer of *Why?* refers to. The diagram of anything else has no citations."""
+
+    events: tuple[tuple[int, ...], ...] = ()
+    """The events of each sentence."""
+    outlined: frozenset[tuple[int, int]] = frozenset()
+    """The servers and indexes of the entries that this answer compares."""
+
+    def __bool__(self) -> bool:
+        return bool(self.events)
+
+    def __contains__(self, number: int | None) -> bool:
+        return any(number in events for events in self.events)
+
+
+@attrs.frozen
+class OtherRun:
+    """What a compared run adds to a diagram. Without such a run, there is no ``end``."""
+
+    end: Moment | None = None
     unsent: tuple[Flight, ...] = ()
     """The responses that only the compared run has sent at the ``focus``."""
     instead: tuple[Change, ...] | None = None
@@ -72,10 +98,32 @@ class DiagramScope:
     """Whether one of two compared runs violates a property."""
     values: str = ""
     """The values of the step in which the two runs decide differently at the ``focus``."""
-    title: str = ""
-    text: str = ""
-    tone: str = ""
-    """``broken``, ``good``, or another word for a neutral ``text``."""
+
+
+@attrs.frozen
+class DiagramScope:
+    """The events from ``first`` up to the moment ``end``, whose secrecy applies."""
+
+    end: Moment
+    first: int = 0
+    violations: tuple[Violation, ...] = ()
+    past: int = NEVER
+    """If there is room, the diagram begins at this earlier event, which explains the ``focus``."""
+    changes: tuple[int, ...] = ()
+    """In the panel *Diagram*, the events that change something. Silences lie between them."""
+    step: tuple[int, ...] = ()
+    """The events of the present step, which get an outline."""
+    focus: int | None = None
+    """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
+    focus_words: str = ""
+    fork: int | None = None
+    """The number of events that two compared branches share. The line then stands after them."""
+    shows_disks: bool = False
+    heading: DiagramHeading = DiagramHeading()
+    filter: DiagramFilter = DiagramFilter()
+    story: StoryOutline = StoryOutline()
+    cited: Citations = Citations()
+    other: OtherRun = OtherRun()
 
     @cached_property
     def harm(self) -> Harm:
@@ -110,7 +158,7 @@ class DiagramScope:
     @cached_property
     def deciding_entries(self) -> set[Entry]:
         """The entries with which the followed ``entry`` is committed, or with which a server wins without it."""
-        entry, found = self.entry, list[Entry]()
+        entry, found = self.filter.entry, list[Entry]()
         if entry is None:
             return set()
         for record in self.end.branch.records(self.first, self.end.count):
@@ -127,30 +175,22 @@ class DiagramScope:
     def disputed(self) -> set[int]:
         """The indexes that are followed, or at which a promise breaks. Their entries never share a tile."""
         indexes = {it.index for it in self.violations if breaks_promise(it)}
-        return indexes | {self.entry.index} if self.entry else indexes
+        return indexes | {self.filter.entry.index} if self.filter.entry else indexes
 
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
 
-    def cites(self, number: int | None) -> bool:
-        """Return whether a sentence of an answer tells an event."""
-        return any(number in events for events in self.cited)
-
-    def excludes(self, server: int) -> bool:
-        """Return whether an author has left out the lane of a server."""
-        return bool(self.servers) and server > 0 and server not in self.servers
-
     def is_in_decisive_move(self, number: int) -> bool:
         """Return whether an event belongs to a move in which a story parts from Raft, does its harm or ends."""
-        if not (self.tells_harm and self.stops):
+        if not (self.other.tells_harm and self.story.stops):
             return False
         decisive = self.focus or 0, *(harm.event for harm in self.harms), self.end.count - 1
-        return self.section_of(number) in map(self.section_of, decisive)
+        return self.story.section_of(number) in map(self.story.section_of, decisive)
 
     def follows(self, entry: Entry) -> bool:
         """Return whether an entry gets tiles."""
-        is_followed = self.entry is None or entry.index == self.entry.index
+        is_followed = self.filter.entry is None or entry.index == self.filter.entry.index
         return is_followed or entry in self.deciding_entries
 
     def until(self, present: Moment) -> "DiagramScope":
@@ -160,10 +200,6 @@ class DiagramScope:
     def words_of(self, flight: Flight) -> MessageWords:
         """Return what a message says. Only the run that has sent a response knows its reason."""
         moment, secrecy = self.end, self.end.secrecy
-        if self.other_end and flight in self.unsent:
-            moment = attrs.evolve(self.other_end, secrecy=secrecy)
+        if self.other.end and flight in self.other.unsent:
+            moment = attrs.evolve(self.other.end, secrecy=secrecy)
         return stage_words(moment, flight, has_terms=secrecy.shows_terms)
-
-    def section_of(self, number: int) -> int:
-        """Return the number of the sentence that tells an event, or 0 for the time before the story."""
-        return bisect_right(self.stops[:-1], number)

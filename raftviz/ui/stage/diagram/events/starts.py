@@ -42,7 +42,7 @@ def starting_marks(
         shared = min(shared, max(host.server.commit_index for host in hosts))
     # If all logs are equal, their last entry keeps its tiles. The next commit can be about it.
     folded = shared - all(log.last_index == shared for log in logs) if shared > 1 else 0
-    promised = {flight.id: flight for flight in scope.tickets} | clients.torn
+    promised = {flight.id: flight for flight in scope.other.tickets} | clients.torn
     torn = [flight for flight in promised.values() if flight.cause < since]
     agreements = [*_agreements(start, arrows)]
     for host in hosts:

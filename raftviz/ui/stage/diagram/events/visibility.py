@@ -17,7 +17,9 @@ def shown_servers(scope: DiagramScope) -> list[int]:
     if secrecy.hides_cluster:
         return []
     servers = scope.end.servers if secrecy.shows("other_servers") else (1,)
-    return [server for server in servers if not scope.servers or server in scope.servers]
+    return [
+        server for server in servers if not scope.filter.servers or server in scope.filter.servers
+    ]
 
 
 def shown_kinds(moment: Moment) -> set[Kind]:

@@ -23,11 +23,11 @@ Abreast = dict[int, Column]
 
 def aligned(diagrams: Sequence[Diagram], columns: Sequence[list[Column]]) -> list[list[Abreast]]:
     """Return the columns of the past and of each sentence, in order."""
-    sections = range(max(1, *(len(diagram.scope.stops) for diagram in diagrams)))
+    sections = range(max(1, *(len(diagram.scope.story.stops) for diagram in diagrams)))
     parts = [[list[Column]() for _ in diagrams] for _ in sections]
     for side, diagram in enumerate(diagrams):
         for column in columns[side]:
-            parts[diagram.scope.section_of(column[0].spot[0])][side].append(column)
+            parts[diagram.scope.story.section_of(column[0].spot[0])][side].append(column)
     return [[*_merged(diagrams, part)] for part in parts]
 
 
@@ -44,11 +44,11 @@ def _merged(diagrams: Sequence[Diagram], columns: list[list[Column]]) -> Iterato
         (number, lane), mark = column[0].spot, column[0].mark
         if scope.focus is not None and number <= scope.focus:
             return number, lane
-        if scope.awaited is not None:
+        if scope.story.awaited is not None:
             return side  # A delay is the point, so nothing must seem to happen at the same time.
-        if scope.stops and not column[0].outgoing:
+        if scope.story.stops and not column[0].outgoing:
             return side  # Only broadcasts begin abreast. Their effects differ too much in width.
-        return lane, mark and mark.kind, 0 if scope.stops else time_us(side, column)
+        return lane, mark and mark.kind, 0 if scope.story.stops else time_us(side, column)
 
     upper, lower = ([signature(side, column) for column in columns[side]] for side in (0, 1))
     for tag, start, stop, other_start, other_stop in SequenceMatcher(
@@ -61,7 +61,9 @@ def _merged(diagrams: Sequence[Diagram], columns: list[list[Column]]) -> Iterato
             single = [*((1, column) for column in below), *((0, column) for column in above)]
             yield from (
                 dict([pair])
-                for pair in sorted(single, key=lambda pair: 0 if scope.stops else time_us(*pair))
+                for pair in sorted(
+                    single, key=lambda pair: 0 if scope.story.stops else time_us(*pair)
+                )
             )
 
 
@@ -80,7 +82,7 @@ def sweep(
         for _, (*group,) in groupby(steps, lambda abreast: _instant(tracks, abreast)):
             columns = [(tracks[side], column) for it in group for side, column in it.items()]
             x = max(track.earliest(column, spacing) for track, column in columns)
-            if any(0 in it and it[0][0].spot[0] == first.scope.awaited for it in group):
+            if any(0 in it and it[0][0].spot[0] == first.scope.story.awaited for it in group):
                 x = max(x, _awaited_x(tracks[-1]) + _DELAY * font)
             while group[1:] and x < right and not all(it.attempt(own, x) for it, own in columns):
                 x += _STEP * font
@@ -89,7 +91,7 @@ def sweep(
                     x += _STEP * font
             if x >= right or any(track.overhang > right for track in tracks):
                 return None
-            for track in () if first.scope.stops else tracks:
+            for track in () if first.scope.story.stops else tracks:
                 track.border = x
         has_number = section > 0 and (bool(steps) or not first.is_cut)
         least = borders[-1] + _LEAST_SECTION * font * has_number
@@ -120,7 +122,7 @@ def _put(tracks: Sequence[Track], abreast: Abreast, x: float) -> bool:
 
 
 def _awaited_x(track: Track) -> float:
-    awaited = track.diagram.scope.awaited
+    awaited = track.diagram.scope.story.awaited
     return next(
         (placed.box.x for (number, _), placed in track.placed.items() if number == awaited), 0.0
     )

@@ -46,7 +46,7 @@ class _Form(IntEnum):
         return diagram.crowded if self is _Form.CROWDED else diagram
 
     def open_broadcasts(self, diagram: Diagram) -> Container[int]:
-        if diagram.scope.has_combs:
+        if diagram.scope.filter.has_combs:
             return ()
         if self is _Form.OPEN:
             return range(diagram.scope.end.count)
@@ -142,11 +142,11 @@ def _starts(drafts: Sequence[DiagramDraft]) -> list[list[int]]:
         """Return a value that orders the events of both runs."""
         if len(whole) == 1 or number <= (scope.focus or -1):
             return 0, 0, number
-        section, branch = diagram.scope.section_of(number), diagram.scope.end.branch
+        section, branch = diagram.scope.story.section_of(number), diagram.scope.end.branch
         return (
             1,
             section,
-            number - diagram.scope.stops[section - 1] if section else branch[number].time_us,
+            number - diagram.scope.story.stops[section - 1] if section else branch[number].time_us,
         )
 
     moments = set()

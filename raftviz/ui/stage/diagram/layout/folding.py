@@ -54,7 +54,7 @@ def key_broadcasts(diagram: Diagram) -> tuple[set[int], set[int]]:
     """Return the broadcasts that fold last: the decisive one, and the first one."""
     focus = diagram.scope.focus
     decisive = {it.broadcast for it in diagram.arrows if focus is not None and it.end == focus}
-    if cited := diagram.scope.cited:
+    if cited := diagram.scope.cited.events:
         decisive = {it.broadcast for it in diagram.arrows if it.end in cited[-1]}
     begun = (arrow.broadcast for arrow in diagram.arrows if arrow.broadcast >= diagram.since)
     return decisive, {*sorted(begun)[:1]}
@@ -91,10 +91,10 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
     passed: set[int] = set()  # the lanes that have had an event since the trunk of the comb
     for station in _stations(diagram, opened, is_tight=is_tight):
         (number, lane), arrow = station.spot, station.incoming
-        is_plain = station.is_plain and number not in (scope.focus, scope.awaited)
+        is_plain = station.is_plain and number not in (scope.focus, scope.story.awaited)
         passes_fork = comb and comb[0].spot[0] < (scope.fork or 0) <= number
-        if not is_plain or passes_fork or section != scope.section_of(number):
-            comb, passed, section = [station], set(), scope.section_of(number)
+        if not is_plain or passes_fork or section != scope.story.section_of(number):
+            comb, passed, section = [station], set(), scope.story.section_of(number)
             columns.append(comb)
             continue
         folds = arrow and not (
@@ -154,7 +154,7 @@ def _counted_heads(diagram: Diagram) -> dict[MessageArrow, Spot]:
                 arrow.origin < diagram.since
                 or any(lane == arrow.flight.source and at > first for at, lane in result.counted)
                 or any(lane in (NETWORK, result.lane) for _, lane in passed)
-                or scope.section_of(first) != scope.section_of(last)
+                or scope.story.section_of(first) != scope.story.section_of(last)
                 or first < (scope.fork or 0) <= last
             )
             heads[arrow] = arrow.goal if stays else result.spot
@@ -170,7 +170,7 @@ def _is_implied(
     if (
         arrow.origin < diagram.since
         or arrow.end == diagram.scope.focus
-        or diagram.scope.cites(arrow.end)
+        or arrow.end in diagram.scope.cited
     ):
         return False
     end = diagram.scope.end

@@ -91,7 +91,7 @@ def frame_of(
             area = Box(left, ruler.y + ruler.h, ruler.w, gaps * pitch + 2 * _MARGIN * font)
             ys = {lane: area.y + _MARGIN * font + at * pitch for at, lane in enumerate(lanes)}
             panels.append(PanelFrame(title, lines, ruler, area, ys))
-            bracket = LINE_HEIGHT * font * (diagram.scope.awaited is not None)
+            bracket = LINE_HEIGHT * font * (diagram.scope.story.awaited is not None)
             gap_notes = 2 * NOTE_HEIGHT * font * bool(diagram.scope.cited)
             bottom = max(bottom, area.y + area.h + bracket + gap_notes)
             top = bottom if only is None else 0
@@ -107,7 +107,7 @@ def frame_of(
 def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: DiagramSizes) -> float:
     end = scope.end
     texts = (
-        "you" * (scope.you in lanes),
+        "you" * (scope.story.you in lanes),
         *map(end.naming.name, lanes),
         *map(end.staging.label_of, lanes),
     )
@@ -128,14 +128,17 @@ def _ends_width(diagrams: Sequence[Diagram], logs: Sequence[int], sizes: Diagram
 
 def text_start(scope: DiagramScope, sizes: DiagramSizes) -> float:
     """Return where the text begins in a title bar, after the symbol and the title."""
-    return sizes.typeface.width(scope.title, sizes.font * TITLE_SCALE, bold=True) + 3.2 * sizes.font
+    return (
+        sizes.typeface.width(scope.heading.title, sizes.font * TITLE_SCALE, bold=True)
+        + 3.2 * sizes.font
+    )
 
 
 def _title_lines(scope: DiagramScope, width: float, sizes: DiagramSizes) -> tuple[str, ...]:
-    if not (scope.title or scope.text):
+    if not (scope.heading.title or scope.heading.text):
         return ()
     lines, room = [""], width - text_start(scope, sizes) - sizes.font / 2
-    for part in sizes.typeface.line_parts(scope.text):
+    for part in sizes.typeface.line_parts(scope.heading.text):
         if (
             sizes.typeface.width((lines[-1] + part).rstrip(), sizes.font * TITLE_SCALE, bold=True)
             > room

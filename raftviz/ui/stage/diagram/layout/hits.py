@@ -36,7 +36,7 @@ class DiagramTarget:
     @property
     def section(self) -> int:
         """The number of the sentence that tells it. A message from before the story counts where it ends."""
-        item, section_of = self.item, self.scope.section_of
+        item, section_of = self.item, self.scope.story.section_of
         if isinstance(item, PlacedMark):
             return section_of(item.mark.number)
         return section_of(item.arrow.origin) or section_of(item.arrow.end or 0)
@@ -94,6 +94,6 @@ def section_at(sheet: DiagramSheet, x: float, y: float) -> int:
     """Return the number of the sentence whose column contains a point, or 0."""
     for panel in sheet.panels:
         is_inside = panel.frame.ruler.contains(x, y) or panel.places.area.contains(x, y)
-        if is_inside and panel.places.diagram.scope.stops:
+        if is_inside and panel.places.diagram.scope.story.stops:
             return bisect_left(sheet.borders[:-1], x)
     return 0

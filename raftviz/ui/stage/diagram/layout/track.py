@@ -268,7 +268,7 @@ class Track:
             for index, note in enumerate(mark.notes):
                 if mark.covered:
                     row = index + bool(
-                        self.diagram.scope.title
+                        self.diagram.scope.heading.title
                     )  # A title bar can replace the ruler.
                     wishes[index] = [_gap_place(placed.box, sizes.note(note), row)]
                 elif note.form != "hint":

@@ -12,7 +12,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.lanes import lane_state
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope, StoryOutline
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.frame import frame_of
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
@@ -33,9 +33,8 @@ def moves_scope(
     if not starts:
         return DiagramScope(end, end.count)
     stops, numbers = (*starts[-most:], end.count), range(1, len(starts) + 1)[-most:]
-    return DiagramScope(
-        end, stops[0], tuple(violations), stops=stops, numbers=tuple(map(str, numbers))
-    )
+    story = StoryOutline(stops, tuple(map(str, numbers)))
+    return DiagramScope(end, stops[0], tuple(violations), story=story)
 
 
 def fitting_moves(
@@ -54,7 +53,7 @@ def fitting_moves(
         logs = frame_of([draft.diagram()], width, height, sizes, None).log_columns
         return not sheet.is_whole or sheet.log_columns != logs
 
-    counts = range(2, len(moves_scope(end, (), _MOST_MOVES, first).numbers) + 1)
+    counts = range(2, len(moves_scope(end, (), _MOST_MOVES, first).story.numbers) + 1)
     return moves_scope(end, violations, 1 + bisect_left(counts, 1, key=is_too_many), first)
 
 

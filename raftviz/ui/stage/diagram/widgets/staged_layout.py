@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramScope
 from raftviz.ui.stage.diagram.layout.chain import fit_chain
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
@@ -60,15 +60,9 @@ class GrowingDiagram:
 
     def _lay_out(self, diagram: StagedDiagram, stop: DiagramStop) -> DiagramSheet:
         end = stop.moment
-        scope = DiagramScope(
-            end,
-            diagram.first,
-            stop.violations,
-            servers=diagram.servers,
-            entry=diagram.entry_until(end),
-            shows_disks=end.secrecy.shows("disks"),
-            has_combs=diagram.has_combs,
-        )
+        chosen = DiagramFilter(diagram.servers, diagram.entry_until(end), diagram.has_combs)
+        disks = end.secrecy.shows("disks")
+        scope = DiagramScope(end, diagram.first, stop.violations, shows_disks=disks, filter=chosen)
         drafts, height = [DiagramDraft(scope)], self._size[1]
         sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
         if sheet.is_cut and self._font_px > SLIDE_FONT_PX:  # A large screen has enlarged the text.

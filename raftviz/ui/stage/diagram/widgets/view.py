@@ -211,7 +211,7 @@ class DiagramView(QWidget):
         """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
         assert self._sheet is not None
         scope, bar = self._drafts[0].scope, self._side_bar
-        are_endings_cut = scope.other_end and scope.stops and self._sheet.is_cut
+        are_endings_cut = scope.other.end and scope.story.stops and self._sheet.is_cut
         if are_endings_cut or (scope.cited and not self._sheet.panels):
             sizes = attrs.evolve(self._sizes, most_growth=1)
             sheets = (
@@ -297,8 +297,8 @@ class DiagramView(QWidget):
                 item_name(target.item, target.now),
                 target.key == self._selected_key,
             )
-            if target.panel != panel and target.scope.title:
-                words = f"{target.scope.title}. {target.scope.text} {words}"
+            if target.panel != panel and target.scope.heading.title:
+                words = f"{target.scope.heading.title}. {target.scope.heading.text} {words}"
             if is_selected:
                 words += f"\n{self.row_text}"
             panel, box = target.panel, target.box.moved(-self._offset.x(), -self._offset.y())
