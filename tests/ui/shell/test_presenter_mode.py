@@ -82,7 +82,8 @@ def test_an_action_in_the_past_leads_to_two_large_diagrams(person: Person) -> No
     window.play_bar.outcomes.click()
     settle()
     (view,) = filter(DiagramView.isVisible, window.findChildren(DiagramView))
-    assert (len(view.sheet.panels), view.sheet.sizes.font) == (2, SLIDE_FONT_PX)
+    assert (len(view.sheet.panels), view._sizes.font) == (2, SLIDE_FONT_PX)
+    assert view.sheet.sizes.font >= SLIDE_FONT_PX  # Spare room enlarges the text further.
 
 
 def test_the_buttons_of_a_presentation_give_way_only_to_two_diagrams(person: Person) -> None:

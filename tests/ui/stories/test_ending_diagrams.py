@@ -84,7 +84,7 @@ def test_on_the_page_rules_a_column_selects_the_move_with_its_number(qtbot):
     story.show()
     story.view.switch.click()
     story.view.diagram.section_pointed.emit(1)
-    assert shown_scopes(story.view)[0].numbers[0] == str(story.moves.currentRow() + 1)
+    assert shown_scopes(story.view)[0].story.numbers[0] == str(story.moves.currentRow() + 1)
 
 
 def shown_scopes(view):
@@ -115,7 +115,7 @@ class TestSwitch:
         (wrong,) = shown_scopes(view)
         view.other_run.click()
         assert [scope.heading.tone for scope in shown_scopes(view)] == ["good"]
-        assert wrong.text in view.other_ending.text()
+        assert wrong.heading.text in view.other_ending.text()
 
     @pytest.mark.parametrize("size", [(220, 900), (1400, 120)])
     def test_cards_come_first_if_a_diagram_does_not_fit(self, view, size):

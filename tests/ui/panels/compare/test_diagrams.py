@@ -32,9 +32,9 @@ def outcomes(person: Person) -> CompareView:
 
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     new, old = outcomes(person).scopes()
-    assert new.text == "S1 is the leader of term 1. Only here: S2 crashes."
-    assert old.text.endswith(". Only here: S1 crashes.")
-    assert "leader of term 2; since the fork, " in old.text
+    assert new.heading.text == "S1 is the leader of term 1. Only here: S2 crashes."
+    assert old.heading.text.endswith(". Only here: S1 crashes.")
+    assert "leader of term 2; since the fork, " in old.heading.text
 
 
 def test_undo_removes_the_button(person: Person) -> None:
@@ -44,20 +44,20 @@ def test_undo_removes_the_button(person: Person) -> None:
 
 def test_a_diagram_names_all_its_own_actions(person: Person) -> None:
     person.window.controller.dispatch(acts.Crash(3))
-    assert outcomes(person).scopes()[0].text.endswith("Only here: S2 crashes; S3 crashes.")
+    assert outcomes(person).scopes()[0].heading.text.endswith("Only here: S2 crashes; S3 crashes.")
 
 
 def test_an_action_at_another_time_is_named_with_its_time(person: Person) -> None:
     person.window.controller.dispatch(acts.Crash(1))
     new, old = outcomes(person).scopes()
-    assert "S1 crashes at 400 ms" in new.text
-    assert "S1 crashes at 500 ms" in old.text
+    assert "S1 crashes at 400 ms" in new.heading.text
+    assert "S1 crashes at 500 ms" in old.heading.text
 
 
 def test_the_outcome_names_a_waiting_client(person: Person) -> None:
     for action in (acts.Crash(3), acts.Crash(4), acts.Request("x=1")):
         person.window.controller.dispatch(action)
-    assert "C1 waits for a response." in outcomes(person).scopes()[0].text
+    assert "C1 waits for a response." in outcomes(person).scopes()[0].heading.text
 
 
 def test_the_diagrams_begin_before_the_fork(person: Person) -> None:
@@ -70,8 +70,8 @@ def test_a_violation_replaces_the_leader_in_the_outcome(person: Person) -> None:
     person.window.controller.open(Session.of_scenario(read_scenario("stale-read")))
     person.window.controller.seek(ms(1500))
     broken, correct = person.window.compare.prepared_view().scopes()
-    assert "Linearizability is violated: C1 read x=1" in broken.text
-    assert (broken.tone, correct.tone) == ("broken", "")
+    assert "Linearizability is violated: C1 read x=1" in broken.heading.text
+    assert (broken.heading.tone, correct.heading.tone) == ("broken", "")
 
 
 @pytest.mark.slow
@@ -113,6 +113,6 @@ def test_the_diagrams_can_be_drawn_at_each_difference(person: Person) -> None:
 def test_a_secret_bug_is_not_named(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
     person.window.controller.dispatch(EnableVariant("no_log_check"))
     view = outcomes(person)
-    assert "bug" in view.scopes()[0].text
+    assert "bug" in view.scopes()[0].heading.text
     monkeypatch.setattr("raftviz.core.sim.history.Moment.hides_bug", True)
-    assert "bug" not in view.scopes()[0].text
+    assert "bug" not in view.scopes()[0].heading.text

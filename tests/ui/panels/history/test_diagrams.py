@@ -44,7 +44,7 @@ def test_the_timeline_numbers_the_last_moves_as_history_does(person, moves):
 
 def test_the_timeline_ends_at_the_displayed_move(person, moves):
     person.window.controller.seek_event(rows(person, HistoryRowKind.MOVE)[3].number - 1)
-    assert scope_of(moves).numbers[-1] == "2"
+    assert scope_of(moves).story.numbers[-1] == "2"
 
 
 def test_a_whiteboard_without_moves_says_what_will_appear(person, moves):

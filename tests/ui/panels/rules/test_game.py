@@ -87,7 +87,7 @@ def test_closing_beside_raft_returns_to_the_page(person):
 def test_the_heading_beside_raft_names_the_rule_once(person):
     RuleGame(person.window.context).beside_raft(unsafe().basic)
     person.window.controller.step()
-    own, raft = person.window.compare.view.scopes()
+    own, raft = (scope.heading for scope in person.window.compare.view.scopes())
     assert own.title != raft.title
     assert own.title not in own.text
 

@@ -15,7 +15,7 @@ from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramScope
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 from tests.course import shipped_course, shipped_lessons
 from tests.random_runs import runs
@@ -151,7 +151,7 @@ def test_the_reader_fails_if_the_last_response_seems_lost(result):
 @pytest.mark.parametrize("has_combs", [False, True], ids=["open", "folded"])
 @pytest.mark.parametrize("result", BARE_MAJORITIES)
 def test_the_reader_fails_if_one_counted_arrow_is_removed(result, has_combs):
-    picture = bare_picture(result, has_combs=has_combs)
+    picture = bare_picture(result, filter=DiagramFilter(has_combs=has_combs))
     DiagramReader(picture)
     thick = [line for line in picture.lines if line.is_thick]
     assert thick

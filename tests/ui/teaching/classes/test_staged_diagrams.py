@@ -252,7 +252,7 @@ def test_a_copy_names_a_sender_without_a_lane():
 
 def test_a_commit_names_its_entry_unless_the_diagram_follows_it():
     marks = marks_after(OLD_ENTRY + "request x=2 to S1\ncopy S1 -> S2", "follow: S1 1")
-    assert "commits x=2: 2 copies" in notes_on(1, marks)
+    assert "commits x=2: S1, S2 (x=1 with it)" in notes_on(1, marks)
 
 
 @pytest.mark.parametrize("detail", ["disks", "memory"])
@@ -316,10 +316,17 @@ def test_both_screens_show_the_stage_again_for_a_what_if(person, tmp_path, qtbot
     assert diagram_of(person.session.moment) is None
 
 
-@pytest.mark.parametrize(("form", "branches"), [("arrows", [False] * 4), ("combs", [True] * 2)])
-def test_an_author_chooses_combs_although_arrows_fit(form, branches):
+@pytest.mark.parametrize(
+    ("form", "branches", "responses"), [("arrows", [False] * 2, [2, 3]), ("combs", [True] * 2, [2])]
+)
+def test_an_author_chooses_combs_although_arrows_fit(form, branches, responses):
+    """A comb keeps only the response that the commit has counted."""
     blocks = f"\n```{{do}}\n{WRITE}copy S1 -> S2 S3\n```\n"
     blocks += WATCH.replace("before", f"elected\nmessages: {form}")
     moment = LessonRun(lesson_of(HEAD + blocks)).session.moment
     (panel,) = GrowingDiagram(3000, 500, QFont().family(), 13).sheet_at(moment).panels
-    assert [arrow.is_branch for arrow in panel.places.arrows] == branches
+    arrows = panel.places.arrows
+    assert [it.is_branch for it in arrows if not it.arrow.is_response] == branches
+    assert [(it.arrow.flight.source, it.is_branch) for it in arrows if it.arrow.is_response] == [
+        (server, False) for server in responses
+    ]

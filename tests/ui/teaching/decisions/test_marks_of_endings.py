@@ -35,7 +35,8 @@ def test_the_red_note_names_a_second_execution():
 
 def test_a_request_to_a_server_that_has_not_won_is_refused():
     *_, mark = marks_of("cluster 4\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1")
-    assert [note.text for note in mark.notes] == ["x=1", "not the leader"]
+    assert [note.text for note in mark.notes] == ["x=1"]
+    assert [sign.shown_text for sign in mark.signs] == ["no: not the leader"]
 
 
 @pytest.mark.long
