@@ -70,16 +70,16 @@ def _changes(old: Network, new: Network, naming: Naming) -> Iterator[str]:
         apart = " | ".join(_names(side, naming) for side in sides)
         yield f"partition: {apart}" if sides else "partition heals"
     if cut := new.cuts - old.cuts:
-        yield f"cut {_links(cut, naming)}"
+        yield f"cut {link_words(cut, naming)}"
     if restored := old.cuts - new.cuts:
-        yield f"restored {_links(restored, naming)}"
+        yield f"restored {link_words(restored, naming)}"
 
 
 def _names(servers: Collection[int], naming: Naming) -> str:
     return " ".join(map(naming.name, sorted(servers)))
 
 
-def _links(links: frozenset[Link], naming: Naming) -> str:
+def link_words(links: frozenset[Link], naming: Naming) -> str:
     """Name links with arrows. Servers whose links go to the same servers share an arrow."""
     named, rest = list[str](), {*links}
     while rest:

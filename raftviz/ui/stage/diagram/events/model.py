@@ -136,6 +136,8 @@ class MessageArrow:
     """What has happened to the message on its way, such as “delayed”."""
     noted_at: int = -1
     """The event that makes the ``note`` true. A growing diagram must not tell it earlier."""
+    falls_short: bool = False
+    """Whether it is a response that was counted, although its broadcast has no result."""
 
     @property
     def lanes(self) -> tuple[int, int]:
