@@ -100,6 +100,15 @@ class EventMark:
         return next((note.text for note in self.notes if note.form == "words"), "")
 
     @property
+    def terse(self) -> "EventMark":
+        """The mark without a tick beside other signs. The words for a tick stand only where there is room."""
+        signs = tuple(sign for sign in self.signs if sign.kind is not Kind.KNOWN_COMMIT)
+        if signs == self.signs or any(it.form == "symbol" and it != DOT for it in signs):
+            return self
+        notes = (it._replace(form="hint") if it.form == "words" else it for it in self.notes)
+        return attrs.evolve(self, signs=signs or self.signs, notes=tuple(notes))
+
+    @property
     def crowded(self) -> "EventMark":
         """The mark with the reason of a refusal beside its lane, and without the term that a vote implies."""
         reasons = [LaneNote("words", sign.reason) for sign in self.signs if sign.reason]
@@ -184,8 +193,13 @@ class Diagram:
 
     @property
     def crowded(self) -> "Diagram":
-        """The diagram with its narrowest marks."""
-        return attrs.evolve(self, marks=tuple(it.crowded for it in self.marks), is_crowded=True)
+        """The diagram with its narrowest marks. Only the ticks that a story is about keep their room."""
+        named = {self.scope.focus, *(harm.event for harm in self.scope.harms)}
+        marks = (
+            it if it.is_result or it.number in named or it.number in self.scope.cited else it.terse
+            for it in self.marks
+        )
+        return attrs.evolve(self, marks=tuple(it.crowded for it in marks), is_crowded=True)
 
     @property
     def spots(self) -> list[Spot]:

@@ -5,12 +5,12 @@ Two diagrams share the borders of their sentences, their past, and the events th
 
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
-from itertools import groupby
+from itertools import groupby, takewhile
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.layout.folding import Column
-from raftviz.ui.stage.diagram.layout.track import Track
+from raftviz.ui.stage.diagram.layout.track import PlacedStation, Track
 
 # These lengths are multiples of the text size.
 _STEP, _LEAST_SECTION, _DELAY = 0.8, 1.8, 6
@@ -87,8 +87,7 @@ def sweep(
             while group[1:] and x < right and not all(it.attempt(own, x) for it, own in columns):
                 x += _STEP * font
             for abreast in group:
-                while x < right and not _put(tracks, abreast, x):
-                    x += _STEP * font
+                x = _put(tracks, abreast, x, right, _STEP * font)
             if x >= right or any(track.overhang > right for track in tracks):
                 return None
             for track in () if first.scope.story.stops else tracks:
@@ -110,15 +109,22 @@ def _instant(tracks: Sequence[Track], abreast: Abreast) -> object:
     return instants
 
 
-def _put(tracks: Sequence[Track], abreast: Abreast, x: float) -> bool:
-    attempts = []
-    for side, column in abreast.items():
-        if (placed := tracks[side].attempt(column, x)) is None:
-            return False
-        attempts.append((tracks[side], placed))
-    for track, placed in attempts:
-        track.put(placed)
-    return True
+def _put(tracks: Sequence[Track], abreast: Abreast, x: float, right: float, step: float) -> float:
+    """Put columns at the first position from ``x`` on at which they all have room, and return it."""
+
+    def attempts(at: float) -> list[list[PlacedStation]]:
+        tried = (tracks[side].attempt(column, at) for side, column in abreast.items())
+        placed = [*filter(None, takewhile(bool, tried))]
+        return placed if len(placed) == len(abreast) else []
+
+    first, placed = x, []
+    while x < right and not (placed := attempts(x)):
+        x += step
+    if x > first and tracks[0].diagram.is_crowded and (nearer := attempts(x - step / 2)):
+        x, placed = x - step / 2, nearer
+    for side, column in zip(abreast, placed, strict=False):
+        tracks[side].put(column)
+    return x
 
 
 def _awaited_x(track: Track) -> float:

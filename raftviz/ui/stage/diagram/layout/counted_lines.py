@@ -17,7 +17,7 @@ Route = tuple[Point, ...]
 _MARGIN = SIGN_HEIGHT / 2 + 0.02
 """The distance between a lane and its margin, in text sizes."""
 
-_LEAST_SLANT, _TIGHT_RUN = 0.12, 0.8
+_LEAST_SLANT, _TIGHT_RUN = 0.12, 0.5
 """A line goes this far to the right for each pixel of its height. In a tight diagram, this many text sizes suffice."""
 
 _STRAIGHTENING = 2.4

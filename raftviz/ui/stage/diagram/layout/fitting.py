@@ -8,6 +8,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Container, Sequence
 from enum import IntEnum, auto
 from functools import cache, partial
+from itertools import takewhile
 
 import attrs
 
@@ -30,6 +31,9 @@ _MOST_SPACING = 1 / 8
 
 _FILLED = 0.94
 """Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
+
+_SCARCE = 0.85
+"""If the narrowest form fills this part of the width, the first form that is too wide ends the search."""
 
 
 class _Form(IntEnum):
@@ -102,8 +106,11 @@ class _Fitter:
 
     def opened(self, tight: _Fit, widest: _Form) -> _Fit:
         """Return the most open form of diagrams whose tight form fits."""
-        fits = (self.fit(tight.diagrams, form) for form in _Form if widest <= form < tight.form)
-        return next(filter(None, fits), tight)
+        forms = [form for form in _Form if widest <= form < tight.form]
+        fit = partial(self.fit, tight.diagrams)
+        if tight.right > _SCARCE * self.right:
+            return [tight, *takewhile(bool, map(fit, reversed(forms)))][-1] or tight
+        return next(filter(None, map(fit, forms)), tight)
 
     def spread(self, fit: _Fit) -> _Fit:
         """Share the spare room among the gaps between the columns."""
@@ -115,22 +122,28 @@ class _Fitter:
         widest = bisect_left(spacings, 1, key=lambda spacing: bool(spaced(spacing)))
         return next(filter(None, map(spaced, spacings[widest:])), fit)
 
-    def shortened(self, drafts: Sequence[DiagramDraft]) -> _Fit | None:
+    def shortened(self, drafts: Sequence[DiagramDraft], starts: list[list[int]]) -> _Fit | None:
         """Return the tight diagrams with joined elections, from the earliest start with which they fit."""
-        starts = _starts(drafts)
 
         @cache
         def fit_from(place: int) -> _Fit | None:
-            pairs = zip(drafts, starts[place], strict=True)
-            return self.fit(
-                [draft.diagram(at, joins_elections=True) for draft, at in pairs], _Form.CROWDED
-            )
+            return self.fit(_begun(drafts, starts[place]), _Form.CROWDED)
 
         # The states at a later start can need more room than the first events.
         if any(draft.has_failed_elections for draft in drafts) and fit_from(0):
             return fit_from(0)
         places = range(len(starts) - 1)
+        if not (places and fit_from(len(places))):
+            return None
         return fit_from(bisect_left(places, 1, lo=1, key=lambda place: bool(fit_from(place))))
+
+
+def _is_cut(diagrams: Sequence[Diagram]) -> bool:
+    return any(diagram.is_cut for diagram in diagrams)
+
+
+def _begun(drafts: Sequence[DiagramDraft], start: list[int]) -> list[Diagram]:
+    return [it.diagram(at, joins_elections=True) for it, at in zip(drafts, start, strict=True)]
 
 
 def _starts(drafts: Sequence[DiagramDraft]) -> list[list[int]]:
@@ -178,6 +191,8 @@ def _tight_fit(
     diagrams: Sequence[Diagram],
     with_ends: Callable[..., SheetFrame],
     sizes: DiagramSizes,
+    *,
+    may_cut: bool,
 ) -> tuple[SheetFrame, _Fit | None, _Form]:
     """Return the frame and the tight diagrams that show most, and the widest form that is worth trying there.
 
@@ -189,8 +204,11 @@ def _tight_fit(
         full = with_ends()
         has_room = fit.right <= _Fitter(full.panels, sizes).right
         return (full, fit, _Form.OPEN) if has_room else (short, fit, _Form.FOLDED)
-    fit = fitter.shortened(drafts)
-    if fit is None or any(diagram.is_cut for diagram in fit.diagrams):
+    starts = _starts(drafts)
+    if not may_cut:
+        del starts[bisect_left(starts, 1, lo=1, key=lambda at: _is_cut(_begun(drafts, at))) :]
+    fit = fitter.shortened(drafts, starts)
+    if fit is None or _is_cut(fit.diagrams):
         bare, whole = with_ends(ends="none"), [draft.diagram(draft.scope.first) for draft in drafts]
         if saved := _Fitter(bare.panels, sizes).fit(whole, _Form.CROWDED):
             return bare, saved, _Form.TIGHT
@@ -236,10 +254,12 @@ def lay_out(
     height: float,
     sizes: DiagramSizes,
     only: int | None = None,
+    *,
+    may_cut: bool = True,
 ) -> DiagramSheet:
     """Return the sheet with the diagrams of one or two runs. A very narrow sheet has no panels.
 
-    Its text has at least the given ``sizes``.
+    Its text has at least the given ``sizes``. Unless it ``may_cut``, it omits only the past.
     A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
     """
     diagrams = [draft.diagram() for draft in drafts]
@@ -248,9 +268,10 @@ def lay_out(
     if isinstance(drafts[0], AnswerDraft):
         frame, fit, widest = _answer_fit(drafts[0], with_ends, sizes)
     else:
-        frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes)
-    if only is not None and (fit is None or any(diagram.is_cut for diagram in fit.diagrams)):
-        return lay_out([drafts[only]], width, height, sizes)
+        cuts = may_cut and only is None
+        frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes, may_cut=cuts)
+    if only is not None and (fit is None or _is_cut(fit.diagrams)):
+        return lay_out([drafts[only]], width, height, sizes, may_cut=may_cut)
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
     fit = _Fitter(frame.panels, sizes).opened(fit, widest)
