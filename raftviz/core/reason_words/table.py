@@ -46,6 +46,11 @@ def reason_template(because: Explanation) -> str:
     return words_about(because).template(because.form)
 
 
+def is_forbidden(because: Explanation) -> bool:
+    """Return whether the sentence of a reason says that Raft does not allow the decision."""
+    return "Raft does not allow" in reason_template(because)
+
+
 def reason_phrase(because: Explanation) -> Phrase:
     """Return one or more sentences that explain an event."""
     return say_about(because, reason_template(because))

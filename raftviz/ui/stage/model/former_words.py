@@ -32,6 +32,8 @@ REWORDED = (
     ("{count} copies", "S{server}, S{other}"),
     ("{count} pre-votes", "pre-votes"),
     ("{count} confirmations", "confirmations"),
+    ("commits: {count} copies", "commits {entry}"),
+    ("commits {entry}: {count} copies", "commits {entry}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

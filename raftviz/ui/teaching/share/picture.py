@@ -92,7 +92,8 @@ class PicturePainter:
         painter.fillRect(area, QColor(self.theme.surface))
         if isinstance(page, DiagramSheet):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            paint_primitives(painter, sheet_drawing(page, self.theme, self.present))
+            drawing = sheet_drawing(page, self.theme, self.present, names_rules=True)
+            paint_primitives(painter, drawing)
         else:
             self._paint_stages(painter, page)
         painter.restore()

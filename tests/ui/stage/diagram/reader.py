@@ -215,6 +215,8 @@ class DiagramReader:
             return seen >= max(map(int, joint.groups()))
         said = re.search(rf"(\d+) {noun}\w*(?: of (\d+))?", mark.words)
         said = said or re.search(r"(\d+) of (\d+)", mark.words)
+        if noun == "cop" and not said:  # The thick arrows are the count.
+            return seen > len(self.servers) / 2
         return bool(said) and int(said[2] or len(self.servers)) / 2 < int(said[1]) <= seen
 
     # Roles
@@ -267,9 +269,13 @@ class DiagramReader:
 
     def _commit(self, _sign, mark, server):
         require(server.role == "leader", "a server commits without leading", mark)
-        named = re.search(r"commits ([^:]+):", mark.words)
+        named = re.search(r"commits (?:[^:,]+ with |[^:, ]+?\+)?([^:]+?)(?::|, | \(|$)", mark.words)
         meant = (
-            [at for at, entry in server.log.items() if entry.text in (None, named[1])]
+            [
+                at
+                for at, entry in server.log.items()
+                if entry.text in (None, named[1]) or re.fullmatch(rf"#\d+–{at}", named[1])
+            ]
             if named
             else [*server.log][-1:]
         )

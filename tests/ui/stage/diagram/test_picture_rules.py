@@ -85,7 +85,7 @@ def test_a_result_names_the_servers_that_it_has_counted_or_says_their_number():
     notes = result_notes(places_of(board(COMMITTED)).diagram)
     assert [(note.text, note.short) for note in notes] == [
         ("wins term 1: S1, S2, S3", "wins: 3 votes"),
-        ("commits x=A: S1, S2, S3", "commits: 3 copies"),
+        ("commits x=A: S1, S2, S3", "commits x=A"),
     ]
 
 

@@ -79,6 +79,11 @@ class EndDrawing(PanelDrawing):
                 box = box._replace(w=covered * (box.w + 2) - 2)
                 yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
                 yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
+            if 0 < log.last_index < columns[0]:
+                room = Box(left + 2, y - font, self._sheet.width - left - 2, 2 * font)
+                words = "ends at" if columns[1:] else "up to"
+                yield self._text(f"{words} #{log.last_index}", room, theme.muted, -1)
+                continue
             for x, is_folded in (
                 (left, columns[0] > 1 and log.last_index),
                 (cell(columns[-1], y).at(1, 0)[0] + 1, log.last_index > columns[-1]),

@@ -5,12 +5,15 @@ from functools import partial
 from itertools import groupby, pairwise
 from typing import TypeVar
 
+from raftviz.core.explain.wordings.bug_text import badge_words
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
     Stroke,
+    circle,
     polygon,
     polylines,
     round_stroke,
@@ -50,12 +53,22 @@ def counted_arrow(path: Route, color: str, font: float) -> Drawing:
     yield Figure(polygon(corners, 0.7 * font, (x, y)), fill=color)
 
 
+def _clear_of(sign: Box, detours: list[Route], font: float) -> Box:
+    """Flatten a sign along which a counted response runs, so that this response does not seem to begin there."""
+    for _, (left, y), (right, _), *_ in detours:
+        if left <= sign.x < right and sign.grown(0, 0.1 * font).contains(sign.x + 1, y):
+            return sign._replace(y=sign.y + 0.3 * font * (y < sign.y + 1), h=sign.h - 0.3 * font)
+    return sign
+
+
 def sheet_drawing(
     sheet: DiagramSheet,
     theme: Theme,
     present: Moment | None = None,
     selected: PlacedItem | None = None,
     marked_section: int = 0,
+    *,
+    names_rules: bool = False,
 ) -> Drawing:
     """Draw a sheet. With a ``present`` before its end, draw only what has happened and may be seen by then."""
     if sheet.chain:
@@ -77,7 +90,16 @@ def sheet_drawing(
         if not sheet.is_narrow:
             yield from EndDrawing(sheet, panel, theme, now).ends()
         if panel is sheet.panels[-1]:
-            yield from lanes.footnote()
+            yield from lanes.footnote([*_changed_rules(sheet, present)] if names_rules else [])
+
+
+def _changed_rules(sheet: DiagramSheet, present: Moment | None) -> Iterator[str]:
+    """Yield the badge of each run with a changed rule, unless it is secret or a title bar tells the story."""
+    for scope in (panel.places.diagram.scope for panel in sheet.panels):
+        now = present or scope.end
+        if now.named_variants and not (hides_rules(now) or scope.heading.text):
+            badge = badge_words(now.named_variants, are_named=True)[0]
+            yield " – ".join(filter(None, (scope.heading.title, "Not Raft", badge)))
 
 
 class _LaneDrawing(PanelDrawing):
@@ -160,8 +182,7 @@ class _LaneDrawing(PanelDrawing):
                 yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
         yield from self._counted(marks, [it for it in arrows if it.arrow.flight is not chosen])
         yield from (tie for placed in marks for tie in self._ties(placed))
-        for mark in (*shown_starts(self._places, self.now), *marks):
-            yield from self._mark(mark)
+        yield from self._marks(marks, [it.path for it in arrows if it.arrow.arrival in counted])
         for placed in arrows:
             for token, box in placed.notes:
                 yield from symbols.note_drawing(token, box, theme, self._sizes)
@@ -212,9 +233,18 @@ class _LaneDrawing(PanelDrawing):
         x, y = placed.box.at(0.5, 0.5)
         for _, box in placed.notes if placed.mark.signs else ():
             tie = min(max(x, box.x + 3), box.x + box.w - 3), box.at(0, 0.2 if box.y > y else 0.8)[1]
-            yield Figure(segment((x, y), tie), Stroke(self._theme.muted))
+            width = 0.16 * self._font if placed.mark.is_result else 1
+            yield Figure(segment((x, y), tie), Stroke(self._theme.muted, width))
 
-    def _mark(self, placed: PlacedMark) -> Drawing:
+    def _marks(self, marks: list[PlacedMark], counted: list[Route]) -> Drawing:
+        """Draw the marks. A counted response that first runs along its lane has a dot at its own sign."""
+        detours = [path for path in counted if path[3:] and path[1][1] == path[2][1]]
+        for mark in (*shown_starts(self._places, self.now), *marks):
+            yield from self._mark(mark, detours)
+        for path in detours:
+            yield Figure(circle(*path[1], 0.28 * self._font), fill=self._theme.text)
+
+    def _mark(self, placed: PlacedMark, detours: list[Route]) -> Drawing:
         mark, theme, now = placed.mark, self._theme, self.now
         is_focus = self._scope.is_focus(*mark.spot) and not now.secrecy.hides_marks
         for note, box in placed.notes:
@@ -232,14 +262,15 @@ class _LaneDrawing(PanelDrawing):
             is_deleted = sign.form == "struck" and not (mark.is_quiet or now.secrecy.hides_marks)
             if is_deleted and any(index in sign.indexes for index in compared):
                 yield symbols.halo(box, theme.accent, theme)
+            room = box if sign.form == "symbol" else _clear_of(box, detours, self._font)
             yield from symbols.sign_drawing(
-                sign, box, theme, self._sizes, is_harmed=sign.harmed_at < now.count
+                sign, room, theme, self._sizes, is_harmed=sign.harmed_at < now.count
             )
         if mark.is_quiet:
             yield Figure(rounded(placed.box.grown(0.5, 0.5), 3), fill=theme.surface, opacity=0.35)
 
-    def footnote(self) -> Drawing:
-        """Say that the diagram begins later, or that its author follows one entry."""
+    def footnote(self, rules: list[str]) -> Drawing:
+        """Name the changed ``rules``. Say that the diagram begins later, or that its author follows one entry."""
         sheet, entry, height = self._sheet, self._scope.filter.entry, FOOT_HEIGHT * self._font
         others = " and the entries that decide about it" if self._scope.deciding_entries else ""
         notes = [ONLY_THE_END] * sheet.is_cut + (
@@ -247,5 +278,6 @@ class _LaneDrawing(PanelDrawing):
         )
         width = sheet.width - (KEY_WIDTH * self._font if sheet.log_columns else 0)
         box = Box(0.4 * self._font, sheet.height - height, width - self._font, height)
-        if notes:
-            yield self._text("; ".join(notes), box, self._theme.muted, -1)
+        if notes or rules:
+            color = self._theme.text if rules else self._theme.muted
+            yield self._text("; ".join([*notes, *rules]), box, color, -1)

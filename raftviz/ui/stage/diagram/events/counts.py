@@ -55,32 +55,38 @@ def result_labels(
     number, earlier = count_words(count, scope, is_short=kind in _COUNTED), ""
     short = "wins" if is_usual and kind is Kind.WIN and number else words
     if is_usual and kind is Kind.COMMIT:
-        words, short = _commit_words(change, scope)
-        earlier = number and _earlier_words(change, scope)
+        words = short = "commits"
+        if change.entries and not scope.end.secrecy.hides_cards:
+            last = entry_label(change.entries[-1], change.server.log, scope.end)
+            words = short = f"commits {last}"
+            others = _earlier_words(change, scope)
+            if others and change.entries[0].term == change.entries[-1].term:
+                # The label at the focus has no short form, so it takes the narrower one.
+                span = f"#{change.entries[0].index}–{change.entries[-1].index}"
+                is_span = change.entries[2:] or change.number == scope.focus
+                words = short = f"commits {span}" if is_span else f"commits {others}+{last}"
+            elif others:  # The count does not apply to entries of earlier terms.
+                earlier, short = f" ({others} with it)", f"commits {others} with {last}"
+            number = "" if count and _is_evident(count, scope) else number
     return (
         ": ".join(filter(None, (words, _counted_names(count, scope)))) + earlier,
         ": ".join(filter(None, (short, number))),
     )
 
 
-def _commit_words(change: Change, scope: DiagramScope) -> tuple[str, str]:
-    """Name the committed entry. The words for a tight diagram omit it if it is evident."""
-    log, last = change.server.log, change.entries[-1:]
-    if not last or scope.end.secrecy.hides_cards:
-        return "commits", "commits"
-    words = f"commits {entry_label(last[0], log, scope.end)}"
-    is_evident = change.value >= log.last_index and scope.follows(last[0])
-    return words, "commits" if is_evident and not _earlier_words(change, scope) else words
+def _is_evident(count: QuorumCount, scope: DiagramScope) -> bool:
+    """Return whether the thick arrows say all about a count: it is a majority of all lanes."""
+    is_of_all = not count.members.outgoing and len(count.voters) == len(scope.end.servers)
+    is_seen = not any(map(scope.filter.excludes, count.agreed))
+    return is_of_all and is_seen and 2 * len(count.agreed) > len(count.voters)
 
 
 def _earlier_words(commit: Change, scope: DiagramScope) -> str:
-    """Name the entries of earlier terms that are committed with the counted one. They have no count."""
-    earlier = [entry for entry in commit.entries if entry.term != commit.term]
-    if not 0 < len(earlier) < len(commit.entries):
-        return ""
+    """Name the entries that are committed with the counted one."""
+    earlier = commit.entries[:-1]
     if earlier[1:]:
-        return f" (#{earlier[0].index}–{earlier[-1].index} with it)"
-    return f" ({entry_label(earlier[0], commit.server.log, scope.end)} with it)"
+        return f"#{earlier[0].index}–{earlier[-1].index}"
+    return entry_label(earlier[0], commit.server.log, scope.end) if earlier else ""
 
 
 def shows_count(what: Counted, moment: Moment) -> bool:

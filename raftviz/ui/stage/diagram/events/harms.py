@@ -1,4 +1,4 @@
-"""Decide what is red: the harm and a faulty commit, but never a legal commit, deletion or crash."""
+"""Decide what is red: the harm and a decision that Raft forbids, but never a legal commit, deletion or crash."""
 
 import attrs
 
@@ -6,6 +6,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.decisions.decision_replay import compare_with_raft
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.properties.properties import ELECTION_SAFETY
+from raftviz.core.reason_words.table import is_forbidden
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -66,6 +67,18 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
         if text := ", ".join(lines[-1:] if has_ticket else lines):
             notes += (LaneNote("harm", text, harmed_at=mark.number),)
     return attrs.evolve(mark, signs=signs, notes=notes)
+
+
+def with_forbidden(mark: EventMark, scope: DiagramScope) -> EventMark:
+    """If Raft forbids the decision of a mark, return the mark with red words, or else with red signs."""
+    end, number = scope.end, mark.number
+    is_secret = end.secrecy.hides_harm or end.secrecy.hides_explanations or hides_rules(end)
+    if is_secret or not any(map(is_forbidden, end.branch[number].because)):
+        return mark
+    if mark.words:
+        notes = (it._replace(harmed_at=number) if it.form == "words" else it for it in mark.notes)
+        return attrs.evolve(mark, notes=tuple(notes))
+    return attrs.evolve(mark, signs=tuple(it._replace(harmed_at=number) for it in mark.signs))
 
 
 def _is_faulty(after: Moment) -> bool:

@@ -63,6 +63,14 @@ def is_telling_commit(change: Change, scope: DiagramScope) -> bool:
     )
 
 
+def stays_leader(change: Change, end: Moment) -> bool:
+    """Return whether a leader leads a further term without having won it."""
+    record = change.record
+    has_led = isinstance(record.before, Host) and isinstance(record.before.server.role, Leader)
+    is_unelected = not (end.history.is_recording or record.has(why.WIN_ELECTION, APPOINTED))
+    return change.kind is Kind.WIN and has_led and is_unelected
+
+
 def word_notes(
     scope: DiagramScope, number: int, changes: Sequence[Change], shown: set[Kind], term: int
 ) -> Iterator[LaneNote]:
@@ -113,8 +121,7 @@ def _template(change: Change, end: Moment, shown: set[Kind]) -> str:
     assert isinstance(record.before, Host)
     if kind is Kind.WIN and record.has(APPOINTED):
         return words_for(APPOINTED).label or ""
-    has_led = isinstance(record.before.server.role, Leader) and not end.history.is_recording
-    if kind is Kind.WIN and has_led and not record.has(why.WIN_ELECTION):
+    if stays_leader(change, end):
         return MISSING_LABELS[Kind.STEP_DOWN]
     if kind is Kind.CRASH and record.before.disk.writes and shown >= SAVES:
         return INTERRUPTED_LABEL

@@ -129,6 +129,7 @@ def log_tiles(
     """Return the tiles at the end of a server's lane, by their indexes."""
     host, secrecy, tiles = moment.state.hosts[lane], moment.secrecy, {}
     members = changes_in_log(moment, host)
+    has_memory = host.is_up or host.status_word == "paused"
     for entry in (entry for index in columns for entry in shown_log(host).slice(index, index)):
         commit: Commitment = "known" if entry.index <= host.server.commit_index else "open"
         look = TileLook(
@@ -138,7 +139,7 @@ def log_tiles(
             has_term=secrecy.shows_terms,
             is_no_op=not tile_text(entry),
             commit=commit
-            if secrecy.shows_known_commits and "commit_index" not in host.unknown
+            if has_memory and secrecy.shows_known_commits and "commit_index" not in host.unknown
             else "hidden",
             is_in_memory=is_unsaved(moment, host, entry.index),
             is_harmed=(lane, entry.index) in harm.tiles,

@@ -21,6 +21,8 @@ from raftviz.ui.stage.diagram.widgets.view import DiagramView
 class StagedDiagramView(DiagramView):
     """Takes its scope from the moment. It never scrolls, because a class must see all lanes."""
 
+    _names_rules = False
+
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
         self.empty_text = ""

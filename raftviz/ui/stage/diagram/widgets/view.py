@@ -62,6 +62,9 @@ class DiagramView(QWidget):
     ``font_px`` is the size of their text. The default size follows the user's text size.
     """
 
+    _names_rules = True
+    """Whether the footnote names a changed rule, because no badge does."""
+
     section_pointed = Signal(int)
     """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
 
@@ -400,9 +403,10 @@ class DiagramView(QWidget):
                 item = selected.item if selected else None
                 section = self._pointed_section or self._marked_section
                 painter.translate(-self._offset)
-                paint_primitives(
-                    painter, sheet_drawing(sheet, self._theme, self._present, item, section)
+                drawing = sheet_drawing(
+                    sheet, self._theme, self._present, item, section, names_rules=self._names_rules
                 )
+                paint_primitives(painter, drawing)
                 painter.translate(self._offset)
             paint_primitives(painter, self._row_drawing(margin))
             if self.hasFocus() and not selected:
