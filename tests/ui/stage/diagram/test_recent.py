@@ -8,13 +8,13 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.recent import (
     BROADCASTS,
     ChangeIndex,
     RecentDraft,
     recent_scope,
 )
+from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from tests.work_counter import work_of
 
 
@@ -55,4 +55,4 @@ def test_skipping_silences_omits_no_mark_and_no_arrow():
     session.go_to_end()
     session.advance_to(session.time_us + ms(1_000))
     scope = scope_of(session)
-    assert drawn(RecentDraft(scope)) == drawn(DiagramDraft(scope))
+    assert drawn(RecentDraft(scope)) == drawn(TimedDraft(scope))

@@ -70,9 +70,12 @@ _REPEATABLE = {*REFUSALS, Kind.REPEATED_VOTE, Kind.DECISION, Kind.DETAIL}
 class DiagramDraft:
     """The marks and arrows of a scope, from the event ``since`` on."""
 
+    _ticks_each_term = False
+
     def __init__(self, scope: DiagramScope) -> None:
         self.scope, self._branch = scope, scope.end.branch
-        self._maker, self._lanes = MarkMaker(scope), {*shown_servers(scope)}
+        self._maker = MarkMaker(scope, ticks_each_term=self._ticks_each_term)
+        self._lanes = {*shown_servers(scope)}
         self.seen_with = cache(self._with_secrecy)
         """Returns the draft of the same events for an audience with another secrecy."""
         self._read()
@@ -183,22 +186,30 @@ class DiagramDraft:
     # Arrows
 
     def _read_arrows(self) -> Iterator[MessageArrow]:
-        messages, secrecy, tried = self._messages, self.scope.end.secrecy, set[object]()
-        for request in messages.openers:
-            if not (
-                self._lanes >= {request.source, request.target} and shows_message(request, secrecy)
-            ):
-                continue
-            exchange = [request, *messages.responses(request)]
+        messages, secrecy = self._messages, self.scope.end.secrecy
+        requests = [
+            it
+            for it in messages.openers
+            if self._lanes >= {it.source, it.target} and shows_message(it, secrecy)
+        ]
+        for _, exchange in sorted(self._exchanges(requests).items()):
+            yield from self._exchange(exchange)
+        for flight in self.scope.other.unsent:
+            if self._lanes >= {flight.source, flight.target} and not secrecy.hides_explanations:
+                yield messages.stub(flight, NOT_SENT)
+
+    def _exchanges(self, requests: list[Flight]) -> dict[int, list[Flight]]:
+        """Return for the id of each request that is drawn this request and its drawn responses."""
+        exchanges, tried = {}, set[object]()
+        for request in requests:
+            exchange = [request, *self._messages.responses(request)]
             attempt = request.source, request.target, _content(request), self._era_of(request)
             is_news = self._says_something(request) and attempt not in tried
             if is_news or any(map(self._has_effect, exchange)):
                 tried.add(attempt)
                 is_routine_reply = not is_news and self._only_tells_commit(exchange)
-                yield from self._exchange([request] if is_routine_reply else exchange)
-        for flight in self.scope.other.unsent:
-            if self._lanes >= {flight.source, flight.target} and not secrecy.hides_explanations:
-                yield messages.stub(flight, NOT_SENT)
+                exchanges[request.id] = [request] if is_routine_reply else exchange
+        return exchanges
 
     def _only_tells_commit(self, exchange: list[Flight]) -> bool:
         """Return whether a heartbeat ends in a mere tick, and its responses change nothing."""

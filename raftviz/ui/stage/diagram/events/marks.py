@@ -1,5 +1,6 @@
 """Turn the changes of an event into one mark: its signs on the lane, and the notes beside them."""
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
@@ -28,11 +29,12 @@ from raftviz.ui.stage.diagram.events.contrast import (
 )
 from raftviz.ui.stage.diagram.events.counts import is_result
 from raftviz.ui.stage.diagram.events.faults import network_mark
-from raftviz.ui.stage.diagram.events.harms import with_harm
+from raftviz.ui.stage.diagram.events.harms import with_forbidden, with_harm
 from raftviz.ui.stage.diagram.events.labels import (
     WITH_WORDS,
     is_telling_commit,
     own_label,
+    stays_leader,
     word_notes,
 )
 from raftviz.ui.stage.diagram.events.messages import ended_flight
@@ -59,7 +61,8 @@ _WITHOUT_OWN_MARK = APPOINTED, DAMAGE, why.STAY_LEADER
 class MarkMaker:
     """Makes the marks of a scope."""
 
-    def __init__(self, scope: DiagramScope) -> None:
+    def __init__(self, scope: DiagramScope, *, ticks_each_term: bool = False) -> None:
+        self._ticks_each_term = ticks_each_term
         self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
         secrecy = scope.end.secrecy
         if scope.other.end and not (secrecy.hides_conclusions or "commits" in secrecy.untaught):
@@ -84,9 +87,8 @@ class MarkMaker:
         )
         kind = min((change.kind for change in changes), default=Kind.DETAIL)
         has_result = bool(tickets) or any(map(is_result, changes))
-        mark = with_harm(
-            EventMark(number, after.id, kind, signs or (DOT,), notes, has_result), scope
-        )
+        mark = EventMark(number, after.id, kind, signs or (DOT,), notes, has_result)
+        mark = with_forbidden(with_harm(mark, scope), scope)
         is_needed = kind is Kind.STOP_ASKING or number in (scope.focus, scope.story.awaited)
         return mark if signs or mark.notes or is_needed else None
 
@@ -145,6 +147,8 @@ class MarkMaker:
             return False
         if scope.filter.entry:
             return any(map(scope.follows, change.entries))
+        if self._ticks_each_term and not (scope.fork or scope.other.end):
+            return _is_last_of_term(change, scope.end)
         # The past that two runs share must look the same in both, so it has its own last commits.
         shared = scope.fork or (scope.other.end and scope.focus) or 0
         count = shared if change.number < shared else scope.end.count
@@ -158,7 +162,7 @@ class MarkMaker:
         signs, kinds = list[LaneSign](), {change.kind for change in changes}
         for change in changes:
             symbol = LaneSign("symbol", term=term, kind=change.kind)
-            if change.kind in WITH_SYMBOL:
+            if change.kind in WITH_SYMBOL and not stays_leader(change, self._end):
                 signs.append(symbol)
             elif change.kind is Kind.APPEND:
                 signs, tiles = signs + tiles, []
@@ -195,6 +199,19 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
                 yield change_label(labels[change.kind], change, moment)
     if mark.kind is Kind.DECISION and record.has(why.HOLD_COMMIT):
         yield words_for(why.HOLD_COMMIT).label or ""
+
+
+def _is_last_of_term(commit: Change, end: Moment) -> bool:
+    """Return whether a follower learns of no further commit before its term ends or it crashes."""
+
+    def known(count: int) -> tuple[int, int]:
+        server = end.history.host_at(end.branch, commit.record.part, count).server
+        return server.current_term, server.commit_index
+
+    counts = range(commit.number + 1, end.count + 1)
+    term, index = known(counts[0])
+    later = counts[bisect_left(counts, 1, key=lambda at: known(at) != (term, index)) :]
+    return not any(it[0] == term and it[1] > index for it in map(known, later[:1]))
 
 
 def _counts_new_copy(held: Change) -> bool:

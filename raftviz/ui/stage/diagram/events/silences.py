@@ -1,27 +1,83 @@
-"""Give a diagram a gap wherever it draws nothing for a long time, and say what has happened there."""
+"""Complete a diagram that no sentences accompany, so that nothing omitted reads as absent or as an instant."""
 
+from bisect import bisect_left
 from collections.abc import Iterator
 from itertools import pairwise, permutations
 
 import attrs
 
-from raftviz.core.sim.events import Delivered
-from raftviz.core.sim.history import Moment, Record
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.explain.wordings.change_words import LABELS
+from raftviz.core.sim.events import Delivered, Lost, TimedOut
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import duration_words
+from raftviz.raft.extensions.reasons import LOSE_QUORUM
+from raftviz.raft.messages import AppendEntriesRequest, agreement_of
+from raftviz.raft.server import Follower
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.faults import faults_in, link_words
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
-from raftviz.ui.stage.diagram.events.model import EventMark
+from raftviz.ui.stage.diagram.events.marks import ELECTIONS
+from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
+from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote, MessageArrow
 
 _SAMPLE = 60
 """No state changes in a silence, so it repeats itself. Only this number of events at each end is read."""
 
 
 class TimedDraft(DiagramDraft):
-    """A draft with a gap wherever nothing is drawn for as long as an election timeout."""
+    """A draft with whole broadcasts, the lengths of waits, and a gap wherever nothing is drawn for long."""
+
+    _ticks_each_term = True
 
     def _read(self) -> None:
         super()._read()
+        decided = {it.broadcast for it in self.arrows if it.end in self._counted}
+        self.arrows = [
+            attrs.evolve(it, falls_short=True)
+            if it.broadcast not in decided and self._adds_to_count(it)
+            else it
+            for it in self.arrows
+        ]
+        self.marks = [_with_wait(self.scope.end, mark) for mark in self.marks]
         self.marks = sorted((*self.marks, *self._silences()), key=lambda mark: mark.number)
+
+    def _adds_to_count(self, arrow: MessageArrow) -> bool:
+        agrees = arrow.is_response and agreement_of(arrow.flight.message)
+        return bool(agrees) and arrow.fate == "arrived" and self._has_effect(arrow.flight)
+
+    def _exchanges(self, requests: list[Flight]) -> dict[int, list[Flight]]:
+        """Add what an action has dropped, the first loss at each cut, and the rest of each broadcast."""
+        exchanges = super()._exchanges(requests)
+        if self.scope.filter.entry:
+            return exchanges
+        for request in requests:
+            exchange = [request, *self._messages.responses(request)]
+            if any(map(self._is_dropped, exchange)):
+                exchanges[request.id] = exchange
+        requests = [it for it in requests if not isinstance(it.message, RESPONSES)]
+        first_losses = {self._cut_of(it): it for it in reversed(requests)}
+        shown = [it for it in requests if it.id in exchanges]
+        shown += (request for cut, request in first_losses.items() if cut)
+        broadcasts = {it.cause for it in shown}
+        return {it.id: [it] for it in requests if it.cause in broadcasts} | exchanges
+
+    def _is_dropped(self, flight: Flight) -> bool:
+        end = self._messages.endings.get(flight.id)
+        event = None if end is None else self._branch[end].event
+        return isinstance(event, Lost) and event.why == "dropped"
+
+    def _cut_of(self, request: Flight) -> tuple[int, int] | None:
+        """If a request is lost at a cut, return its sender and the number of the network's changes so far."""
+        end = self._messages.endings.get(request.id)
+        if end is None or not isinstance(self._branch[end].event, Lost):
+            return None
+        changes = bisect_left(self._events[NETWORK], end)
+        network = self.scope.end.history.network_at(self._branch, end)
+        is_cut = changes and network.is_cut(request.source, request.target)
+        return (request.source, changes) if is_cut else None
 
     def _silences(self) -> Iterator[EventMark]:
         end, branch = self.scope.end, self.scope.end.branch
@@ -32,30 +88,67 @@ class TimedDraft(DiagramDraft):
             is_long = right - left > 1 and until_us - branch[left].time_us >= least_us
             if is_long and not end.history.network_at(branch, right).is_whiteboard:
                 gap = gap_mark(end, range(left + 1, right))
-                text = f"{_content(end, gap.covered)} for {gap.words}"
+                text = _gap_words(end, gap.covered, gap.words)
                 yield attrs.evolve(gap, notes=(gap.notes[0]._replace(text=text),))
 
 
-def _content(end: Moment, events: range) -> str:
-    """Say which messages have arrived in a silence, unless that is unknown or hidden."""
+def _with_wait(end: Moment, mark: EventMark) -> EventMark:
+    """Return the mark of an expired timer with the time for which its server has waited."""
+    record, secrecy = end.branch[mark.number], end.secrecy
+    host, is_told = record.before, secrecy.shows("heartbeats") and not secrecy.hides_explanations
+    if not (is_told and isinstance(record.event, TimedOut) and isinstance(host, Host)):
+        return mark
+    if end.history.is_recording or end.history.network_at(end.branch, mark.number).is_whiteboard:
+        return mark
+    if mark.kind in ELECTIONS:
+        length = duration_words(record.time_us - max(host.timer_from_us, host.heard_us or 0))
+        missing = "heartbeat" if isinstance(host.server.role, Follower) else "majority"
+        text = f"{LABELS[Kind.PRE_ELECTION]}: no {missing} for {length}"
+        wait = LaneNote("words", text, short=f"waited {length}")
+    elif record.has(LOSE_QUORUM) and (faults := faults_in(end, range(mark.number))):
+        length = duration_words(record.time_us - end.branch[max(faults)].time_us)
+        wait = LaneNote("words", f"{length} after the last fault or repair")
+    else:
+        return mark
+    return attrs.evolve(mark, notes=(*(it for it in mark.notes if it.form != "hint"), wait))
+
+
+def _gap_words(end: Moment, events: range, length: str) -> str:
+    """Say what servers have sent each other in a silence, and what was lost, unless that is unknown or hidden."""
     sample = {*events[:_SAMPLE], *events[-_SAMPLE:]}
-    arrivals = [end.branch[at] for at in sample if isinstance(end.branch[at].event, Delivered)]
-    if not arrivals:
+    if not any(isinstance(end.branch[at].event, Delivered) for at in sample):
         is_certain = len(sample) == len(events) or _is_disconnected(end, events.stop)
-        return "no message arrived" if is_certain and not end.history.is_recording else "no change"
-    # A response to a client is drawn as a ticket, at the event that has sent it.
-    contents = {"heartbeats" if _is_heartbeat(it) else "retries" for it in arrivals if it.part >= 0}
-    is_told = contents and end.secrecy.shows("heartbeats")
-    return f"only {' and '.join(sorted(contents))}" if is_told else "no change"
-
-
-def _is_heartbeat(record: Record) -> bool:
-    """Return whether a request without entries arrives, or a response to AppendEntries."""
-    assert isinstance(record.event, Delivered)
-    message = record.event.flight.message
-    if isinstance(message, AppendEntriesRequest):
-        return not message.entries
-    return isinstance(message, AppendEntriesResponse)
+        is_known = is_certain and not end.history.is_recording
+        return f"{'no message arrived' if is_known else 'no change'} for {length}"
+    ended = {at: it for at in sample if (it := ended_flight(end.branch[at]))}
+    ended = {at: it for at, it in ended.items() if min(it.source, it.target) > 0}
+    # The last round of a leader can arrive after its crash, so only what is sent in the gap counts.
+    contents = {
+        "heartbeats"
+        if isinstance(it.message, AppendEntriesRequest) and not it.message.entries
+        else "retries"
+        for it in ended.values()
+        if it.cause in events and not isinstance(it.message, RESPONSES)
+    }
+    if not end.secrecy.shows("heartbeats"):
+        return f"no change for {length}"
+    if not contents:
+        is_known = len(sample) == len(events) and not end.history.is_recording
+        is_silent = is_known and not any(
+            isinstance(it.message, AppendEntriesRequest) and it.cause in events
+            for it in end.branch.flights(events.stop).values()
+        )
+        return f"{'no heartbeat sent' if is_silent else 'no change'} for {length}"
+    words = f"{' and '.join(sorted(contents))} for {length}"
+    # The lane of a crashed server already shows that nothing reaches it.
+    lossy = frozenset(
+        (it.source, it.target)
+        for at, it in ended.items()
+        if isinstance(event := end.branch[at].event, Lost)
+        and event.why != "untold"
+        and end.history.host_at(end.branch, it.target, at).is_up
+    )
+    return f"{words}, losses on {link_words(lossy, end.naming)}" if lossy else f"only {words}"
 
 
 def _is_disconnected(end: Moment, count: int) -> bool:
