@@ -122,3 +122,19 @@ def test_an_earlier_message_begins_after_the_starting_state_of_its_sender():
     places = sheet_in(scope, 1300, 500).panels[0].places
     start = next(it for it in places.starts if it.mark.lane == 1)
     assert min(it.path[0][0] for it in places.arrows) >= start.box.at(1, 0)[0]
+
+
+def test_a_sheet_that_may_not_cut_stays_empty_instead():
+    room = [DiagramDraft(scope_of(board(FIGURE_8_C)))], 500, 500, DiagramSizes(FixedTypeface())
+    assert lay_out(*room).is_cut
+    assert not lay_out(*room, may_cut=False).panels
+
+
+def test_a_crowded_diagram_has_no_tick_beside_a_tile():
+    session = board(f"{COMMITTED}; copy S1 -> S4")
+    diagram = DiagramDraft(scope_of(session)).diagram()
+    usual, crowded = (
+        next([sign.form for sign in it.signs] for it in reversed(form.marks) if it.lane == 4)
+        for form in (diagram, diagram.crowded)
+    )
+    assert sorted(usual) == sorted(["symbol", *crowded])

@@ -84,8 +84,10 @@ def word_notes(
     usual = {kind: label for kind, (label, _) in labels.items()}
     text, short = _joined(usual.values()), _joined(label for _, label in labels.values())
     if number == scope.focus:
-        choice = decision_labels(scope, usual, shown)
-        text, short = _joined([*choice, usual.get(Kind.KNOWN_COMMIT, "")]), ""
+        text, short = (
+            _joined([*decision_labels(scope, it, shown), it.get(Kind.KNOWN_COMMIT, "")])
+            for it in (usual, {kind: label for kind, (_, label) in labels.items()})
+        )
     unseen = (
         it for it in changes if it.kind in LABELS_WITHOUT_ARROW and scope.filter.excludes(it.source)
     )

@@ -202,30 +202,28 @@ class DiagramView(QWidget):
         sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
         excess = 0
         for width in (self.width(), self.width() - bar_width):
-            self._sheet = lay_out(self._drafts, width, height, sizes, self._only)
+            self._sheet = self._sheet_in(width, height, bar_width)
             if (excess := round(_lanes_end(self._sheet) - height)) <= 0:
                 break
         self._bar.setGeometry(self.width() - bar_width, 0, bar_width, int(height))
         set_scroll_range(self._bar, height, sizes.font, max(0, excess))
         self._bar.setVisible(excess > 0)
-        self._widen(width, height - bar_width)
-
-    def _widen(self, width: int, height: float) -> None:
-        """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
         assert self._sheet is not None
-        scope, bar = self._drafts[0].scope, self._side_bar
-        are_endings_cut = scope.other.end and scope.story.stops and self._sheet.is_cut
-        if are_endings_cut or (scope.cited and not self._sheet.panels):
-            sizes = attrs.evolve(self._sizes, most_growth=1)
-            sheets = (
-                lay_out(self._drafts, factor * width, height, sizes, self._only)
-                for factor in _WIDER
-            )
-            self._sheet = next((sheet for sheet in sheets if sheet.is_whole), self._sheet)
-        excess = round(self._sheet.width - width)
-        bar.setGeometry(0, int(height), width, bar.sizeHint().height())
-        set_scroll_range(bar, width, self._sizes.font, excess)
+        excess, bar = round(self._sheet.width - width), self._side_bar
+        bar.setGeometry(0, int(height - bar_width), width, bar.sizeHint().height())
+        set_scroll_range(bar, width, sizes.font, excess)
         bar.setVisible(excess > 0)
+
+    def _sheet_in(self, width: int, height: float, bar_width: int) -> DiagramSheet:
+        """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
+        scope, fit = self._drafts[0].scope, partial(lay_out, self._drafts, only=self._only)
+        if (scope.other.end and scope.story.stops) or scope.cited:
+            plain = attrs.evolve(self._sizes, most_growth=1)
+            wider = ((factor * width, height - bar_width, plain) for factor in _WIDER)
+            for room in ((width, height, self._sizes), *wider):
+                if (sheet := fit(*room, may_cut=False)).is_whole:
+                    return sheet
+        return fit(width, height, self._sizes)
 
     @property
     def _offset(self) -> QPointF:
