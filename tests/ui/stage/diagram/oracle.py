@@ -25,6 +25,7 @@ def check_sheet(sheet):
         check_diagram(panel.places.diagram, other.places.diagram.scope.end)
         check_positions(panel.places)
         check_covering(panel.places)
+        check_mixed_tokens(panel.places)
     check_labels(sheet)
 
 
@@ -349,6 +350,22 @@ def check_covering(places):
     parts += [("cross", Box.around(*placed.path[-1], radius, radius)) for placed in lost]
     for (part, box), (other_part, other) in combinations(parts, 2):
         assert not box.touches(other), (part, other_part)
+
+
+def check_mixed_tokens(places):
+    """Check that where requests with different contents begin together, each token names its own receivers."""
+
+    def content(arrow):
+        return type(arrow.flight.message), raft.carries_data(arrow.flight.message)
+
+    requests = [it for it in places.arrows if not it.arrow.is_response]
+    for placed in (it for it in requests if it.notes and it.arrow.origin >= places.diagram.since):
+        beside = [it.arrow for it in requests if it.arrow.start == placed.arrow.start]
+        alike = [it for it in beside if content(it) == content(placed.arrow)]
+        if alike != beside:
+            names = {*placed.notes[0][0].text.rpartition(" → ")[2].split(", ")}
+            assert f"S{placed.arrow.lanes[1]}" in names, placed
+            assert names <= {f"S{it.lanes[1]}" for it in alike}, placed
 
 
 def _check_counted_lines(places):

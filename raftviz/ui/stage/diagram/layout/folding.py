@@ -37,6 +37,11 @@ class Station:
     """The counted responses whose heads are here, by their senders. One from before the diagram is None."""
 
     @property
+    def is_mixed(self) -> bool:
+        """Whether requests with different contents begin here, such as a copy and a heartbeat."""
+        return len({content_of(it) for it in self.outgoing if not it.is_response}) > 1
+
+    @property
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
@@ -90,6 +95,7 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
     comb: Column = []
     passed: set[int] = set()  # the lanes that have had an event since the trunk of the comb
     for station in _stations(diagram, opened, is_tight=is_tight):
+        _name_receivers(station, diagram)
         (number, lane), arrow = station.spot, station.incoming
         is_plain = station.is_plain and number not in (scope.focus, scope.story.awaited)
         passes_fork = comb and comb[0].spot[0] < (scope.fork or 0) <= number
@@ -123,7 +129,7 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
         is_open = (arrow.end or 0) <= opened.get(arrow.broadcast, -1)
         if head := heads.get(arrow):
             stations[head].counted[arrow.flight.source] = arrow
-        elif not is_open and _is_implied(arrow, diagram, answers, goal):
+        elif not (is_open or arrow.falls_short) and _is_implied(arrow, diagram, answers, goal):
             continue
         if goal and head in (None, goal.spot):
             goal.incoming = arrow
@@ -198,7 +204,7 @@ def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None
 
     def is_usual(other: MessageArrow) -> bool:
         return (
-            _content(other) == _content(arrow)
+            content_of(other) == content_of(arrow)
             and other.start == station.spot
             and not (other.note or other.is_response or other.end is None)
         )
@@ -211,6 +217,20 @@ def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None
         station.tokens[arrow] = token
 
 
-def _content(request: MessageArrow) -> tuple[type, bool]:
+def _name_receivers(station: Station, diagram: Diagram) -> None:
+    """Let the tokens of a mixed broadcast say whose they are, because its arrows begin side by side."""
+    for arrow, token in station.tokens.items() if station.is_mixed else ():
+        if arrow in station.outgoing and not arrow.is_response:
+            sharing = (
+                it.flight.target
+                for it in station.outgoing
+                if (content_of(it), it.token(diagram.since).text.removeprefix(it.label))
+                == (content_of(arrow), token.text.removeprefix(arrow.label))
+            )
+            names = ", ".join(map(diagram.scope.end.naming.name, sorted({*sharing})))
+            station.tokens[arrow] = token._replace(text=f"{token.text} → {names}")
+
+
+def content_of(request: MessageArrow) -> tuple[type, bool]:
     """Return what requests with one token have in common. A heartbeat must not be labelled as a copy."""
     return type(request.flight.message), carries_data(request.flight.message)

@@ -11,6 +11,7 @@ from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow, Spot
 from raftviz.ui.stage.diagram.layout.counted_lines import Route, continuation, covers
+from raftviz.ui.stage.diagram.layout.folding import content_of
 from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, SIGN_HEIGHT, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
     CROSS_WIDTH,
@@ -224,13 +225,18 @@ class Placement:
 
     def _improve_tokens(self, placed: PlacedStation) -> None:
         """Move the tokens of single arrows onto their lines, or beside a line that has not arrived."""
-        for arrow in placed.station.tokens:
+        is_mixed, y = placed.station.is_mixed, placed.box.y
+        # The longest arrow chooses first, because it leaves the others their only places.
+        for arrow in sorted(placed.station.tokens, key=lambda it: -abs(self.ys[it.lanes[1]] - y)):
             if arrow.fate == "flying" and self._pitch >= ROOMY_PITCH * self.sizes.font:
                 self._choose(
                     placed, arrow, [*self._beside(self._paths[arrow], placed.notes[arrow])]
                 )
-            elif arrow.goal and not self._is_branch(arrow) and arrow not in self._counted:
-                choices = self._along(self._paths[arrow], placed.notes[arrow])
+            elif arrow.goal and arrow not in self._counted:
+                path, token = self._paths[arrow], placed.notes[arrow]
+                if self._is_branch(arrow) and not is_mixed:
+                    continue
+                choices = self._along(path[:2] if self._is_branch(arrow) else path, token)
                 self._choose(
                     placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
                 )
@@ -250,7 +256,8 @@ class Placement:
             centers = [(last + part * (first - last), y) for part in (0, 0.25, 0.5, 0.75, 1)]
         else:
             line = LineSegment(*path[0], *path[1])
-            centers = [line.at(self._pitch / 2 / abs(line.y2 - line.y1))]
+            gaps = abs(line.y2 - line.y1) / self._pitch
+            centers = [line.at((gap + 0.5) / gaps) for gap in range(max(1, round(gaps)))]
         for x, y in centers:
             yield from (
                 Box.around(x + shift * token.w, y, token.w / 2, token.h / 2)
@@ -268,14 +275,22 @@ class Placement:
             if note.form == "ticket":
                 places = (box for box in places if box.at(0.5, 0)[0] >= placed.box.x)
             best = x + room.w / 4 if note.form == "ticket" else x
-            self._choose(
-                placed,
-                index,
-                [
-                    (2 * abs(box.at(0.5, 0)[0] - best) / box.w + 0.5 * (box.y > y), box)
-                    for box in places
-                ],
+            costs = (
+                (2 * abs(box.at(0.5, 0)[0] - best) / box.w + 0.5 * (box.y > y), box)
+                for box in places
             )
+            self._choose(
+                placed, index, [(cost + self._strays(box, placed), box) for cost, box in costs]
+            )
+
+    def _strays(self, note: Box, placed: PlacedStation) -> bool:
+        """Return whether the middle of a result's note is nearer to another mark of its lane."""
+        x, station = note.at(0.5, 0)[0], placed.station
+        return bool(station.mark and station.mark.is_result) and any(
+            it.box.distances(x, 0)[0] < placed.box.distances(x, 0)[0]
+            for (_, lane), it in self._stations.items()
+            if lane == station.spot[1] and it.station.mark
+        )
 
     def _choose(
         self, placed: PlacedStation, key: int | MessageArrow, choices: list[tuple[float, Box]]
@@ -297,11 +312,12 @@ class Placement:
         taken += (box for box in self._crosses if box.x < right and box.x + box.w > left)
         radius = CROSS_WIDTH * self.sizes.font / 2
         taken += (Box.around(*tip, radius, radius) for tip in self._open_ends)
-        broadcast = key.broadcast if isinstance(key, MessageArrow) else None
+        kind = (key.broadcast, content_of(key)) if isinstance(key, MessageArrow) else None
         lines = [
             line
             for arrow, line in self._lines
-            if line[0][0] < right and line[1][0] > left and arrow.broadcast != broadcast
+            if line[0][0] < right and line[1][0] > left
+            if (arrow.broadcast, content_of(arrow)) != kind
         ]
         routes = [route for route in self._routes if route[0][0] < right and route[-1][0] > left]
         rated = [

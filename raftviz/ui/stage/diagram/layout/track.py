@@ -19,7 +19,7 @@ from raftviz.ui.stage.diagram.events.model import (
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.counted_lines import Route, covers, routes_into
-from raftviz.ui.stage.diagram.layout.folding import Column, Station
+from raftviz.ui.stage.diagram.layout.folding import Column, Station, content_of
 from raftviz.ui.stage.diagram.layout.sizes import (
     LEAST_PITCH,
     NOTE_HEIGHT,
@@ -329,7 +329,11 @@ class Track:
     def _token_places(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> list[Box]:
         """Return the places on the side of a station at which its arrows leave or arrive."""
         lane, y = placed.station.spot[1], self._ys[placed.station.spot[1]]
-        shared = [other for other in placed.station.outgoing if other.note == arrow.note]
+        shared = [
+            other
+            for other in placed.station.outgoing
+            if other.note == arrow.note and content_of(other) == content_of(arrow)
+        ]
         sides = {
             self._ys[other] > y for it in (arrow, *shared) for other in it.lanes if other != lane
         }
