@@ -138,3 +138,10 @@ def test_a_crowded_diagram_has_no_tick_beside_a_tile():
         for form in (diagram, diagram.crowded)
     )
     assert sorted(usual) == sorted(["symbol", *crowded])
+
+
+def test_a_counted_vote_does_not_repeat_its_sign():
+    session = board("elect S1 with S2 but hold request", "3")
+    first = session.count
+    sheet = sheet_in(scope_of(play(session, "release message S1 -> S2"), first=first), 1300, 500)
+    assert [label.text for label in labels_of(sheet)].count("yes") == 1

@@ -135,7 +135,8 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
             goal.incoming = arrow
         if start:
             start.outgoing.append(arrow)
-        if start is None or arrow.note or _needs_token(arrow, evident, diagram):
+        has_sign = head and arrow.start in answers and start and start.mark
+        if start is None or arrow.note or (not has_sign and _needs_token(arrow, evident, diagram)):
             _add_token(arrow, start or goal, diagram.since)
     for mark in diagram.marks:
         for number, lane in mark.counted:

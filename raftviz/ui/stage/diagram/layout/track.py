@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
+from math import copysign
+from operator import attrgetter
 
 import attrs
 
@@ -56,7 +58,9 @@ class PlacedStation:
     @property
     def box(self) -> Box:
         """The rectangle around all signs."""
-        return self.signs[0].including(corner for box in self.signs[1:] for corner in box.corners)
+        first, last = self.signs[0], self.signs[-1]
+        _, y, _, height = max(self.signs, key=attrgetter("h"))
+        return Box(first.x, y, last.x + last.w - first.x, height)
 
     @property
     def out(self) -> float:
@@ -152,6 +156,8 @@ class Track:
         x = max(self.border, self.right if is_apart else self._lane_ends[lane])
         if self._last and head.is_plain and self._last[-1].station.is_plain:
             x = max(x, self._last[-1].box.x + _STAGGER * font)
+        elif self.diagram.is_crowded:
+            x = max([x, *(placed.out for placed in self._last)]) + spacing
         else:
             # A result stands clearly after the signs that it counts.
             across = 1 if head.mark and head.mark.is_result and not self._is_tight else 0.5
@@ -265,6 +271,8 @@ class Track:
         }
         if mark := station.mark:
             tickets = [note for note in mark.notes if note.form == "ticket"]
+            is_focus = self.diagram.scope.is_focus(*mark.spot)
+            makes_way = tickets and self.diagram.is_crowded and not is_focus
             for index, note in enumerate(mark.notes):
                 if mark.covered:
                     row = index + bool(
@@ -274,6 +282,10 @@ class Track:
                 elif note.form != "hint":
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
                     places = sorted(note_places(placed, room, self._ys, font))
+                    if makes_way and note.form == "words":
+                        # The words make way, so that the first ticket can stand at the mark.
+                        way = sizes.note(tickets[0]).w / 2
+                        places[:0] = (box.moved(-way, 0) for box in places[:2])
                     # Further to the left, a single ticket would seem to come before its commit.
                     first = placed.box.x if tickets == [note] else 0
                     wishes[index] = [box for box in places if box.at(0.5, 0)[0] >= first]
@@ -344,13 +356,23 @@ class Track:
         shifts = (
             (room.w / 2 + self._font,)
             if arrow.note and arrow.start == placed.station.spot
+            else (-reach, 0, reach)
+            if self.diagram.is_crowded
             else (0, -reach, reach)
         )
-        return [
+        return [*self._at_sender(placed, arrow, room)] + [
             room.moved(placed.out + shift, 0)._replace(y=row)
             for shift in shifts
             for row in sorted(rows)
         ]
+
+    def _at_sender(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> Iterator[Box]:
+        """Yield the places beside the start of a counted response. At its result, all lines converge."""
+        if arrow in placed.station.counted.values():
+            (x, y), *_, (_, goal_y) = placed.routes[arrow.flight.source]
+            row = y + copysign(((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * self._font, goal_y - y)
+            for shift in (-_GAP, _BRANCH, _BAND):
+                yield room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
 
 
 def _after(taken: list[Box], box: Box) -> Box:
