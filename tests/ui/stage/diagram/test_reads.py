@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.explain.wordings.change_words import IGNORED_LABEL
+from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import board, play
@@ -40,3 +41,15 @@ def test_a_follower_is_seen_to_learn_of_the_commit_for_which_its_read_waits():
     diagram = DiagramDraft(scope_of(session, first=first)).diagram()
     (mark,) = (mark for mark in diagram.marks if mark.lane == 2 and mark.is_result)
     assert mark.number in {arrow.end for arrow in diagram.arrows}
+
+
+@pytest.mark.parametrize("is_secret", [False, True])
+def test_the_confirmed_read_of_a_follower_names_the_counted_servers(is_secret, monkeypatch):
+    monkeypatch.setattr(Moment, "hides_bug", is_secret)
+    session = board(f"elect S1 with S2 S3; {WRITE}; copy S1 -> S2 S3", "5 reads=index")
+    first = session.count
+    play(session, "request get x to S2 from C1; copy S1 -> S3 S4")
+    marks = DiagramDraft(scope_of(session, first=first)).marks
+    (mark,) = (mark for mark in marks if mark.lane == 1 and mark.is_result)
+    assert mark.words == "confirmations: S1, S3, S4"
+    assert {server for _, server in mark.counted} == {3, 4}

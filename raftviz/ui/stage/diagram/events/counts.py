@@ -63,7 +63,7 @@ def result_labels(
             if others and change.entries[0].term == change.entries[-1].term:
                 # The label at the focus has no short form, so it takes the narrower one.
                 span = f"#{change.entries[0].index}–{change.entries[-1].index}"
-                is_span = change.entries[2:] or change.number == scope.focus
+                is_span = others.startswith("#") or change.number == scope.focus
                 words = short = f"commits {span}" if is_span else f"commits {others}+{last}"
             elif others:  # The count does not apply to entries of earlier terms.
                 earlier, short = f" ({others} with it)", f"commits {others} with {last}"
@@ -82,11 +82,16 @@ def _is_evident(count: QuorumCount, scope: DiagramScope) -> bool:
 
 
 def _earlier_words(commit: Change, scope: DiagramScope) -> str:
-    """Name the entries that are committed with the counted one."""
-    earlier = commit.entries[:-1]
+    """Name the entries that are committed with the counted one, by index if their tiles read alike."""
+    *earlier, last = commit.entries
     if earlier[1:]:
         return f"#{earlier[0].index}–{earlier[-1].index}"
-    return entry_label(earlier[0], commit.server.log, scope.end) if earlier else ""
+    if not earlier:
+        return ""
+    label, counted_label = (
+        entry_label(it, commit.server.log, scope.end) for it in (*earlier, last)
+    )
+    return f"#{earlier[0].index}" if label == counted_label else label
 
 
 def shows_count(what: Counted, moment: Moment) -> bool:

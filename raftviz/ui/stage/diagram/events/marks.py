@@ -19,7 +19,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import carries_data
+from raftviz.raft.messages import ReadIndexResponse, carries_data
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import (
@@ -68,6 +68,8 @@ class MarkMaker:
         if scope.other.end and not (secrecy.hides_conclusions or "commits" in secrecy.untaught):
             self._shown.add(Kind.COMMIT)  # The sentences of a story name each commit of a leader.
         self.clients = ClientNotes(scope)
+        self.ticked: set[int] = set()
+        """The events in which a follower gets a tick even if it learns of further commits later."""
 
     def mark(self, number: int, response: Flight | None = None) -> EventMark | None:
         """Return the mark of an event in which a server has sent this ``response``, or None if it needs none."""
@@ -113,7 +115,9 @@ class MarkMaker:
     def _is_marked(self, change: Change) -> bool:
         kind, scope = change.kind, self._scope
         if kind not in self._shown or kind not in _MARKED:
-            return False
+            # Like a commit, a follower's confirmed read is a result even if the rules are secret.
+            tells_results = Kind.COMMIT in self._shown and not self._end.secrecy.hides_conclusions
+            return tells_results and _confirms_follower_read(change)
         if kind is Kind.DECISION:
             return self._is_marked_decision(change)
         if kind in SAVES:
@@ -141,12 +145,14 @@ class MarkMaker:
         return own_label(change) is not None and reason not in _WITHOUT_OWN_MARK
 
     def _is_last_commit(self, change: Change) -> bool:
-        """Return whether a follower learns of the commit that makes the last tiles of its lane solid."""
+        """Return whether a follower learns of the commit that makes its last tiles solid, or is ``ticked``."""
         scope, secrecy = self._scope, self._end.secrecy
         if scope.cited or secrecy.hides_cards or not secrecy.shows_known_commits:
             return False
         if scope.filter.entry:
             return any(map(scope.follows, change.entries))
+        if change.number in self.ticked:
+            return True
         if self._ticks_each_term and not (scope.fork or scope.other.end):
             return _is_last_of_term(change, scope.end)
         # The past that two runs share must look the same in both, so it has its own last commits.
@@ -212,6 +218,12 @@ def _is_last_of_term(commit: Change, end: Moment) -> bool:
     term, index = known(counts[0])
     later = counts[bisect_left(counts, 1, key=lambda at: known(at) != (term, index)) :]
     return not any(it[0] == term and it[1] > index for it in map(known, later[:1]))
+
+
+def _confirms_follower_read(change: Change) -> bool:
+    """Return whether a leader sends a read index to a follower, so that no ticket shows the result."""
+    is_answer = change.because is not None and change.because.reason is extensions.ANSWER_READS
+    return is_answer and any(type(it.message) is ReadIndexResponse for it in change.record.flights)
 
 
 def _counts_new_copy(held: Change) -> bool:

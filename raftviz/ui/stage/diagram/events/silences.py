@@ -7,6 +7,7 @@ from itertools import pairwise, permutations
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.sim.events import Delivered, Lost, TimedOut
 from raftviz.core.sim.history import Moment
@@ -14,7 +15,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
-from raftviz.raft.messages import AppendEntriesRequest, agreement_of
+from raftviz.raft.messages import AppendEntriesRequest, agreement_of, carries_data
 from raftviz.raft.server import Follower
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.faults import faults_in, link_words
@@ -62,7 +63,20 @@ class TimedDraft(DiagramDraft):
         shown = [it for it in requests if it.id in exchanges]
         shown += (request for cut, request in first_losses.items() if cut)
         broadcasts = {it.cause for it in shown}
-        return {it.id: [it] for it in requests if it.cause in broadcasts} | exchanges
+        exchanges = {it.id: [it] for it in requests if it.cause in broadcasts} | exchanges
+        for request, *_ in exchanges.values():
+            self._add_tick(request)
+        return exchanges
+
+    def _add_tick(self, request: Flight) -> None:
+        """Give the receiver of a drawn heartbeat its tick, if it learns of a commit from it."""
+        end = self._messages.endings.get(request.id)
+        if end is None or carries_data(request.message):
+            return
+        if Kind.KNOWN_COMMIT in kinds_of(self._branch[end]):
+            self._maker.ticked.add(end)
+            if mark := self._maker.mark(end, self._messages.answer(request)):
+                self._marks[mark.spot] = mark
 
     def _is_dropped(self, flight: Flight) -> bool:
         end = self._messages.endings.get(flight.id)
