@@ -1,6 +1,7 @@
 """The classes for objects that users can select in a panel, such as a server or a message."""
 
 from collections.abc import Collection
+from enum import Enum, auto
 
 import attrs
 
@@ -130,6 +131,40 @@ class PickedValue:
     key: str
 
 
+class QuestionKind(Enum):
+    """What learners ask about the cluster, a server, an entry, a client or a fault."""
+
+    NO_LEADER = auto()
+    TWO_LEADERS = auto()
+    LEADS = auto()
+    NOT_WON = auto()
+    RISING_TERM = auto()
+    TIMED_OUT = auto()
+    NO_TIMEOUT = auto()
+    STEPPED_DOWN = auto()
+    RETURNED = auto()
+    OTHER_VOTE = auto()
+    LACKS_ENTRY = auto()
+    COMMIT = auto()
+    UNKNOWN_COMMIT = auto()
+    DELETION = auto()
+    WAITS = auto()
+    RESULT = auto()
+    REPEATED = auto()
+    FAULT = auto()
+
+
+@attrs.frozen
+class PickedQuestion:
+    """A question of *Why?* about a server or client, an entry with its index and term, or an event."""
+
+    kind: QuestionKind
+    who: Address = 0
+    index: int = 0
+    term: int = 0
+    event: int = -1
+
+
 Picked = (
     PickedServer
     | PickedMessage
@@ -143,7 +178,7 @@ Picked = (
 """Any object that users can select in a panel."""
 
 
-Subject = Picked | PickedEvent | PickedViolation | PickedField | PickedValue
+Subject = Picked | PickedEvent | PickedViolation | PickedField | PickedValue | PickedQuestion
 """Anything that *Why?* can explain."""
 
 
