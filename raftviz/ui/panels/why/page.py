@@ -239,8 +239,7 @@ class WhyPage(IndexedView[CausalityIndex]):
             self._announcement.start()
         self.answer = answer
         self.title.say(str(answer.question))
-        cited = [sentence.events for sentence in answer.sentences]
-        self.diagram.show_scopes([why_scope(moment, cited, answer.compared, answer.violations)])
+        self.diagram.show_scopes([why_scope(moment, answer)])
         for row, sentence in zip_longest(self.sentences, answer.sentences):
             events = sentence.events if sentence else ()
             cause = next((event for event in events if PickedEvent(event) != self.subject), None)
