@@ -5,7 +5,7 @@ from enum import Enum, IntEnum, auto
 import attrs
 
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.selection import PickedQuestion
+from raftviz.core.session.selection import Subject
 from raftviz.core.sim.quorum_counts import QuorumCount
 from raftviz.raft.addresses import Address
 from raftviz.raft.sentences import NOTHING_SAID, Phrase
@@ -27,7 +27,7 @@ class QuestionGroup(IntEnum):
 class WhyQuestion:
     """A question of the moment. Within its group, the one with the latest ``event`` comes first."""
 
-    subject: PickedQuestion
+    subject: Subject
     title: Phrase
     group: QuestionGroup
     event: int

@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.harms.conflicts import violation_since
@@ -13,6 +14,7 @@ from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.client_answers import client_answer
 from raftviz.core.explain.pages.event_answers import event_answer
 from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, together
+from raftviz.core.explain.pages.topics import TOPICS
 from raftviz.core.explain.wordings.bug_text import bug_sentence
 from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.explain.wordings.introduced_ideas import LATER_LESSON, shown_phrase
@@ -33,12 +35,15 @@ _FORGOTTEN = Kind.LOST_VOTE, Kind.LOST_TERM, Kind.LOST_ENTRIES
 
 
 def answer_for(
-    causality: CausalityIndex, moment: Moment, subject: selection.Subject, checker: Checker
+    causality: CausalityIndex, moment: Moment, subject: selection.Subject, checker: Checker | None
 ) -> WhyAnswer | None:
     """Return the answer as it may be shown at a moment. Return None if it is secret, or if no event explains the subject."""
     if moment.secrecy.hides_explanations:
         return None
     causality.extend()
+    if isinstance(subject, selection.PickedQuestion):
+        past = RunPast(causality, moment)
+        return next(filter(None, (topic.answer(past, subject) for topic in TOPICS)), None)
     number = _event_of(causality, moment, subject, checker)
     if number is None or not 0 <= number < moment.known_count:
         return None
@@ -84,7 +89,7 @@ def _answer(lookup: RootLookup, subject: selection.Subject, checker: Checker) ->
     match subject:
         case selection.PickedViolation(place=place) if not moment.secrecy.hides_harm:
             return _violation_answer(lookup, checker.violations[place])
-        case selection.PickedEvent(number=number) if not moment.secrecy.hides_harm:
+        case selection.PickedEvent(number=number) if checker and not moment.secrecy.hides_harm:
             latest = reversed(checker.violations_at(moment.branch, after.count))
             own = [*takewhile(lambda violation: violation.event == number, latest)]
             if violation := violation_since(number, after, own[::-1]):
@@ -118,20 +123,26 @@ def _value_answer(lookup: RootLookup, picked: selection.PickedValue) -> WhyAnswe
     )
 
 
+def violation_question(moment: Moment, violation: Violation) -> Phrase:
+    """Return the title of a violation's page."""
+    title = violation.property.title
+    if violation.is_difference:
+        return say("Why does this run differ from Raft?")
+    if moment.property_name(title) == title:
+        return say("Why is {title} violated?", title=title)
+    return say("Why is this guarantee violated?")
+
+
 def _violation_answer(lookup: RootLookup, violation: Violation) -> WhyAnswer:
     """Lead from the decision of a bug to the two events that contradict each other."""
-    moment, guarantee = lookup.moment, violation.property
+    moment = lookup.moment
     events = sorted({violation.earlier, violation.event} - {-1})
     answers = [event_answer(lookup.at(event)) for event in events]
     wins = (event for event in _cited(answers) if lookup.change(event, Kind.WIN))
     root = _mistake(lookup, _cited([*answers, *(event_answer(lookup.at(win)) for win in wins)]))
     root = UNKNOWN if {*root.events} <= {*events} else root
     bugs = bug_sentence(moment_after(moment, violation.event))
-    question = say("Why is this guarantee violated?")
-    if violation.is_difference:
-        question = say("Why does this run differ from Raft?")
-    elif moment.property_name(guarantee.title) == guarantee.title:
-        question = say("Why is {title} violated?", title=guarantee.title)
+    question = violation_question(moment, violation)
     account = paragraph(violation.account, _PROVEN_SAFE if violation.is_difference else "")
     sentences = (
         WhySentence(paragraph(bugs, _finished(root.text)), root.events),

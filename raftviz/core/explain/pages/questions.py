@@ -1,0 +1,103 @@
+"""List the questions that *Why?* can answer at a moment."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.harms.conflicts import violation_since
+from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
+from raftviz.core.explain.pages.answers import answer_for, violation_question
+from raftviz.core.explain.pages.topics import TOPICS
+from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
+from raftviz.core.properties.checker import Checker
+from raftviz.core.session import selection
+from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
+from raftviz.core.sim.history import Moment
+
+MOST_QUESTIONS = 6
+
+_MOST_ALIKE = 2
+"""The list has at most this number of questions of one kind."""
+
+_MOST_VIOLATIONS = 50
+"""Only this number of the latest violations can have a question."""
+
+
+def all_questions(
+    causality: CausalityIndex, moment: Moment, checker: Checker | None = None
+) -> list[WhyQuestion]:
+    """Return all questions that may be shown at a moment, in the order of the list."""
+    if moment.secrecy.hides_explanations:
+        return []
+    causality.extend()
+    past = RunPast(causality, moment)
+    found = [question for topic in TOPICS for question in topic.questions(past)]
+    found.sort(key=lambda question: (question.group, -question.event))
+    by_title: dict[str, WhyQuestion] = {}
+    for question in (*_about_violations(moment, checker), *found):
+        if title := shown_phrase(question.title, moment):
+            by_title.setdefault(str(title), attrs.evolve(question, title=title))
+    return sorted(by_title.values(), key=lambda question: question.group)
+
+
+def questions_at(
+    causality: CausalityIndex,
+    moment: Moment,
+    selected: Picked | None = None,
+    checker: Checker | None = None,
+) -> list[WhyQuestion]:
+    """Return the few questions that the list shows about the cluster, or about a selected thing."""
+    questions = all_questions(causality, moment, checker)
+    if selected is None:
+        return _chosen([it for it in questions if it.group is not QuestionGroup.ON_REQUEST])
+    if own := [question for question in questions if _is_about(question, selected, moment)]:
+        return _chosen(own)
+    if answer := answer_for(causality, moment, selected, checker):
+        return [WhyQuestion(selected, answer.question, QuestionGroup.ON_REQUEST, answer.event)]
+    return []
+
+
+def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQuestion]:
+    """Yield a question for the violation that the stage shows, and then for each other violated property."""
+    if checker is None or moment.secrecy.hides_harm:
+        return
+    recent = checker.violations_at(moment.branch, moment.count)[-_MOST_VIOLATIONS:]
+    if (shown := violation_since(0, moment, recent)) is None:
+        return
+    places = {id(violation): place for place, violation in enumerate(checker.violations)}
+    for violation in (shown, *reversed(recent)):
+        subject = selection.PickedViolation(places[id(violation)])
+        group = QuestionGroup.ODD if violation is shown else QuestionGroup.ON_REQUEST
+        title = violation_question(moment, violation)
+        yield WhyQuestion(subject, title, group, violation.event, violation.servers)
+
+
+def _is_about(question: WhyQuestion, selected: Picked, moment: Moment) -> bool:
+    subject = question.subject
+    match selected:
+        case selection.PickedServer(id=address) | selection.PickedClient(id=address):
+            return address in question.about
+        case _ if not isinstance(subject, PickedQuestion):
+            return False
+        case selection.PickedEntry() | selection.PickedCommit():
+            return (subject.index, subject.term) == (selected.index, selected.term)
+        case selection.PickedLink(source=source, target=target):
+            return subject.kind is QuestionKind.FAULT and {source, target} <= question.about
+    return False
+
+
+def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
+    """Choose the latest faults, then one question of each kind, and then a second one. Keep their order."""
+    seen: Counter[object] = Counter()
+    ranks = {}
+    for place, question in enumerate(questions):
+        subject = question.subject
+        kind = subject.kind if isinstance(subject, PickedQuestion) else type(subject)
+        if seen[kind] < _MOST_ALIKE:
+            ranks[place] = -1 if question.group is QuestionGroup.FAULT else seen[kind]
+        seen[kind] += 1
+    best = sorted(ranks, key=ranks.__getitem__)[:MOST_QUESTIONS]
+    return [questions[place] for place in sorted(best)]
