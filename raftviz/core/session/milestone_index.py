@@ -246,23 +246,14 @@ class Milestones:
                 break
         return sorted(found.values())
 
-    def last_stop(self, branch: Branch, count: int, server: int = 0) -> int | None:
-        """Return the last event among the first ``count`` at which a presentation can stop, or None.
-
-        If ``server`` is not 0, search only the events of this server.
-        """
+    def last_stop(self, branch: Branch, count: int) -> int | None:
+        """Return the last event among the first ``count`` at which a presentation can stop, or None."""
         known = self._indexes.of(branch, count).all
         numbers = (
             known[at].number for at in reversed(range(bisect_left(known, count, key=_number)))
         )
-        stops = (
-            number
-            for number in numbers
-            if server in (0, branch[number].part) and self.is_stop(branch, number)
-        )
-        violations = [
-            milestone.number for milestone in self._violations(branch, count) if not server
-        ]
+        stops = (number for number in numbers if self.is_stop(branch, number))
+        violations = [milestone.number for milestone in self._violations(branch, count)]
         return max([*violations, *islice(stops, 1)], default=None)
 
 

@@ -14,6 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.panels.why.page import WhyPage
+from raftviz.ui.panels.why.question_source import QuestionSource
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -71,7 +72,7 @@ def session() -> Session:
 
 @pytest.fixture
 def person(qtbot: QtBot, session: Session, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
-    for view in (IndexedView, WhyPage):
+    for view in (IndexedView, WhyPage, QuestionSource):
         monkeypatch.setattr(view, "SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.ui.stage.timeline.widget.SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.core.session.event_search._AT_ONCE", AT_ONCE)

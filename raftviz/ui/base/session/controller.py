@@ -253,7 +253,6 @@ class SessionController(SessionSelector):
         # Clear the undo stack without emitting ``edited``, because the new session was not edited.
         with QSignalBlocker(self._undo_stack):
             self._undo_stack.clear()
-        self._paused_at = None
         self._explained.forget_points()
         self._listed.cache_clear()
         self._listed_in_past.cache_clear()
@@ -386,7 +385,6 @@ class SessionController(SessionSelector):
         self.session.leave_rest()
         broken = self._broken
         move()
-        self._paused_at = None
         self.refresh()
         if self._broken > broken:
             self._say_violation()

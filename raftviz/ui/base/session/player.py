@@ -11,7 +11,6 @@ from shiboken6 import isValid
 
 from raftviz.core.session.playback import Playback, nearest_speed
 from raftviz.core.session.session import Session
-from raftviz.core.sim.history import Branch
 
 FRAME_MS = 16
 """The interval between two frames in ms: about 60 frames per second."""
@@ -59,11 +58,6 @@ class SessionPlayer(QObject):
     def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__()
         self.session = session
-        self._paused_at: tuple[Branch, int] | None = None
-        """The branch and the number of events when the user paused the playback.
-
-        After the user has gone to another time, this is None.
-        """
         self.clock = clock
         self._last_s = 0.0
         self._chosen_speed: Fraction | None = None
@@ -140,8 +134,6 @@ class SessionPlayer(QObject):
 
     def pause(self) -> None:
         """Pause the playback."""
-        if self.session.playback.playing:
-            self._paused_at = self.session.branch, self.session.count
         self.session.playback.playing = False
         self._timer.stop()
         self.playback_changed.emit()

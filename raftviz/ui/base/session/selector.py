@@ -7,9 +7,7 @@ from PySide6.QtCore import Signal
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
-    PickedEvent,
     PickedMessage,
-    PickedServer,
     has_servers_of,
     server_of,
 )
@@ -91,22 +89,6 @@ class SessionSelector(SessionPlayer):
         if isinstance(picked, PickedClient):
             return self.session.history.part_at(branch, picked.id, len(branch)) is not None
         return True
-
-    @property
-    def selected_or_important(self) -> Picked | PickedEvent | None:
-        """The selected object. After a pause, this can be an event instead.
-
-        If nothing is selected, this is the last important event. If a server is selected, it is the last
-        important event of this server, because its very last event is often only a heartbeat.
-        """
-        session, selected = self.session, self.selected
-        if self._paused_at == (session.branch, session.count) and (
-            selected is None or isinstance(selected, PickedServer)
-        ):
-            server = 0 if selected is None else selected.id
-            number = session.milestones.last_stop(session.branch, session.count, server)
-            return selected if number is None else PickedEvent(number)
-        return selected
 
     def select_next_message(self, step: int = 1) -> None:
         """Select the message in flight that was sent after the selected message.

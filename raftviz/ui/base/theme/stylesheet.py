@@ -186,6 +186,11 @@ QPushButton[row="true"] { text-align: left; background: transparent; padding: 2p
     border: 1px solid transparent; border-radius: 6px; }
 QPushButton[row="true"]:hover { background: $accent_soft; }
 QPushButton[row="true"]:focus { border: 2px solid $accent; padding: 1px 5px; }
+QPushButton[question="true"] { text-align: left; color: $accent; background: transparent;
+    padding: 2px 4px; border: 2px solid transparent; border-radius: 6px; }
+QPushButton[question="true"]:hover { background: $accent_soft; }
+QPushButton[question="true"]:checked { color: $on_accent; background: $accent; }
+QPushButton[question="true"]:focus { border-color: $text; }
 QPushButton[choice="true"]:disabled { color: $text; }
 QPushButton[choice="true"]:checked { background: $accent_soft; border: 2px solid $accent;
     padding: 5px 11px; font-weight: 600; }

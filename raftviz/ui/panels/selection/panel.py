@@ -1,4 +1,4 @@
-"""The panel *Selection*: the fields of what was clicked, then its actions, then the rest.
+"""The panel *Selection*: the fields of what was clicked, its actions, its questions, and the rest.
 
 If the user clicks a value, raftviz explains which event set the value.
 """
@@ -12,6 +12,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from raftviz.core.explain.pages.answer import WhyQuestion
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.selection import PickedClient, PickedEntry, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
@@ -29,6 +30,8 @@ from raftviz.ui.panels.selection.inspection import Inspection, shown_inspection
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.selection.read_methods import ReadMethods
 from raftviz.ui.panels.selection.tables import FollowerTable, ValueTable
+from raftviz.ui.panels.why.question_list import QuestionList
+from raftviz.ui.panels.why.question_source import question_source
 
 if TYPE_CHECKING:
     from raftviz.ui.panels.selection.answers import Answers
@@ -54,6 +57,8 @@ class SelectionView(View):
         self.page.field_asked.connect(lambda field: context.show_in_panel(PanelId.WHY, field))
         self.page.word_wanted.connect(self.word_wanted)
         self._is_seen = False
+        self._questions = question_source(context)
+        self._questions.slice_due.connect(self._refresh)
         self._controller.selection_changed.connect(self._refresh)
         self._controller.playback_changed.connect(self._refresh)
 
@@ -105,6 +110,9 @@ class SelectionView(View):
             inspection = shown_inspection(inspect(moment, picked, session.bookmarks), moment)
             has_position = self.answers is not None and not self.answers.editor.isHidden()
             self.page.read_methods.show_selected()
+            # While the run plays, the links would change under the pointer.
+            is_still = self._is_seen and not session.playback.playing
+            self.page.show_questions(self._questions.listed(picked) if is_still else [])
             self.page.show_inspection(inspection, moment, has_position=has_position)
 
     def show_seen(self, *, seen: bool) -> None:
@@ -128,7 +136,7 @@ class SelectionPage(PageArea):
     """Shows an ``Inspection``, with the actions of the selected object."""
 
     field_asked = Signal(object)
-    """Emitted when the user clicks a value. The argument is the ``PickedField`` to explain."""
+    """Emitted when the user clicks a value or a question. The argument is the subject to explain."""
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
 
@@ -142,6 +150,9 @@ class SelectionPage(PageArea):
         self._title = text_label(scale=1.2, bold=True)
         why = context.actions["why"]
         self.why = link_button("Why?", why.trigger, tip=why.toolTip())
+        self.questions = QuestionList()
+        self.questions.asked.connect(self.field_asked)
+        self.questions.hide()
         self.values, self.followers, self.other_values = ValueTable(), FollowerTable(), ValueTable()
         for table in (self.values, self.followers, self.other_values):
             table.field_asked.connect(self.field_asked)
@@ -165,6 +176,7 @@ class SelectionPage(PageArea):
             self._facts,
             self.actions_row,
             self.read_methods,
+            self.questions,
             self.followers,
             self.other_values,
             (self.how_likely, 0, left),
@@ -182,6 +194,13 @@ class SelectionPage(PageArea):
         """Put the answers about the logs below the first fields."""
         self._facts.addWidget(answers)
 
+    def show_questions(self, questions: list[WhyQuestion]) -> None:
+        """Show the questions about the object. They replace the link *Why?*."""
+        if questions != [*self.questions.questions]:
+            self.questions.show_questions(questions)
+            self.questions.setVisible(bool(questions))
+            self.why.setVisible(not questions)
+
     def show_inspection(
         self, inspection: Inspection, moment: Moment, *, has_position: bool
     ) -> None:
@@ -195,7 +214,6 @@ class SelectionPage(PageArea):
         self._kind.setText("position" if has_position else str(inspection.subtitle))
         self._title.setText(str(inspection.title))
         self._title.setVisible(not has_position)
-        self.why.setVisible(not inspection.is_cluster)
         self.values.show_rows([row for row in inspection.rows if row.comes_first])
         self.other_values.show_rows([row for row in inspection.rows if not row.comes_first])
         self.followers.show_followers(inspection.followers)

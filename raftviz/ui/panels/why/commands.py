@@ -2,7 +2,6 @@
 
 from raftviz.core.explain.findings.committed_entries import commits_at, is_shown
 from raftviz.core.explain.findings.vote_states import vote_title, votes_for
-from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedVote
 from raftviz.core.sim.history import State
@@ -22,13 +21,10 @@ def explain_caption(context: AppContext) -> None:
 
 def _ask(context: AppContext) -> None:
     """Explain the selected item, or else the sentence below the stage."""
-    controller = context.controller
-    if controller.selected is None:
+    if (selected := context.controller.selected) is None:
         explain_caption(context)
     else:
-        controller.pause()
-        subject = subject_at(controller.session.moment, controller.selected_or_important)
-        context.show_in_panel(PanelId.WHY, subject)
+        context.show_in_panel(PanelId.WHY, selected)
 
 
 def _ask_about_cause(context: AppContext) -> None:

@@ -1,39 +1,54 @@
-"""The page *Why?*: a question, one diagram, at most three sentences, and the rule."""
+"""The page *Why?*: a question, its answer, one diagram and the rule, beside the other questions."""
 
+from functools import partial
 from html import escape
 from itertools import zip_longest
 
 from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QMenu, QWidget
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
+from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.findings.election_start import is_win
-from raftviz.core.explain.pages.answer import WhyAnswer
+from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.pages.questions import questions_at
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES, fired
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.selection import PickedEvent, Subject
+from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, Subject
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.base.widgets.buttons import link_button
+from raftviz.ui.base.widgets.buttons import link_button, small_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.indexed_panel import IndexedView
-from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST, RuleLabel, rule_html, rule_link
+from raftviz.ui.panels.why.question_list import QuestionList
+from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.panels.why.sentence_row import SentenceRow
 from raftviz.ui.panels.why.subjects import caption_subject
 from raftviz.ui.stage.diagram.events.causes import why_scope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
+from raftviz.ui.stage.offer_menu import take_or_choose
 
 NO_EVENT = "No event explains this yet. Step forward, or ask about something else."
 
 _MOST_SENTENCES = 3
 _LEAST_DIAGRAM_HEIGHT = 160
+
+_LIST_WIDTH, _WIDTH_WITH_LIST = 17, 68
+"""In heights of a line: the width of the list, and the width below which a menu replaces it."""
 
 
 class WhyPage(IndexedView[CausalityIndex]):
@@ -48,7 +63,7 @@ class WhyPage(IndexedView[CausalityIndex]):
     """Emitted with the event in which a server won an election, to ask how likely this was."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(causality_indexes)
+        super().__init__(question_source(context).indexes)
         self._context, self._controller = context, context.controller
         self._theme = LIGHT
         self.answer: WhyAnswer | None = None
@@ -62,6 +77,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         self._announcement = QTimer(self, singleShot=True)
         self._announcement.timeout.connect(lambda: announce(self, self.spoken_text))
         self._create_answer()
+        self._create_list()
         self._lay_out()
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._controller.playback_changed.connect(self._follow_playback)
@@ -81,8 +97,24 @@ class WhyPage(IndexedView[CausalityIndex]):
         for row in self.sentences:
             row.event_chosen.connect(self._ask_on)
             row.label.word_wanted.connect(self.word_wanted)
+        self.outlook = text_label(scale=READING_SCALE)
+        self.outlook.setTextFormat(Qt.TextFormat.PlainText)
+        self.outlook.setMinimumWidth(1)
+        self._repetition: Offer | None = None
+        self.ask_again = small_button(
+            "ask-again", "Ask again", self._ask_again, "Send the request again."
+        )
         self.rule = RuleLabel(self)
         self.rule.setProperty("tone", "muted")
+
+    def _create_list(self) -> None:
+        self.list = QuestionList()
+        self.list.asked.connect(self._choose)
+        self._side = QWidget()
+        heading = text_label(self.list.accessibleName(), tone="muted", bold=True)
+        heading.setIndent(6)
+        column_layout(self._side, heading, self.list, None, margins=(0, 6, 0, 0), spacing=6)
+        self.more = small_button("questions", "Questions…", self._open_menu, heading.text())
 
     def _lay_out(self) -> None:
         self.back = link_button("‹ Back", lambda: self.turn(-1), tip="Show the previous question.")
@@ -92,16 +124,38 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.likely = link_button("How likely was this?", self._ask_how_likely)
         for button in (self.back, self.leave, self.steps, self.go, self.likely):
             button.setProperty("accent", "true")
-        column_layout(
-            self,
-            row_layout(None, self.back, (self.title, 1), self.leave, margins=0, spacing=12),
-            (self.diagram, 1),
+        row, column = partial(row_layout, None, spacing=12), partial(column_layout, spacing=6)
+        answer = column(
+            None,
             *self.sentences,
+            (self.diagram, 1),
+            row((self.outlook, 1), (self.ask_again, 0, Qt.AlignmentFlag.AlignLeft)),
             self.rule,
-            row_layout(None, self.steps, self.go, self.likely, None, margins=0, spacing=12),
-            margins=(18, 10, 16, 6),
-            spacing=7,
+            FlowRow(self.steps, self.go, self.likely, spacing=12),
         )
+        top = row(self.back, (self.title, 1), self.more, self.leave)
+        column(self, top, (row((answer, 1), self._side), 1), margins=(18, 10, 16, 6))
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._place_list()
+
+    def _place_list(self) -> None:
+        line, has_questions = self.fontMetrics().height(), bool(self.list.questions)
+        is_wide = self.width() >= _WIDTH_WITH_LIST * line
+        self._side.setFixedWidth(_LIST_WIDTH * line)
+        self._side.setVisible(has_questions and is_wide)
+        self.more.setVisible(has_questions and not is_wide)
+
+    def _open_menu(self) -> None:
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for link in self.list.links[: len(self.list.questions)]:
+            entry = menu.addAction(literal(link.text()), link.click)
+            entry.setCheckable(link.isChecked())
+            entry.setChecked(link.isChecked())
+        menu.popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
@@ -109,6 +163,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.diagram.set_theme(theme)
         for row in self.sentences:
             row.set_theme(theme)
+        self._place_list()
 
     # Ask
 
@@ -124,10 +179,14 @@ class WhyPage(IndexedView[CausalityIndex]):
         self._renew()
 
     def _ask_on(self, event: int) -> None:
-        subject, cause = self.subject, PickedEvent(event)
-        if subject is not None and subject != cause:
-            self._asked[self._place :] = subject, cause
-            self.turn(1)
+        self.setFocus()  # The clicked button can disappear.
+        self._choose(PickedEvent(event))
+
+    def _choose(self, chosen: Subject) -> None:
+        if (subject := self.subject) is not None and subject != chosen:
+            self._asked[self._place :] = subject, chosen
+            self._place += 1
+            self._renew()
 
     def ask_about_cause(self) -> None:
         """Ask about the sentence that has the focus, or else about the first one with a cause."""
@@ -161,6 +220,10 @@ class WhyPage(IndexedView[CausalityIndex]):
         if answer := self.answer:
             self._close()
             self.likelihood_wanted.emit(answer.event)
+
+    def _ask_again(self) -> None:
+        if offer := self._repetition:
+            take_or_choose(offer, self._controller.take, self, self.ask_again)
 
     def _follow_playback(self) -> None:
         if self._controller.session.playback.playing:
@@ -198,26 +261,44 @@ class WhyPage(IndexedView[CausalityIndex]):
 
     def _show_moment(self, moment: Moment, causality: CausalityIndex) -> None:
         subject = self.subject
-        answered = moment, subject, self._place, self._shows_steps, self._theme
+        selected, checker = self._controller.selected, self._controller.session.checker
+        answered = moment, subject, selected, self._place, self._shows_steps, self._theme
         if answered == self._answered:
             return
+        listed = partial(questions_at, causality, moment, checker=checker)
+        questions = listed(selected) if moment.count else []
+        if isinstance(subject, Picked):
+            own = questions if subject == selected else listed(subject)
+            subject = own[0].subject if own else subject
         if isinstance(subject, PickedEvent) and moment.count <= subject.number < len(moment.branch):
             moment = moment_after(moment, subject.number + 1)
-        checker = self._controller.session.checker
         answer = None if subject is None else answer_for(causality, moment, subject, checker)
         if answer is None:
             self._show_notice(NO_EVENT)
         else:
             self._show_answer(answer, moment)
+        title = self.title.words
+        alike = (it for it in questions if it.subject == subject or str(it.title) == title)
+        self._show_list(questions, next(alike, None))
         self._answered = answered
         self._context.update_actions()
 
     # Show the answer
 
     @property
+    def words(self) -> tuple[str, str]:
+        """The question, and its answer with the outlook."""
+        texts = *(row.label.words for row in self.sentences), self.outlook.text()
+        return self.title.words, " ".join(filter(None, texts))
+
+    @property
     def spoken_text(self) -> str:
-        """The question and the sentences, for screen readers."""
-        return " ".join((self.title.words, *(row.label.words for row in self.sentences))).strip()
+        """The question and its answer, for screen readers."""
+        return " ".join(self.words).strip()
+
+    def _show_list(self, questions: list[WhyQuestion], current: WhyQuestion | None = None) -> None:
+        self.list.show_questions(questions, current)
+        self._place_list()
 
     def _show_progress(self, text: str) -> None:
         self.answer = self._answered = None
@@ -226,7 +307,9 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.back.setVisible(self.can_turn(-1))
         for row in self.sentences:
             row.show_sentence("", None)
-        for widget in (self.rule, self.steps, self.go, self.likely):
+        self.outlook.clear()
+        self._show_list([])
+        for widget in (self.outlook, self.ask_again, self.rule, self.steps, self.go, self.likely):
             widget.hide()
 
     def _show_notice(self, text: str) -> None:
@@ -244,11 +327,19 @@ class WhyPage(IndexedView[CausalityIndex]):
             events = sentence.events if sentence else ()
             cause = next((event for event in events if PickedEvent(event) != self.subject), None)
             row.show_sentence(str(sentence.text) if sentence else "", cause)
+        self.outlook.setText(str(answer.outlook))
+        self.outlook.setVisible(bool(answer.outlook))
+        self._offer_repetition(answer.idle_client)
         self._show_rule(answer.rule, moment_after(moment, answer.event + 1))
         self.back.setVisible(self.can_turn(-1))
         self.go.setVisible(answer.event != self._controller.subject_event)
         is_simulated = not moment.history.is_recording
         self.likely.setVisible(is_simulated and is_win(moment.branch[answer.event]))
+
+    def _offer_repetition(self, client: int) -> None:
+        offers = offers_for(self._controller.acting_moment, PickedClient(client)) if client else ()
+        self._repetition = next((it for it in possible(offers) if it.id == "ask-again"), None)
+        self.ask_again.setVisible(self._repetition is not None)
 
     def _show_rule(self, rule: str, decided: Moment) -> None:
         is_used = decided.last is not None and rule in fired(decided.last)

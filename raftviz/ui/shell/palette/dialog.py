@@ -9,7 +9,9 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, QUrl
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetItem
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
+from raftviz.core.session.selection import Subject
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.teaching.lookup.articles import GROUPS, Article, guide_title
 from raftviz.teaching.lookup.index import ArticleIndex
@@ -25,6 +27,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageBrowser
+from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.shell.command_search import find_commands, is_named
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.palette import contents
@@ -50,6 +53,7 @@ WATCH_IT, START_LESSON = "Watch it", "Start lesson"
 NOTHING_FOUND = "Nothing matches this text. Try another word."
 NO_GOOD_MATCH = "No question about Raft matches well. Try other words, or browse a chapter:"
 QUESTION_IS_OPEN = "While a question is open, the search quotes only the glossary."
+OPENS_WHY = "The page “Why?” answers this question about your run."
 ONLY_COMMANDS = "The search finds only commands, because the SQLite of this Python lacks FTS5."
 
 
@@ -98,12 +102,7 @@ class CommandPalette(Dialog):
         self.typing = QTimer(self, singleShot=True, interval=_TYPING_MS)
         self.typing.timeout.connect(self._announce_current)
         self.finished.connect(self.typing.stop)
-        self.line.textEdited.connect(self._search_soon)
-        self.line.returnPressed.connect(self._confirm)
-        self.rows.itemActivated.connect(lambda *_: self._run_current())
-        self.rows.itemClicked.connect(self._handle_click)
-        self.rows.itemPressed.connect(lambda *_: self._handle_choice())
-        self.rows.currentItemChanged.connect(lambda *_: self._handle_choice())
+        self._connect_input()
         # Apply the style sheet now. Otherwise, Qt would calculate the size of the rows without it.
         self.rows.ensurePolished()
         self.results: list[Article] = []
@@ -116,11 +115,23 @@ class CommandPalette(Dialog):
         """The index, as soon as it answers questions."""
         self.is_reading = True
         """Whether the index still lacks some texts."""
+        self._subjects: dict[Article, Subject] = {}
+        """The questions of the moment that the search has listed, with what they ask about."""
+        self._questions = question_source(context)
+        self._questions.slice_due.connect(self._read_questions)
         self._indexing = self._update_index()
         steps = BackgroundSteps(self, time.monotonic, slice_s=_SLICE_S)
         self.finished.connect(steps.stop)
         steps.begin(self._indexing)
         self._fill("")
+
+    def _connect_input(self) -> None:
+        self.line.textEdited.connect(self._search_soon)
+        self.line.returnPressed.connect(self._confirm)
+        self.rows.itemActivated.connect(lambda *_: self._run_current())
+        self.rows.itemClicked.connect(self._handle_click)
+        self.rows.itemPressed.connect(lambda *_: self._handle_choice())
+        self.rows.currentItemChanged.connect(lambda *_: self._handle_choice())
 
     def _update_index(self) -> Generator[None, None, None]:
         """Give the index the texts that the user may see now, in short steps. The answers come first."""
@@ -140,6 +151,20 @@ class CommandPalette(Dialog):
         self.is_reading = False
         if self._index is not None and self.line.text():
             self._append_late_results()
+
+    def _read_questions(self) -> None:
+        if self.isVisible() and self.line.text() and self._questions.read_on():
+            self._append_late_results()
+
+    def _questions_of_moment(self) -> list[Article]:
+        if self._is_question_open or self._context.get(HomeController).is_shown:
+            return []
+        found = {
+            Article("Why", "", str(question.title), OPENS_WHY): question.subject
+            for question in self._questions.searchable()
+        }
+        self._subjects |= found
+        return [*found]
 
     def _append_late_results(self) -> None:
         """Complete the list without moving a row, because the user may be about to click it."""
@@ -180,7 +205,12 @@ class CommandPalette(Dialog):
         )
         matching = find_commands(typed, enabled, recent)
         ranked = ranked_results(
-            typed, matching, self._index, self._disabled, is_question_open=self._is_question_open
+            typed,
+            matching,
+            self._index,
+            self._disabled,
+            is_question_open=self._is_question_open,
+            of_moment=self._questions_of_moment() if typed else (),
         )
         self._lacks_answer = ranked.lacks_answer
         return ranked.groups
@@ -308,7 +338,9 @@ class CommandPalette(Dialog):
         if (article := self.current) is None:
             return
         self._leave()
-        if article.kind == "Command" and article.target not in self._context.actions:
+        if article in self._subjects:
+            self._context.show_in_panel(PanelId.WHY, self._subjects[article])
+        elif article.kind == "Command" and article.target not in self._context.actions:
             self._commands[article.target].run(self._context)
         else:
             contents.open_article(self._context, article)

@@ -1,23 +1,30 @@
 """Puts the commands and texts that a search has found in order. Enter opens the first result."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 import attrs
 
 from raftviz.teaching.lookup.articles import GROUPS, Article
 from raftviz.teaching.lookup.index import ArticleIndex
-from raftviz.teaching.lookup.wording import asks_for_action, needs_answer
+from raftviz.teaching.lookup.wording import (
+    asks_for_action,
+    needs_answer,
+    split_words,
+    without_fillers,
+)
 from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.shell.command_search import is_named
 from raftviz.ui.shell.palette.contents import command_article
 
-NEAREST_QUESTIONS = "Nearest questions"
+NEAREST_QUESTIONS, THIS_MOMENT = "Nearest questions", "Questions about this moment"
 
 _FIRST_COMMANDS = 5
 """If the names of more commands match, the answers come before the rest of them."""
 
 _SHORTEST_TITLE = 3
 """With fewer words, the title of a scenario, a bug or a section of a guide is probably meant as a topic."""
+
+_SHORTEST_STEM = 4
 
 
 @attrs.frozen
@@ -28,6 +35,20 @@ class RankedResults:
     lacks_answer: bool
 
 
+def _words(text: str) -> list[str]:
+    return split_words(text.upper())  # Otherwise, “s1” would be two words.
+
+
+def _is_found(word: str, title: list[str]) -> bool:
+    """Return whether a title has a word, perhaps with another ending. Numbers must be equal."""
+    if not word.isalpha():
+        return word in title
+    return any(
+        other.startswith(word) or (len(other) >= _SHORTEST_STEM and word.startswith(other))
+        for other in title
+    )
+
+
 def ranked_results(
     typed: str,
     matching: Sequence[WindowCommand],
@@ -35,8 +56,12 @@ def ranked_results(
     disabled: Collection[str],
     *,
     is_question_open: bool,
+    of_moment: Iterable[Article] = (),
 ) -> RankedResults:
-    """Merge the ``matching`` commands with the hits of the index. ``disabled`` has ids of commands."""
+    """Merge the ``matching`` commands, the hits of the index and the questions ``of_moment``.
+
+    ``disabled`` has ids of commands.
+    """
     hits = index.search(typed) if index and len(typed.strip()) > 1 else []
     titled = index.titled(typed) if index else []
     commands = [hit for hit in hits if hit.kind == "Command"]
@@ -56,23 +81,32 @@ def ranked_results(
     if len(typed.split()) >= _SHORTEST_TITLE:
         first += (article for article in titled if article.kind not in ("Command", "Rule"))
 
+    words = without_fillers(_words(typed))
+    asked = [
+        it for it in of_moment if words and all(_is_found(word, _words(it.title)) for word in words)
+    ]
+    # A single word is probably a topic, and “crash S1” is a command.
+    if words[1:] and not (matching or asks_for_action(typed)):
+        first += asked
+
     last = [*map(command_article, matching)]
     last += (hit for hit in commands if hit.target not in disabled or asks_for_action(typed))
     if is_question and not (first or texts):
         last = []  # Enter would run a command that the user has only asked about.
 
-    headings, lacks_answer = GROUPS, False
+    headings, lacks_answer = GROUPS | {"Why": THIS_MOMENT}, False
     if is_weak and not is_question_open:
-        headings = GROUPS | {"Question": NEAREST_QUESTIONS}
-        lacks_answer = not (first or matching)
+        headings |= {"Question": NEAREST_QUESTIONS}
+        lacks_answer = not (first or matching or asked)
         # A question that is only near must not take Enter away from a mistyped command.
         means_command = matching or all(text.kind == "Question" for text in texts)
         if means_command and not (first or is_question):
             first = last[:_FIRST_COMMANDS]
 
+    best = first or texts[:1] or last[:1]
     has_early_commands = any(article.kind == "Command" for article in first)
     groups: dict[str, list[Article]] = {}
-    for article in dict.fromkeys((*first, *texts, *last)):
+    for article in dict.fromkeys((*best, *asked, *texts, *last)):
         is_further = (
             has_early_commands and texts and article.kind == "Command" and article not in first
         )

@@ -1,5 +1,6 @@
 """The commands that save or copy a page, a picture or an animation."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
@@ -46,7 +47,11 @@ def _export_diagram(*, saves: bool) -> Run:
         if view is None or (sheet := view.sheet) is None:
             _export("diagram")(context)
             return
-        painter = PicturePainter(saving.chosen_theme(context), present=view.present)
+        why = context.panels[PanelId.WHY].view
+        heading = why.words if why is not None and view is why.diagram else ("", "")
+        painter = PicturePainter(
+            saving.chosen_theme(context), present=view.present, heading=heading
+        )
         if saves:
             saving.ask_to_save_picture(context, sheet, context.controller.session.title, painter)
         else:

@@ -1,6 +1,6 @@
 """Paints the stage or a message diagram, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from functools import partial
 from math import ceil
 from pathlib import Path
@@ -50,11 +50,14 @@ class PicturePainter:
     size: tuple[int, int] = PICTURE_SIZE
     present: Moment | None = None
     """The moment up to which a growing diagram is drawn. Its secrecy applies."""
+    heading: tuple[str, str] = ("", "")
+    """A question and its answer, which stand above a diagram."""
 
     def whole(self, page: PictureContents) -> QRect:
         """Return the area of a page before it is cropped."""
         if isinstance(page, DiagramSheet):
-            return QRect(0, 0, ceil(page.width), ceil(page.height))
+            above = sum(high for _, _, high in self._wrapped(self.heading, page.width))
+            return QRect(0, 0, ceil(page.width), ceil(page.height) + above)
         return QRect(0, 0, self.size[0] * len(page), self.size[1])
 
     def content(self, page: PictureContents) -> QRect:
@@ -91,6 +94,11 @@ class PicturePainter:
         painter.translate(-area.topLeft())
         painter.fillRect(area, QColor(self.theme.surface))
         if isinstance(page, DiagramSheet):
+            painter.setPen(QColor(self.theme.text))
+            for text, font, high in self._wrapped(self.heading, page.width):
+                painter.setFont(font)
+                painter.drawText(QRectF(_SIDE, 0, page.width - 2 * _SIDE, high), _CENTERED, text)
+                painter.translate(0, high)
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             drawing = sheet_drawing(page, self.theme, self.present, names_rules=True)
             paint_primitives(painter, drawing)
@@ -119,8 +127,11 @@ class PicturePainter:
 
     def caption(self, phrase: Text) -> list[tuple[str, QFont, int]]:
         """Return the headline and the quiet line, each with its font and its height."""
-        lines, box = [], QRectF(0, 0, self.size[0] - 2 * _SIDE, 0)
-        for line, pixels in zip(Headline(phrase, "").lines, (_HEADLINE_PX, _QUIET_PX), strict=True):
+        return self._wrapped(Headline(phrase, "").lines, self.size[0])
+
+    def _wrapped(self, texts: Iterable[Text], width: float) -> list[tuple[str, QFont, int]]:
+        lines, box = [], QRectF(0, 0, width - 2 * _SIDE, 0)
+        for line, pixels in zip(texts, (_HEADLINE_PX, _QUIET_PX), strict=True):
             if text := str(line):
                 font = QFont()
                 font.setBold(pixels == _HEADLINE_PX)
@@ -161,7 +172,8 @@ class PictureExport:
 
     def _svg(self, page: PictureContents, area: QRect) -> bytes:
         if isinstance(page, DiagramSheet):
-            description = sheet_description(page, self.painter.present)
+            texts = *self.painter.heading, sheet_description(page, self.painter.present)
+            description = " ".join(filter(None, texts))
         else:
             description = " ".join(side.sentence for side in page)
         paint = partial(self.painter.paint, page=page, area=area)

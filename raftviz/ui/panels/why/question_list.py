@@ -1,0 +1,61 @@
+"""The questions of a moment, as a column of links."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QEvent, Qt, Signal
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.explain.pages.answer import WhyQuestion
+from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.layouts import column_layout
+
+_ROWS = 6
+
+
+class _QuestionLink(WrappingButton):
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Let Up and Down move the focus through the list."""
+        return keep_keys(event, (Qt.Key.Key_Up, Qt.Key.Key_Down)) or super().event(event)
+
+    def nextCheckState(self) -> None:
+        """Leave the mark to the list, which knows the question that is answered."""
+
+
+class QuestionList(QWidget):
+    """Shows a link for each question. Without questions, it is empty."""
+
+    asked = Signal(object)
+    """Emitted with the subject of the question that the user has chosen."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAccessibleName("Questions about this moment")
+        self.questions: Sequence[WhyQuestion] = ()
+        self.links = [_QuestionLink("") for _ in range(_ROWS)]
+        column_layout(self, *self.links, margins=0, spacing=1)
+        for row, link in enumerate(self.links):
+            link.setProperty("question", "true")
+            link.clicked.connect(lambda _=False, row=row: self._ask(row))
+            link.hide()
+
+    def _ask(self, row: int) -> None:
+        self.asked.emit(self.questions[row].subject)
+
+    def show_questions(
+        self, questions: Sequence[WhyQuestion], current: WhyQuestion | None = None
+    ) -> None:
+        """Show these questions, and mark the ``current`` one."""
+        if not (questions or self.questions):
+            return
+        self.questions = questions
+        for link, question in zip(self.links, questions, strict=False):
+            if (title := str(question.title)) != link.text():
+                link.setText(title)
+                link.setAccessibleName(title)
+            link.setCheckable(question is current)
+            link.setChecked(question is current)
+        for row, link in enumerate(self.links):
+            link.setVisible(row < len(questions))

@@ -1,0 +1,81 @@
+"""Finds the questions of the displayed time for *Selection*, the search and the page *Why?*.
+
+All three share one index, so the events of a run are read only once.
+"""
+
+from contextlib import suppress
+
+from PySide6.QtCore import QObject, QTimer, Signal
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
+from raftviz.core.explain.pages.answer import WhyQuestion
+from raftviz.core.session.branch_index import Indexes
+from raftviz.core.session.selection import Picked
+from raftviz.core.sim.history import History
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.controller import SessionController
+
+# The modules of the answers load slowly, and the window must open without them.
+# ruff: noqa: PLC0415
+
+
+class QuestionSource(QObject):
+    """Reads a long history in slices. Until it has read all events, it has no questions."""
+
+    SLICE = 1_000
+
+    slice_due = Signal()
+    """Emitted while events are unread. The reading continues only if a receiver asks again."""
+
+    def __init__(self, controller: SessionController) -> None:
+        super().__init__(controller)
+        self._controller = controller
+        self._indexed: tuple[History, Indexes[CausalityIndex]] | None = None
+        self._listed_for: object = None
+        self._listed: list[WhyQuestion] = []
+        self._next_slice = QTimer(self, singleShot=True)
+        self._next_slice.timeout.connect(self.slice_due)
+
+    def indexes(self, history: History) -> Indexes[CausalityIndex]:
+        """Return the indexes of a history. Only those of the last history are kept."""
+        if self._indexed is None or self._indexed[0] is not history:
+            self._indexed = history, causality_indexes(history)
+        return self._indexed[1]
+
+    def read_on(self) -> CausalityIndex | None:
+        """Read at most one slice in each turn of the event loop. Return the index if it is complete."""
+        moment = self._controller.session.moment
+        most = 0 if self._next_slice.isActive() else self.SLICE
+        index = self.indexes(moment.history).read_on(moment.branch, most)
+        if index is None and most:
+            self._next_slice.start(0)
+        return index
+
+    def listed(self, picked: Picked | None) -> list[WhyQuestion]:
+        """Return the few questions about a thing, or for None about the cluster."""
+        session = self._controller.session
+        moment = session.moment
+        if (moment, picked) != self._listed_for:
+            if not moment.count or (index := self.read_on()) is None:
+                return []
+            from raftviz.core.explain.pages.questions import questions_at
+
+            self._listed = questions_at(index, moment, picked, session.checker)
+            self._listed_for = moment, picked
+        return self._listed
+
+    def searchable(self) -> list[WhyQuestion]:
+        """Return all questions of the displayed time."""
+        from raftviz.core.explain.pages.questions import all_questions
+
+        session, index = self._controller.session, self.read_on()
+        if index is None or not session.count:
+            return []
+        return all_questions(index, session.moment, session.checker)
+
+
+def question_source(context: AppContext) -> QuestionSource:
+    """Return the source of a window."""
+    with suppress(KeyError):
+        return context.get(QuestionSource)
+    return context.register(QuestionSource(context.controller))
