@@ -26,6 +26,7 @@ def after(*rounds, each_ms=600):
     ("rounds", "reason"),
     [
         ([f"partition S1 S2; {BOOK}"], waiting.CUT_OFF),
+        ([f"cut S2 -> S1; cut S3 -> S1; cut S4 -> S1; {BOOK}"], waiting.UNHEARD),
         ([f"partition S1 S2; {BOOK}", "heal"], waiting.DELETED),
         ([f"partition S1 S2; {BOOK}", "heal", "timeout S1"], waiting.DELETED),
         ([f"partition S1 S2; {BOOK}", "heal", "whiteboard on", "whiteboard off"], waiting.DELETED),

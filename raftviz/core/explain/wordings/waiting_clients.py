@@ -19,6 +19,7 @@ HAS_CRASHED = "{clients} {wait} at {server}, which has crashed."
 IS_PAUSED = "{clients} {wait} at {server}, which is paused."
 DISK_FULL = "{clients} {wait} at {server}, whose disk is full."
 CUT_OFF = "{clients} {wait} at {server}, which reaches too few servers."
+UNHEARD = "{clients} {wait} at {server}, which hears from too few servers."
 DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
 DELETED = "{clients} {wait} at {server}, whose log no longer contains the {request}."
 HELD = "{clients} {wait} at {server}, because a message is held."
@@ -123,7 +124,7 @@ def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
     if not leads and isinstance(before.role, Leader):
         return DEPOSED
     if leads and not _reaches_quorum(moment, server, Counted.COPIES):
-        return CUT_OFF
+        return UNHEARD if _requests_reach_quorum(moment, server) else CUT_OFF
     unapplied = server.log.slice(server.last_applied + 1, server.log.last_index)
     has_entry = any(entry.command and entry.command.client == command.client for entry in unapplied)
     # A read can wait outside the log, and a response can wait for the disk.
@@ -199,3 +200,10 @@ def _reached(moment: Moment, server: Server) -> list[Server]:
 def _reaches_quorum(moment: Moment, server: Server, what: Counted) -> bool:
     reached = [other.id for other in _reached(moment, server)]
     return would_suffice(known_cluster(moment, server.id), server, what, reached)
+
+
+def _requests_reach_quorum(moment: Moment, leader: Server) -> bool:
+    """Return whether enough working servers get the entries of a leader, even if their responses are lost."""
+    hosts, is_cut = moment.state.hosts.values(), moment.network.is_cut
+    reached = [host.id for host in hosts if host.can_write and not is_cut(leader.id, host.id)]
+    return would_suffice(known_cluster(moment, leader.id), leader, Counted.COPIES, reached)
