@@ -167,12 +167,17 @@ def _is_settled(moment: Moment, host: Host) -> bool:
     if not host.can_write:
         return True
     server = host.server
-    reached = _reached(moment, server)
     if not isinstance(server.role, Leader):
-        has_leader = any(isinstance(other.role, Leader) for other in reached)
+        # A server that only receives heartbeats starts no election either.
+        has_leader = any(
+            other.can_write
+            and isinstance(other.server.role, Leader)
+            and not moment.network.is_cut(other.id, server.id)
+            for other in moment.state.hosts.values()
+        )
         return has_leader or not _reaches_quorum(moment, server, Counted.VOTES)
     members = known_cluster(moment, server.id).configuration_of(server).members
-    followers = [other for other in reached if other.id in members]
+    followers = [other for other in _reached(moment, server) if other.id in members]
     if any(_progress(other) != _progress(server) for other in followers):
         return False
     has_heartbeats = not moment.network.is_whiteboard
