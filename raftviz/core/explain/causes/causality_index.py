@@ -14,11 +14,12 @@ from typing import Self
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Lost
-from raftviz.core.sim.history import NETWORK, Branch, History, Record
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, NETWORK, Branch, History, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.extensions.leader_tasks import NO_TASKS
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.log import Entry, Log
+from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate, Server
 
 Key = Hashable
@@ -61,6 +62,14 @@ class FactIndex:
                     yield events[at], values[at]
             before = min(before, facts._fork)
             facts = facts._parent
+
+    def forwards(self, key: Key, since: int, before: int) -> Iterator[tuple[int, int]]:
+        """Yield the events from ``since`` until ``before`` that set a key, each with its value."""
+        if self._parent is not None and since < self._fork:
+            yield from self._parent.forwards(key, since, min(before, self._fork))
+        events, values = self._own.get(key, ((), ()))
+        for at in range(bisect_left(events, since), bisect_left(events, before)):
+            yield events[at], values[at]
 
     def last(self, key: Key, before: int) -> tuple[int, int] | None:
         """Return the last value of a key before event number ``before``, or None if there is no value.
@@ -157,7 +166,7 @@ def causality_indexes(history: History) -> Indexes[CausalityIndex]:
 _ROLES = (Follower, Candidate, Leader, PreCandidate)
 """The possible roles. A fact about the role of a server stores a position in this tuple."""
 
-LEADER = _ROLES.index(Leader)
+CANDIDATE, LEADER = _ROLES.index(Candidate), _ROLES.index(Leader)
 
 STATUSES = tuple(Status)
 """The possible statuses of a server. A fact about the status stores a position in this tuple."""
@@ -176,7 +185,14 @@ def _note_record(facts: FactIndex, number: int, record: Record) -> None:
     if isinstance(record.event, Lost):
         flight = record.event.flight
         facts.note(("lost", flight.source, flight.target), number, number)
+        crashed = flight.target if record.event.why == "crashed" else 0
+        facts.note(("lost by", record.event.why, crashed), number, number)
     for flight in record.flights:
+        is_new, kind = flight.id // FLIGHTS_PER_EVENT == number, type(flight.message)
+        if is_new and kind is not AppendEntriesResponse:  # Its request leads to such a response.
+            facts.note((kind, flight.source, flight.target), number, flight.id)
+        if is_new and flight.cause != number:
+            facts.note(("duplicated", flight.cause), number, flight.id)
         if flight.cause != number:  # this event changed a message that was sent earlier
             facts.note(("changed in flight", flight.id), number, flight.id)
 
@@ -189,6 +205,8 @@ def _note_host(facts: FactIndex, number: int, record: Record, before: Host, afte
         facts.note(("pre_asked", after.id), number, after.server.current_term + 1)
     if after.status is not before.status:
         facts.note(("status", record.part), number, STATUSES.index(after.status))
+    if before.disk.writes and after.disk.writes is not before.disk.writes:
+        facts.note(("writes", record.part), number, len(after.disk.writes))
     if after.disk.durable.log is not before.disk.durable.log:
         old, new = before.disk.durable.log, after.disk.durable.log
         _note_log(facts, number, record.part, old, new, "durable")
@@ -265,6 +283,8 @@ def _note_progress(facts: FactIndex, number: int, old: Server, me: int, role: Le
         tasks.transfer is None or tasks.transfer.target != transfer.target
     ):
         facts.note(("transfer", me), number, transfer.target)
+    if tasks.heard and not role.tasks.heard:
+        facts.note(("checked quorum", me), number, role.tasks.beats)
     known = old.role.match_index if isinstance(old.role, Leader) else {}
     if role.match_index is known:
         return

@@ -1,0 +1,226 @@
+"""Find the actions that stopped a message, and the messages that an action stopped.
+
+An action is given by the number of its event. It is blamed only for a message that it stopped, or kept from
+being sent. Random loss blames no action.
+"""
+
+from collections.abc import Iterable, Iterator
+from itertools import islice
+
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.links.network import Flight, HeldFlight, Link, Network
+from raftviz.core.sim.whiteboard import has_held_write
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, enumerated, say
+
+Blame = tuple[int, ...]
+"""The actions that stopped a message, the oldest first."""
+
+_MOST_READ = 500
+"""The number of actions or losses after which a search gives up."""
+
+
+def action_of(record: Record) -> acts.Action | None:
+    """Return the action of an event, if it had an effect."""
+    event = record.event
+    return event.act if isinstance(event, Acted) and not event.note else None
+
+
+def blame_for(past: RunPast, loss: int) -> Blame:
+    """Return the actions that stopped the message which was lost in the event ``loss``.
+
+    These are a drop, a move on the whiteboard, the receiver's crash, or the faults that blocked the link. If
+    these faults have replaced an earlier one, the first that blocked the link without a break is named, too.
+    """
+    event, then = past.record(loss).event, past.before(loss)
+    if not isinstance(event, Lost):
+        return ()
+    flight = event.flight
+    if event.why == "crashed":
+        return blame_for_stop(then, flight.target)
+    if event.why == "cut":
+        return blame_for_link(then, (flight.source, flight.target))
+    if event.why == "dropped":
+        return _last_change(then, flight, acts.Drop) or _move_before(past, flight.cause)
+    return ()
+
+
+def blame_for_stop(past: RunPast, server: int) -> Blame:
+    """Return the action because of which a server is not running. A server that stopped with an error has none."""
+    stop = past.stopped_at(server)
+    return (stop,) if stop >= 0 and action_of(past.record(stop)) else ()
+
+
+def blame_for_link(past: RunPast, link: Link) -> Blame:
+    """Return the cut and the partition that block a link at the moment, and the first fault without a break."""
+    found, network = set[int](), past.moment.network
+    seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
+    changes = past.index.facts.backwards("network", past.moment.count)
+    for number, _ in islice(changes, _MOST_READ if network.is_cut(*link) else 0):
+        old, new = _networks(past.record(number))
+        if seeks_cut and link not in old.cuts:
+            found.add(number)
+            seeks_cut = False
+        if seeks_partition and old.groups != new.groups:
+            found.add(number)
+            seeks_partition = False
+        if not old.is_cut(*link):
+            found.add(number)
+            break
+    return tuple(sorted(number for number in found if action_of(past.record(number))))
+
+
+def blame_for_wait(past: RunPast, flight: Flight, due_us: int) -> Blame:
+    """Return the action that holds a message in flight, or has delayed it beyond its first arrival time."""
+    if isinstance(flight, HeldFlight):
+        return _last_change(past, flight, acts.Hold) or _move_before(past, flight.cause)
+    is_late = due_us < past.moment.time_us
+    return _last_change(past, flight, acts.Delay, acts.Hold) if is_late else ()
+
+
+def blame_for_disk(past: RunPast, server: int) -> Blame:
+    """Return the action that keeps a server's disk write from finishing."""
+    host = past.host(server)
+    if not host.is_up:
+        return blame_for_stop(past, server)
+    if host.disk.full:
+        fills = (n for n, act in _actions(past, past.moment.count) if type(act) is acts.FillDisk)
+        return tuple(islice((fill for fill in fills if past.record(fill).part == server), 1))
+    return _move_before(past, host.disk.writes[-1].cause) if has_held_write(host) else ()
+
+
+def losses_by(past: RunPast, action: int, most: int = 50) -> list[int]:
+    """Return the first events, at ``most`` this number, in which a message was lost while an action stopped it."""
+    record, end = past.record(action), end_of(past, action)
+    act = action_of(record)
+    if act is None:
+        return []
+    if isinstance(act, acts.Drop) or act.reach:
+        key = "lost by", "dropped", 0
+    else:
+        key = "lost by", "crashed" if record.part else "cut", record.part
+    losses = past.index.facts.forwards(key, action, past.moment.count if end < 0 else end)
+    blamed = (loss for loss, _ in islice(losses, _MOST_READ) if action in blame_for(past, loss))
+    return list(islice(blamed, 1 if isinstance(act, acts.Drop) else most))
+
+
+def end_of(past: RunPast, action: int) -> int:
+    """Return the event that ended a crash, a pause, a cut or a partition, or -1."""
+    record = past.record(action)
+    if isinstance(record.after, Host):
+        return -1 if record.after.is_up else past.first_after(("status", record.part), action)
+    if not isinstance(action_of(record), acts.Cut | acts.Partition):
+        return -1
+    old, new = _networks(record)
+    changes = past.index.facts.forwards("network", action + 1, past.moment.count)
+    for number, _ in islice(changes, _MOST_READ):
+        _, later = _networks(past.record(number))
+        if new.cuts == old.cuts:
+            if later.groups != new.groups:
+                return number
+        elif later.cuts.isdisjoint(new.cuts - old.cuts):
+            return number
+    return -1
+
+
+def _networks(record: Record) -> tuple[Network, Network]:
+    assert isinstance(record.before, Network)
+    assert isinstance(record.after, Network)
+    return record.before, record.after
+
+
+def _is_parted(network: Network, link: Link) -> bool:
+    return bool(network.groups) and network.is_parted(*link)
+
+
+def _last_change(past: RunPast, flight: Flight, *kinds: type) -> Blame:
+    changes = past.index.facts.backwards(("changed in flight", flight.id), past.moment.count)
+    found = (number for number, _ in changes if type(action_of(past.record(number))) in kinds)
+    return tuple(islice(found, 1))
+
+
+def _actions(past: RunPast, count: int) -> Iterator[tuple[int, acts.Action]]:
+    for number in islice(past.moment.branch.act_numbers(0, count), _MOST_READ):
+        if act := action_of(past.record(number)):
+            yield number, act
+
+
+def _move_before(past: RunPast, event: int) -> Blame:
+    """Return the move on the whiteboard to which an event belongs, if it loses or holds anything."""
+    for number, act in _actions(past, event + 1):
+        if reach := act.reach:
+            return (number,) if reach.mishap or reach.holds_all else ()
+    return ()
+
+
+# Words
+
+
+_NOUNS: dict[type, str] = {
+    acts.Partition: "partition",
+    acts.Cut: "cut",
+    acts.Drop: "drop",
+    acts.Hold: "hold",
+    acts.Delay: "delay",
+    acts.Heal: "heal",
+    acts.Restore: "restored link",
+    acts.Restart: "restart",
+    acts.FillDisk: "full disk",
+}
+
+
+def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase:
+    """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”, with the end of a fault that is over.
+
+    Actions of one kind share their noun: “your crashes of S1 at 225 ms and of S2 at 263 ms”. Outside free play,
+    the phrase begins with “the”.
+    """
+    past, details = past.present, dict[str, list[Text]]()
+    for action in sorted(set(actions)):
+        noun, detail = _noun(past, action)
+        span = _span(past, action, noun) if has_times else ""
+        details.setdefault(noun, []).append(Phrase((detail, span)))
+    owner = "your" if past.moment.is_free_play else "the"
+    phrases = []
+    for noun, items in details.items():
+        plural = "" if len(items) == 1 else "es" if noun == "crash" else "s"
+        first, *others = [*{str(item): item for item in items if str(item)}.values()] or [""]
+        rest = (Phrase((" and", item)) for item in others)
+        phrases.append(Phrase((f"{owner} {noun}{plural}", first, *rest)))
+    return enumerated(phrases) if phrases else NOTHING_SAID
+
+
+def blamed_by(blames: Iterable[Blame]) -> Blame:
+    """Return all actions of several blames, each once."""
+    return tuple(sorted({action for blame in blames for action in blame}))
+
+
+def _noun(past: RunPast, action: int) -> tuple[str, Text]:
+    """Return what an action is called, and the words after this noun."""
+    record, mention = past.record(action), past.moment.naming.mention
+    act, after = action_of(record), record.after
+    noun = _NOUNS.get(type(act), "move" if act and act.reach else "action")
+    if isinstance(act, acts.Cut | acts.Restore):
+        old, new = _networks(record)
+        if links := sorted(old.cuts ^ new.cuts):
+            source, target = map(mention, links[0])
+            arrow = "↔" if links[1:] else "→"
+            return noun, say(" {a} {arrow} {b}", a=source, arrow=arrow, b=target)
+    if isinstance(after, Host) and noun != "move":
+        if isinstance(record.before, Host) and record.before.status is not after.status:
+            noun = {Status.CRASHED: "crash", Status.PAUSED: "pause"}.get(after.status, noun)
+        word = "on" if noun == "action" else "of"
+        return noun, say(" {word} {server}", word=word, server=mention(after.id))
+    return noun, ""
+
+
+def _span(past: RunPast, action: int, noun: str) -> str:
+    end = end_of(past, action)
+    if not (past.when(action) and past.when(end)):
+        return past.when(action)
+    if noun == "crash":
+        return f"{past.when(action)} ({past.when(end, 'until').strip()})"
+    return past.when(action, "from").removesuffix(" ms") + past.when(end, "to")

@@ -1,0 +1,377 @@
+"""Call the roll of the servers: what has become of each one's vote, copy, confirmation or heartbeat.
+
+Each function describes the moment of its ``past``. For an earlier one, pass ``past.as_of(event)``, or
+``past.before(timeout)``. ``sum_up`` turns a roll call into a clause for the sentences of an answer.
+"""
+
+from collections.abc import Callable, Collection, Iterable
+from itertools import takewhile
+
+import attrs
+
+from raftviz.core.explain.causes.causality_index import CANDIDATE, LEADER
+from raftviz.core.explain.causes.fates import (
+    FROM_LEADER,
+    Exchange,
+    exchange_at,
+    exchanges_between,
+    unsent_exchange,
+)
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages import roll_words as words
+from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, RollTopic, sum_up
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import (
+    counts_at,
+    event_counts,
+    has_own_rule,
+    hides_rules,
+    known_cluster,
+    waiting_leader,
+)
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
+from raftviz.raft import messages as raft
+from raftviz.raft.extensions.reasons import LOSE_QUORUM
+from raftviz.raft.reasons import WIN_ELECTION
+from raftviz.raft.sentences import Phrase, say
+from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+
+__all__ = [
+    "ExchangeLine", "RollSummary", "contacts_roll_call", "copies_roll_call", "election_roll_call",
+    "heartbeat_roll_call", "missing_copy_roll_call", "read_roll_call", "sum_up",
+]  # fmt: skip
+
+_MOST_MISSED = 4
+"""The number of missed heartbeats that a line cites, unless earlier ones have another cause."""
+
+
+def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall | None:
+    """Return the votes or pre-votes of a server's last attempt, or its votes in a ``term``. None if it has not run.
+
+    An attempt that is over is shown as it ended: with the win, the next timeout, a crash or a higher term.
+    ``count.what`` says whether these are votes or pre-votes. A recording without votes has no ``count``.
+    """
+    began = _attempt_began(past, candidate, term)
+    if began < 0:
+        return None
+    first = past.as_of(began).host(candidate).server
+    ends = (past.first_after((fact, candidate), began) for fact in ("role", "pre_asked"))
+    end = began if type(first.role) is Leader else min((at for at in ends if at >= 0), default=-1)
+    is_pre_vote = isinstance(first.role, PreCandidate)
+    what = Counted.PRE_VOTES if is_pre_vote else Counted.VOTES
+    term = first.current_term + is_pre_vote
+    then = past if end < 0 else past.as_of(end)
+    host = (past if end < 0 else past.before(end)).host(candidate)
+    count = _votes(then, host.server, what, end)
+    kind = raft.PreVoteRequest if is_pre_vote else raft.RequestVoteRequest
+    topic = words.PRE_VOTES if is_pre_vote else words.VOTES
+
+    def exchanges(voter: int) -> list[Exchange]:
+        found = exchanges_between(then, candidate, voter, began, (kind,))
+        own = [exchange for exchange in found if _is_of_term(exchange, term)]
+        # A refusal decides, whatever becomes of its response.
+        if not any(exchange.agrees for exchange in own):
+            refusals = [exchange for exchange in own if exchange.agrees is False]
+            own = [_as_request(refusal) for refusal in refusals[:1]] or own
+        asked = past if end < 0 else past.before(end)
+        return own or [unsent_exchange(asked, candidate, voter, (kind,), began)]
+
+    label = say("{noun}[ in <term> {term}]", noun=say(topic.label), term=term)
+    roll_call = _counted(then, topic, candidate, count, label, exchanges)
+    return attrs.evolve(roll_call, count=None) if "votes" in host.unknown else roll_call
+
+
+def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
+    """Return the copies of an entry that a leader has counted in its last leadership, or None if that is unknown.
+
+    If it has committed the entry, the roll call is as of this commit. If that entry is of an earlier term,
+    ``count.number`` is the leader's own entry that committed it.
+    """
+    commit, count = past.committed_at(leader, index), None
+    until = past.leader_until(leader)
+    if 0 <= past.leader_since(leader) <= commit and (until < 0 or commit <= until):
+        past = past.as_of(commit)
+        count = event_counts(past.moment, past.record(commit)).get(Counted.COPIES)
+    elif until >= 0:
+        past = past.before(until)
+    host = past.host(leader)
+    server = host.server
+    is_leading = isinstance(server.role, Leader) and index <= server.log.last_index
+    is_known = is_leading and host.unknown.isdisjoint(("log", "match_index"))
+    if is_known and (count is None or server.log.term_at(index) == server.current_term):
+        if count is None or not count.is_changed:
+            count = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
+    if count is None:
+        return None
+    index = count.number
+
+    def exchanges(follower: int) -> list[Exchange]:
+        confirmed = exchange_at(past, past.acknowledged_at(leader, follower, index))
+        if confirmed and follower in count.agreed:
+            return [confirmed]
+        return _copies(past, leader, follower, index)
+
+    label = say("copies of {index:entry}", index=index)
+    return _counted(past, words.copies(index), leader, count, label, exchanges)
+
+
+def missing_copy_roll_call(past: RunPast, leader: int, index: int, *servers: int) -> RollCall:
+    """Return what has become of the requests with which a leader copies an entry to servers that lack it."""
+    topic = words.copies(index)
+    found = (_deciding(past, _copies(past, leader, server, index)) for server in servers)
+    return RollCall(tuple(words.line_of(past, topic, each, decides=True) for each in found))
+
+
+def read_roll_call(past: RunPast, leader: int) -> RollCall | None:
+    """Return the confirmations for the read that a leader answered in the last event, or else for its oldest read."""
+    last = past.moment.last
+    counts = event_counts(past.moment, last) if last and last.part == leader else {}
+    count = counts.get(Counted.READ) or counts_at(past.moment, past.host(leader)).get(Counted.READ)
+    if count is None:
+        return None
+
+    def is_for_read(exchange: Exchange) -> bool:
+        return bool(exchange.request and raft.round_of(exchange.request.message) >= count.number)
+
+    def exchanges(follower: int) -> list[Exchange]:
+        types, since = (raft.AppendEntriesRequest,), past.leader_since(leader)
+        found = takewhile(is_for_read, exchanges_between(past, leader, follower, since, types))
+        return [*found] or [unsent_exchange(past, leader, follower, types, since)]
+
+    return _counted(past, words.READ, leader, count, say(words.READ.label), exchanges)
+
+
+def contacts_roll_call(past: RunPast, leader: int) -> RollCall | None:
+    """Return the servers that have responded to a leader with CheckQuorum since its last check.
+
+    If CheckQuorum has ended its last leadership, the roll call is as of that step down.
+    """
+    until = past.leader_until(leader)
+    if until >= 0 and not past.record(until).has(LOSE_QUORUM):
+        return None
+    past = past.before(until) if until >= 0 else past
+    server = past.host(leader).server
+    if not isinstance(server.role, Leader):
+        return None
+    count = _count(past, server, Counted.CONTACTS, agreed=server.role.tasks.heard | {leader})
+    began = past.leader_since(leader)
+    checked = max(began, past.last_change("checked quorum", leader))
+
+    def exchanges(follower: int) -> list[Exchange]:
+        if follower in count.agreed:
+            found = exchanges_between(past, leader, follower, began, FROM_LEADER)
+            heard = (each for each in found if each.fate in (Fate.COUNTED, Fate.REFUSED))
+            return [next(heard, Exchange(leader, follower, Fate.COUNTED))]
+        missed = [*exchanges_between(past, leader, follower, checked, FROM_LEADER)]
+        return missed or [unsent_exchange(past, leader, follower, FROM_LEADER, checked)]
+
+    roll_call = _counted(past, words.CONTACTS, leader, count, say(words.CONTACTS.label), exchanges)
+    return None if past.moment.history.is_recording else roll_call
+
+
+def heartbeat_roll_call(
+    past: RunPast, leader: int, *followers: int, with_responses: bool = False
+) -> RollCall:
+    """Return what has become of a leader's heartbeats to these followers, or to all members, since one got through.
+
+    A heartbeat that got through has the fate ``ARRIVED``, or ``COUNTED`` if the roll call is ``with_responses``.
+    The leader's crash or pause is blamed only if a heartbeat was due that the link would have carried. The lines of
+    missed or rejected heartbeats decide. If there are none, all lines decide.
+    """
+    members = known_cluster(past.moment, leader).configuration_of(past.host(leader).server).members
+    found = [
+        _heartbeats(past, leader, follower, with_responses=with_responses)
+        for follower in followers or sorted(members)
+        if follower != leader
+    ]
+    is_missed = [main.fate not in (Fate.ARRIVED, Fate.COUNTED) for main, *_ in found]
+    lines = (
+        words.line_of(past, words.HEARTBEATS, exchanges, decides=missed or not any(is_missed))
+        for exchanges, missed in zip(found, is_missed, strict=True)
+    )
+    return RollCall(tuple(lines))
+
+
+# Count
+
+
+def _count(
+    past: RunPast,
+    server: Server,
+    what: Counted,
+    number: int = 0,
+    agreed: Collection[int] | None = None,
+) -> QuorumCount:
+    moment = past.moment
+    count = count_quorum(known_cluster(moment, server.id), server, what, number, agreed=agreed)
+    is_secret = hides_rules(moment) or has_own_rule(moment, what)
+    return attrs.evolve(count, is_plain=False) if is_secret else count
+
+
+def _attempt_began(past: RunPast, server: int, term: int) -> int:
+    """Return the event in which a server last asked for votes or pre-votes. Alone, it wins in the same event."""
+    facts, count = past.index.facts, past.moment.count
+    if term:
+        for role in (Candidate, Leader):
+            for event, who in facts.backwards((role.__name__, term), count):
+                if who == server and (role is Candidate or past.record(event).has(WIN_ELECTION)):
+                    return event
+        return -1
+    asked = past.last_change("pre_asked", server)
+    for event, code in facts.backwards(("role", server), count):
+        if event < asked:
+            break
+        if code in (CANDIDATE, LEADER):
+            return _attempt_began(past, server, past.as_of(event).host(server).server.current_term)
+    return asked
+
+
+def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCount:
+    """Count the votes of a candidate, with the vote that has ended its attempt in the event ``end``."""
+    if end < 0:
+        return _count(past, server, what)
+    record = past.record(end)
+    if what is Counted.VOTES and record.has(WIN_ELECTION):
+        return event_counts(past.moment, record)[what]
+    granted = set(server.role.granted if isinstance(server.role, Candidate | PreCandidate) else ())
+    if isinstance(record.event, Delivered) and what is Counted.PRE_VOTES:
+        response = record.event.flight
+        if isinstance(response.message, raft.PreVoteResponse) and response.message.vote_granted:
+            granted.add(response.source)
+    return _count(past, server, what, agreed=granted)
+
+
+def _counted(
+    past: RunPast,
+    topic: RollTopic,
+    asker: int,
+    count: QuorumCount,
+    label: Phrase,
+    exchanges: Callable[[int], list[Exchange]],
+) -> RollCall:
+    """Return a line for each voter. ``exchanges`` returns those with a voter, the latest first."""
+    lines: list[RollLine] = []
+    for voter in count.voters:
+        is_counted = voter in count.agreed
+        is_missed = any(voter in group.voters and group.missing != 0 for group in count.groups)
+        decides = is_counted if count.is_reached else is_missed and not is_counted
+        if voter == asker:
+            lines.append(words.own_line(past, topic, asker, is_counted=is_counted, count=count))
+            continue
+        found = exchanges(voter)
+        if is_counted:
+            answered = [each for each in found if each.fate in (Fate.COUNTED, Fate.REFUSED)]
+            first = answered[-1] if answered else Exchange(asker, voter, Fate.COUNTED)
+            found = [attrs.evolve(first, fate=Fate.COUNTED)]
+        else:
+            main, *others = _deciding(past, found)
+            is_in_vain = main.fate is Fate.COUNTED
+            found = [attrs.evolve(main, fate=Fate.ARRIVED) if is_in_vain else main, *others]
+        lines.append(words.line_of(past, topic, found, decides=decides))
+    return RollCall(tuple(lines), count, label)
+
+
+# Choose the exchanges that a line tells
+
+
+def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[Exchange]:
+    """Return the latest exchange that tells something, and the earlier ones that other actions stopped.
+
+    At ``most`` this number of further stopped exchanges remain, although they have no other cause.
+    """
+    main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
+    chosen, blamed = [main], {*main.blamed}
+    for exchange in exchanges[exchanges.index(main) + 1 :]:
+        is_repeated = main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)
+        if is_repeated and exchange.is_stopped:
+            if len(chosen) < most or not blamed.issuperset(exchange.blamed):
+                chosen.append(exchange)
+                blamed.update(exchange.blamed)
+    return chosen
+
+
+def _is_futile(past: RunPast, exchange: Exchange) -> bool:
+    """Return whether a pending exchange has a fault ahead of it. Then an earlier exchange tells more."""
+    if exchange.fate not in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) or exchange.blamed:
+        return False
+    network, link = past.moment.network, (exchange.sender, exchange.receiver)
+    is_blocked = network.loses_all(*link) or network.loses_all(*link[::-1])
+    return is_blocked or not past.host(exchange.receiver).is_up
+
+
+def _is_of_term(exchange: Exchange, term: int) -> bool:
+    request = exchange.request
+    return request is None or "term" in request.unknown or raft.term_of(request.message) == term
+
+
+def _as_request(exchange: Exchange) -> Exchange:
+    """Return an exchange whose fate is that of its request, whatever has become of the response."""
+    if not exchange.concerns_response:
+        return exchange
+    fate = Fate.REFUSED if exchange.agrees is False else Fate.ARRIVED
+    if exchange.fate is Fate.REFUSED:
+        return exchange
+    return attrs.evolve(
+        exchange, fate=fate, response=None, concerns_response=False, ended=exchange.arrived,
+        waits=False, blamed=(),
+    )  # fmt: skip
+
+
+def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Exchange]:
+    """Return the requests with an entry. Without any, return those whose failure has kept it from being sent."""
+    since = max(past.leader_since(leader), past.appended_at(leader, index))
+    sent = [*exchanges_between(past, leader, follower, since, FROM_LEADER)]
+    if carrying := [exchange for exchange in sent if _carries(exchange, index)]:
+        return carrying
+    unsent = unsent_exchange(past, leader, follower, FROM_LEADER, since)
+    failed = [*takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, sent)]
+    has_failed = any(exchange.is_stopped or exchange.agrees is False for exchange in failed)
+    return failed if has_failed else [unsent]
+
+
+def _carries(exchange: Exchange, index: int) -> bool:
+    match exchange.request and exchange.request.message:
+        case raft.AppendEntriesRequest(entries=entries):
+            return bool(entries) and entries[0].index <= index <= entries[-1].index
+        case raft.InstallSnapshotRequest(last_included_index=last):
+            return index <= last
+    return False
+
+
+def _heartbeats(
+    past: RunPast, leader: int, follower: int, *, with_responses: bool
+) -> list[Exchange]:
+    """Return the deciding heartbeats to a follower, and then the last one that got through."""
+    since = past.leader_since(leader)
+    sent: Iterable[Exchange] = exchanges_between(past, leader, follower, since, FROM_LEADER)
+    missed, heard = list[Exchange](), list[Exchange]()
+    for exchange in sent if with_responses else map(_as_request, sent):
+        if not (exchange.is_stopped or exchange.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)):
+            heard.append(exchange)
+            break
+        missed.append(exchange)
+    unsent = unsent_exchange(past, leader, follower, FROM_LEADER, since)
+    if unsent.ended >= 0:
+        if _was_due(past, unsent):
+            missed.insert(0, unsent)
+        unsent = Exchange(leader, follower, Fate.NEVER_SENT)
+    if stopped := [exchange for exchange in missed if exchange.is_stopped]:
+        return _deciding(past, stopped, _MOST_MISSED) + heard
+    if heard and past.leader_until(leader) >= 0 and past.host(leader).is_up and not missed:
+        return [unsent, *heard]
+    return heard or missed[:1] or [unsent]
+
+
+def _was_due(past: RunPast, unsent: Exchange) -> bool:
+    """Return whether a leader that has stopped would have sent a heartbeat, on a link that works."""
+    host, moment = past.record(unsent.ended).before, past.moment
+    if not (isinstance(host, Host) and isinstance(host.server.role, Leader)):
+        return False
+    has_timer = not (moment.network.is_whiteboard or "timer_us" in host.unknown)
+    if has_timer and host.timer_us >= moment.time_us:
+        return False
+    return not moment.network.is_cut(unsent.sender, unsent.receiver) or not past.network_after(
+        unsent.ended
+    ).is_cut(unsent.sender, unsent.receiver)

@@ -1,0 +1,275 @@
+"""The words of a roll call: its lines, and the clause that sums them up."""
+
+from collections.abc import Sequence
+
+import attrs
+
+from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
+from raftviz.core.explain.causes.fates import Exchange
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
+from raftviz.core.reason_words.table import reason_title
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, joined, say, split_reason
+
+
+@attrs.frozen
+class RollTopic:
+    """The templates for what is counted, for a request, for what a server does if it agrees, and for the asker."""
+
+    label: str
+    request: str
+    agreed: str
+    own: str = "counts itself"
+    response: str = "response"
+    refused: str = "refused"
+    index: int = 0
+
+
+VOTES = RollTopic(
+    "<votes>", "<vote> request", "<voted> for {leader}", "<voted> for itself", "<vote>"
+)
+PRE_VOTES = RollTopic(
+    "pre-<votes>", "pre-<vote> request", "would <vote> for {leader}", "would <vote> for itself"
+)
+READ = RollTopic("confirmations", "<heartbeat>", "confirmed {leader} as the <leader>")
+CONTACTS = RollTopic("responses", "<heartbeat>", "responded")
+HEARTBEATS = RollTopic("", "<heartbeat>", "responded", refused="rejected the <heartbeat>")
+
+
+def copies(index: int) -> RollTopic:
+    """Return the topic of the copies of an entry."""
+    stored = "stored {index:entry}"
+    return RollTopic("", "request", stored, stored, refused="rejected the request", index=index)
+
+
+@attrs.frozen
+class ExchangeLine(RollLine):
+    """A line with the exchanges that it tells. The first has its fate, and the others are earlier ones."""
+
+    exchanges: tuple[Exchange, ...] = ()
+    topic: RollTopic = VOTES
+
+
+@attrs.frozen
+class RollSummary:
+    """A clause without a capital letter and a full stop, the events that it tells, and the actions that it names."""
+
+    text: Phrase = NOTHING_SAID
+    events: tuple[int, ...] = ()
+    blamed: Blame = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.text)
+
+
+_WORDS = {
+    "counted": ("{server} {agreed}", "{servers} {agreed}"),
+    "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
+    "arrived": ("{server} received the {request}{when}", "{servers} received the {request}{s}"),
+    "refused": ("{server} {refused}", "{servers}{each} {refused}{because}"),
+    "lost": ("{about} was lost", "the network lost the {messages}"),
+    "down": ("{server} was down", "{servers} {was} down"),
+    "sender down": ("{about} was lost", "{leader} was down"),
+    "unsent by crash": ("{about} was never sent", "a crash kept the {messages} from being sent"),
+    "stopped sender": ("{server}: {leader} sent no more {request}s", "{leader} had stopped"),
+    "on its way": ("{about} {be} on its way", "the {messages} {are} still on the way"),
+    "held": ("{about} {be} held up", "the {messages} {are} held up"),
+    "saving": ("{about} {be} waiting for the disk", "the {messages} {are} waiting for a disk"),
+    "ignored": ("{about} was ignored", "the {messages} {was} ignored{because}"),
+    "unsent": ("{server}: no {request} was sent", "{leader} sent no {request} to {servers}"),
+    "unsent entry": ("{server}: {index:entry} was not sent", "{leader} {has} not sent {index:entry} to {servers}"),
+    "no more": ("{server}: {leader} sent no more {request}s", "{leader} no longer led, and sent no {request}s"),
+    "no move": ("{server}: no move delivered the {request}", "no move {has} delivered the {messages}"),
+    "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of the {messages}"),
+}  # fmt: skip
+"""For each situation, the templates of a line and of a clause."""
+
+_BLAMING = {
+    "down": "{blame} stopped the {request}{s} to {them}",
+    "unsent by crash": "{blame} kept the {messages} from being sent",
+    "stopped sender": "{blame} ended its {request}s",
+    "on its way": "the {messages} {are} on the way again after {blame}",
+    "saving": "the {messages} {are} waiting for a disk after {blame}",
+}
+"""The clauses that name an action, unless it simply stopped the messages."""
+
+_SITUATIONS = {
+    Fate.COUNTED: "counted",
+    Fate.REFUSED: "refused",
+    Fate.LOST: "lost",
+    Fate.BEING_SAVED: "saving",
+    Fate.IGNORED: "ignored",
+    Fate.UNKNOWN: "unknown",
+}
+
+
+def line_of(
+    past: RunPast, topic: RollTopic, exchanges: Sequence[Exchange], *, decides: bool
+) -> ExchangeLine:
+    """Return the line of the server with which these exchanges took place. The first of them has the fate."""
+    main = exchanges[0]
+    blamed = blamed_by(exchange.blamed for exchange in exchanges)
+    events = tuple(dict.fromkeys(event for exchange in exchanges for event in exchange.events))
+    line = ExchangeLine(
+        main.receiver, main.fate, NOTHING_SAID, NOTHING_SAID, events, blamed, decides,
+        tuple(exchanges), topic,
+    )  # fmt: skip
+    text = _filled(past, _WORDS[_situation(past, line)][0], [line])
+    cause = _reason(past, main) if main.fate in (Fate.REFUSED, Fate.IGNORED) else NOTHING_SAID
+    if blamed:
+        template = "because of {blame}" if main.is_stopped else "sent again after {blame}"
+        cause = say(template, blame=action_words(past, *blamed))
+    elif cause:
+        cause = say("<because> {cause}", cause=cause)
+    elif _is_random(past, main):
+        cause = say("at random")
+    return attrs.evolve(line, text=text, cause=cause)
+
+
+def own_line(
+    past: RunPast, topic: RollTopic, server: int, *, is_counted: bool, count: QuorumCount
+) -> RollLine:
+    """Return the line of the server that counts."""
+    if is_counted:
+        text = past.say("{server} " + topic.own, server=server, index=topic.index)
+        return RollLine(server, Fate.COUNTED, text)
+    is_saving = bool(past.host(server).disk.writes)
+    template = "{server} {be} still saving" if is_saving else "{server} has not counted itself"
+    text = past.say(template, server=server, be="was" if past.is_over else "is")
+    is_needed = not count.is_reached and count.what is Counted.COPIES
+    return RollLine(
+        server, Fate.BEING_SAVED if is_saving else Fate.ARRIVED, text, decides=is_needed
+    )
+
+
+def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSummary:
+    """Return the deciding lines as a clause: “your partition at 404 ms stopped the vote requests to S1 and S2”.
+
+    Servers with the same fate and blame are named together. A clause with more than ``most_words`` omits the
+    reasons of refusals, then the times, and then its last parts. It is empty if no other server decides.
+    """
+    groups: dict[object, list[ExchangeLine]] = {}
+    for line in roll_call.lines:
+        if line.decides and isinstance(line, ExchangeLine):
+            situation, main = _situation(past, line), line.exchanges[0]
+            is_own_crash = situation == "down" and line.blamed == main.blamed
+            cause = bool(line.blamed) if is_own_crash else (line.blamed, str(line.cause))
+            groups.setdefault((situation, _direction(line), cause), []).append(line)
+    parts = sorted(groups.values(), key=lambda lines: (not lines[0].blamed, bool(lines[0].cause)))
+    brevity = 0
+    while True:
+        clauses = [_clause(past, lines, brevity) for lines in parts]
+        text = joined(
+            ", ", [*clauses[:-1], Phrase(("and ", clauses[-1]))] if parts[1:] else clauses
+        )
+        if len(str(text).split()) <= most_words or (brevity == 2 and not parts[1:]):
+            break
+        parts, brevity = (parts, brevity + 1) if brevity < 2 else (parts[:-1], 0)
+    told = [line for lines in parts for line in lines]
+    endings = (line.exchanges[0].ended for line in told)
+    events = dict.fromkeys((*endings, *(event for line in told for event in line.events)))
+    events.pop(-1, None)
+    blamed = blamed_by(line.blamed for line in told)
+    return RollSummary(Phrase(tuple(filter(None, [text]))), tuple(events), blamed)
+
+
+def _clause(past: RunPast, lines: list[ExchangeLine], brevity: int) -> Phrase:
+    line = lines[0]
+    situation, main = _situation(past, line), line.exchanges[0]
+    template = _WORDS[situation][1]
+    if blamed := blamed_by(each.blamed for each in lines):
+        is_alone = line.blamed == main.blamed or not main.is_stopped
+        template = _BLAMING.get(situation if is_alone else "", "{blame} stopped the {messages}")
+    reason = NOTHING_SAID if brevity else _reason(past, main)
+    return _filled(
+        past,
+        template,
+        lines,
+        blame=action_words(past, *blamed, has_times=brevity < 2),
+        because=say(", <because> {reason}", reason=reason) if reason else "",
+        each=" each" if reason and lines[1:] else "",
+    )
+
+
+def _situation(past: RunPast, line: ExchangeLine) -> str:
+    """Return the key of the words for a line."""
+    main = line.exchanges[0]
+    if main.fate in _SITUATIONS:
+        return _SITUATIONS[main.fate]
+    if main.fate is Fate.ARRIVED:
+        return "uncounted" if main.concerns_response else "arrived"
+    if main.fate is Fate.ON_ITS_WAY:
+        return "held" if main.blamed or main.waits else "on its way"
+    if main.request is None and main.response is None and main.ended >= 0:
+        return "stopped sender"
+    if main.fate is Fate.CRASHED:
+        if main.concerns_response:
+            return "sender down" if main.response else "unsent by crash"
+        return "down"
+    if line.topic is HEARTBEATS and past.leader_until(main.sender) >= 0:
+        return "no more"
+    if past.moment.network.is_whiteboard:
+        return "no move"
+    return "unsent entry" if line.topic.index else "unsent"
+
+
+def _direction(line: ExchangeLine) -> str:
+    """Return whether a line is about requests, about responses, or about both."""
+    main, *others = line.exchanges
+    told = {each.concerns_response for each in (main, *(e for e in others if e.is_stopped))}
+    return "between" if len(told) > 1 else "from" if main.concerns_response else "to"
+
+
+def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Text) -> Phrase:
+    line, naming = lines[0], past.moment.naming
+    topic, main, direction = line.topic, line.exchanges[0], _direction(line)
+    servers, is_many = naming.mentions(each.server for each in lines), bool(lines[1:])
+    values: dict[str, object] = {"leader": main.sender, "server": line.server, "index": topic.index}
+    for key in ("request", "agreed", "refused", "response"):
+        values[key] = past.say(getattr(topic, key), **values)
+    is_stored = main.agrees and (not topic.index or _has_stored(main, topic.index))
+    about = "{server}: the {request}"
+    if main.concerns_response:
+        is_told = is_stored and topic.agreed != "responded" and main.response
+        about = "{server} {agreed}, but its response" if is_told else "{server}: its response"
+    is_repeated = main.is_stopped and sum(each.is_stopped for each in line.exchanges) > 1
+    values["s"] = "s" if is_many or is_repeated else ""
+    messages = {
+        "to": "{request}{s} to {servers}",
+        "from": "{response}{s} from {servers}",
+        "between": "messages between {leader} and {servers}",
+    }[direction]
+    values |= {"servers": servers, "them": "them" if is_many else "it"}
+    is_plural = bool(values["s"]) or direction == "between"
+    was, are = ("were", "are") if is_plural else ("was", "is")
+    return past.say(
+        template,
+        **values,
+        **more,
+        about=past.say(about, **values),
+        messages=past.say(messages, **values),
+        when=past.when(main.arrived),
+        be="was" if past.is_over else "is",
+        are=was if past.is_over else are,
+        was="were" if is_many else "was",
+        has="had" if past.is_over else "has",
+    )
+
+
+def _has_stored(exchange: Exchange, index: int) -> bool:
+    message = exchange.response.message if exchange.response else None
+    return getattr(message, "match_index", 0) >= index or getattr(message, "installed", False)
+
+
+def _reason(past: RunPast, exchange: Exchange) -> Phrase:
+    """Return what follows “because” in the sentence of the recorded reason."""
+    if exchange.reason is None or past.moment.secrecy.hides_explanations:
+        return NOTHING_SAID
+    return past.moment.naming.renamed(split_reason(reason_title(exchange.reason))[1])
+
+
+def _is_random(past: RunPast, exchange: Exchange) -> bool:
+    event = past.record(exchange.ended).event if exchange.fate is Fate.LOST else None
+    return isinstance(event, Lost) and event.why == "loss" and not past.moment.history.is_recording
