@@ -24,7 +24,8 @@ If combs are not enough, labels get shorter, and the reason of a refusal moves b
 elections become one mark, and at last the diagram begins later. Each lane starts with its server's state,
 so the evidence for each result is still on the sheet. Text never shrinks, but it grows into spare room.
 
-Only the diagram of *Why?* chooses among events, and its gaps say what they hold (``events/answer_draft.py``).
+Only the diagram of *Why?* chooses among events, and has gaps for the others (``events/answer_draft.py``).
+Its lanes end in a roll call (``layout/roll_call.py``).
 
 The folders are the steps, and each knows only the earlier ones:
 

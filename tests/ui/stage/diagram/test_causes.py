@@ -3,23 +3,21 @@
 from functools import cache
 from random import Random
 
-import attrs
 import pytest
 from PySide6.QtCore import QPointF, Qt
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import changes_of
-from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.explain.pages.answer import WhyStep
 from raftviz.raft.reasons import SEND_HEARTBEAT
+from raftviz.raft.sentences import as_phrase
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.drawing.symbols import halo
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.events.answer_draft import AnswerDraft
-from raftviz.ui.stage.diagram.events.causes import why_scope
-from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.layout.folding import columns_of
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
+from tests.ui.stage.diagram.answers import events_of, scope_for
 from tests.ui.stage.diagram.sheets import (
     after_script,
     in_recording,
@@ -45,101 +43,83 @@ run 15ms
 """S3 misses all bookings after its crash, so the others refuse their votes."""
 
 
-def events_of(end, kind):
-    changes = (change for at in range(end.count) for change in changes_of(end.branch[at], at))
-    numbers = [change.number for change in changes if change.kind is kind]
-    assert numbers
-    return numbers
-
-
 @cache
 def refusal(seconds=1):
     end = after_script(OLD_CRASH.format(seconds=seconds)).moment
-    compared = [(host.id, host.server.log.last_index) for host in end.state.hosts.values()]
-    return why_scope(end, [events_of(end, Kind.CRASH), events_of(end, Kind.REFUSAL)], compared)
+    compared = frozenset((host.id, host.server.log.last_index) for host in end.state.hosts.values())
+    blamed = tuple(events_of(end, Kind.CRASH))
+    return scope_for(end, events_of(end, Kind.REFUSAL), compared=compared, blamed=blamed)
 
 
 def places_of(scope):
     return sheet_of(scope, width=980).panels[0].places
 
 
-def words_of(mark):
-    return ", ".join(note.text for note in mark.notes)
-
-
-def numbered_events(sheet):
-    marks = sheet.panels[0].places.marks
-    return {(at, it.mark.number) for it in marks for note, _ in it.notes for at in note.numbers}
-
-
-def cited_events(scope):
-    return {(at, number) for at, events in enumerate(scope.cited.events, 1) for number in events}
-
-
 @pytest.mark.long
 @pytest.mark.parametrize("run", [on_clock, of_correct_raft, on_whiteboard, in_recording])
 @pytest.mark.parametrize("seed", range(5))
-def test_any_event_is_drawn_with_the_number_of_its_sentence(run, seed):
+def test_any_event_is_drawn_with_the_number_of_its_step(run, seed):
     whole, random = run(seed), Random(seed)
     for _ in range(6):
-        sentences = [random.sample(range(whole.end.count), 1) for _ in range(3)]
-        scope = why_scope(whole.end, sentences, (), whole.violations)
-        sheet = sheet_of(scope, width=980)
-        assert numbered_events(sheet) == cited_events(scope)
-        assert {label.text for label in labels_of(sheet)} >= {"1", "2", "3"}
-        assert "Sentence 1" in sheet_description(sheet)
+        events = random.sample(range(whole.end.count), 3)
+        steps = tuple(WhyStep(as_phrase("step"), (at,)) for at in events)
+        sheet = sheet_of(scope_for(whole.end, events, whole.violations, steps=steps))
+        marks = sheet.panels[0].places.marks
+        numbered = {
+            (at, it.mark.number) for it in marks for note, _ in it.notes for at in note.numbers
+        }
+        assert numbered == {*enumerate(events, 1)}
+        assert "Step 1" in sheet_description(sheet)
 
 
 def test_a_cited_event_has_its_message():
-    assert {it.arrow.end for it in places_of(refusal()).arrows} == {*refusal().cited.events[1]}
+    ends = {it.arrow.end for it in places_of(refusal()).arrows if not it.arrow.is_response}
+    assert ends == {*events_of(refusal().end, Kind.REFUSAL)}
 
 
-def test_the_faults_and_healings_between_the_sentences_have_words():
-    words = {it.mark.words for it in places_of(refusal()).marks}
-    assert words >= {"partition: S3", "partition heals", "restarts"}
+def test_a_blamed_fault_has_its_time_and_only_what_the_lanes_need_joins_it():
+    words = {it.mark.words for it in places_of(refusal()).marks if not it.mark.covered}
+    assert words - {""} == {"crashes, 200 ms", "restarts", "steps down"}
 
 
-def test_another_event_has_only_its_signs():
-    (timeout,) = (it for it in places_of(refusal()).marks if it.mark.kind is Kind.ELECTION)
-    assert timeout.signs
-    assert not timeout.notes
-
-
-def test_each_commit_is_drawn_or_in_a_gap():
-    places = places_of(refusal())
-    shown = {at for it in places.marks for at in it.mark.covered or [it.mark.number]}
-    assert shown >= {at for at in events_of(refusal().end, Kind.COMMIT) if at >= min(shown)}
-
-
-def test_a_gap_counts_its_terms_and_commits():
+def test_the_end_of_a_blamed_fault_is_drawn():
     end = refusal().end
-    committed = end.state.hosts[1].server.commit_index
-    assert words_of(gap_mark(end, range(end.count))).endswith(f", 2 new terms, {committed} commits")
+    partition = sorted(end.branch.act_numbers(0, end.count))[-4]
+    scope = scope_for(end, events_of(end, Kind.REFUSAL), blamed=(partition,))
+    assert "partition heals" in {it.mark.words for it in places_of(scope).marks}
 
 
-def test_a_gap_names_the_win_of_an_election_that_began_before_it():
+def test_each_commit_that_is_not_cited_is_in_a_gap():
+    covered = {at for it in places_of(refusal()).marks for at in it.mark.covered}
+    assert covered >= {at for at in events_of(refusal().end, Kind.COMMIT) if at > refusal().first}
+
+
+def test_a_cited_result_has_the_responses_that_it_has_counted():
     end = refusal().end
-    first, second = events_of(end, Kind.ELECTION)
-    assert "1 win" in words_of(gap_mark(end, range(first + 1, second)))
+    places = places_of(scope_for(end, events_of(end, Kind.WIN)))
+    ((arrival,),) = (it.mark.counted for it in places.marks if it.mark.is_result)
+    assert arrival in {it.arrow.arrival for it in places.arrows}
 
 
-def test_a_gap_counts_nothing_that_is_secret(monkeypatch):
-    monkeypatch.setattr(Secrecy, "shows_commits", False)
-    end = refusal().end
-    assert "commit" not in words_of(gap_mark(end, range(end.count)))
-
-
-def test_a_gap_counts_the_faults_that_have_no_room():
-    end = after_script("raft 1\ncluster 3\n" + "crash S1\nrestart S1\n" * 20).moment
-    scope = why_scope(end, [events_of(end, Kind.CRASH)[:1], events_of(end, Kind.RESTART)[-1:]])
-    assert "38 faults" in words_of(places_of(scope).marks[1].mark)
+def is_outlined(sheet, server, index):
+    cell = sheet.log_cell(index, sheet.panels[0].places.ys[server])
+    return halo(cell, LIGHT.accent, LIGHT) in sheet_drawing(sheet, LIGHT)
 
 
 def test_compared_entries_are_outlined_even_if_they_are_far_apart():
     sheet = sheet_of(refusal(), width=980)
-    drawing, ys = [*sheet_drawing(sheet, LIGHT)], sheet.panels[0].places.ys
-    for server, index in refusal().cited.outlined:
-        assert halo(sheet.log_cell(index, ys[server]), LIGHT.accent, LIGHT) in drawing
+    assert [is_outlined(sheet, *it) for it in refusal().cited.answer.compared] == [True] * 3
+
+
+def test_the_entry_that_replaces_a_compared_one_is_not_outlined():
+    end = after_script(
+        "raft 1\ncluster 3 latency=10ms disk=0ms\ntimeout S1\nrun 60ms\npartition S1\nrequest x=1 to S1\n"
+        "run 20ms\ntimeout S2\nrun 60ms\nheal\nrun 200ms\n"
+    ).moment
+    sheet = sheet_of(
+        scope_for(end, events_of(end, Kind.DELETION), compared=frozenset({(1, 2), (2, 2)}))
+    )
+    assert [is_outlined(sheet, server, 2) for server in (1, 2)] == [False, True]
 
 
 def test_the_lanes_end_in_the_present_roles_and_terms():
@@ -147,12 +127,7 @@ def test_the_lanes_end_in_the_present_roles_and_terms():
 
 
 def test_a_narrow_sheet_has_no_words_after_its_lanes():
-    sheet = sheet_of(
-        attrs.evolve(
-            refusal(), cited=attrs.evolve(refusal().cited, events=refusal().cited.events[1:])
-        ),
-        width=440,
-    )
+    sheet = sheet_of(scope_for(refusal().end, events_of(refusal().end, Kind.REFUSAL)), width=440)
     area = sheet.panels[0].places.area
     assert max(label.x for label in labels_of(sheet)) < area.x + area.w
     assert area.x + area.w > sheet.width - sheet.sizes.font
@@ -202,6 +177,6 @@ def test_a_heartbeat_does_not_share_the_label_of_a_copy_for_another_server():
     end = after_script("raft 1\ncluster 3 latency=10ms\ncrash S3\ntimeout S1\nrun 300ms\n").moment
     sent = [at for at in range(end.count) if end.branch[at].has(SEND_HEARTBEAT)][-2]
     endings = [end.branch.ending_of(flight.id) for flight in end.branch[sent].flights]
-    diagram = next(AnswerDraft(why_scope(end, [[sent], endings])).diagrams())
+    diagram = AnswerDraft(scope_for(end, [sent, *endings])).diagrams()[0]
     origin = columns_of(diagram, (), is_tight=False)[0][0]
     assert {arrow.flight.target for arrow in origin.tokens} == {2, 3}

@@ -28,10 +28,12 @@ class EndDrawing(PanelDrawing):
         """Draw the role or the log that each server has at present. An answer has both."""
         harm = self._scope.until(self.now).harm
         has_logs = self._sheet.log_columns and not self.now.secrecy.hides_cards
+        right = self._panel.frame.right
         if self._scope.cited or not has_logs:
-            yield from self._roles(self._sheet.logs_left if has_logs else self._sheet.width, harm)
+            yield from self._roles(self._sheet.logs_left if has_logs else right, harm)
         if has_logs:
-            yield from self._logs(self._ys, self._sheet.logs_left, harm)
+            servers = {lane: y for lane, y in self._ys.items() if lane > 0}
+            yield from self._logs(servers, self._sheet.logs_left, harm)
 
     def _roles(self, right: float, harm: Harm) -> Drawing:
         now, theme, font, left = self.now, self._theme, self._font, self._area.x + self._area.w
@@ -54,7 +56,7 @@ class EndDrawing(PanelDrawing):
                 yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
             if state.term and (self._scope.cited or (has_rivals and state.leads)):
                 yield self._text(f"term {state.term}", box.moved(0, 1.3 * font), theme.muted)
-            if self._scope.cited and y == min(self._ys.values()):
+            if self._scope.cited and lane == next(at for at in self._ys if at > 0):
                 yield self._text("now", box.moved(0, -1.95 * font), theme.text, bold=True)
 
     def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
@@ -72,7 +74,8 @@ class EndDrawing(PanelDrawing):
             log = shown_log(now.state.hosts[lane])
             for index, look in log_tiles(now, lane, columns, harm, font).items():
                 yield from tile(cell(index, y), look, theme, self._sizes.typeface)
-                if (lane, index) in self._scope.cited.outlined and not now.secrecy.hides_marks:
+                is_compared = (lane, index, log.term_at(index)) in self._scope.cited.outlined
+                if is_compared and not now.secrecy.hides_marks:
                     yield symbols.halo(cell(index, y), theme.accent, theme)
             if covered := sum(index <= log.snapshot_index for index in columns):
                 box = cell(columns[0], y)
@@ -80,7 +83,7 @@ class EndDrawing(PanelDrawing):
                 yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
                 yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
             if 0 < log.last_index < columns[0]:
-                room = Box(left + 2, y - font, self._sheet.width - left - 2, 2 * font)
+                room = Box(left + 2, y - font, self._panel.frame.right - left - 2, 2 * font)
                 words = "ends at" if columns[1:] else "up to"
                 yield self._text(f"{words} #{log.last_index}", room, theme.muted, -1)
                 continue
@@ -96,7 +99,7 @@ class EndDrawing(PanelDrawing):
             yield from self._key()
 
     def _key(self) -> Drawing:
-        font, x = self._font, self._sheet.width - 4
+        font, x = self._font, self._panel.frame.right - 4
         for commit, text in _KEY.items():
             label = self._text(
                 text, Box(0, self._sheet.height - 1.1 * font, x, 1.1 * font), self._theme.muted, 1

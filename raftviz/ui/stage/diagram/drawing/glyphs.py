@@ -26,6 +26,7 @@ from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_drawing
 from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH, EndDrawing
 from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
+from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.model import NETWORK
 from raftviz.ui.stage.diagram.layout.counted_lines import Route
@@ -89,6 +90,10 @@ def sheet_drawing(
         yield from lanes.events(items, selected)
         if not sheet.is_narrow:
             yield from EndDrawing(sheet, panel, theme, now).ends()
+        for line in panel.frame.roll_call:
+            if line == selected:
+                yield Figure(rounded(line.box.grown(-2, 2), 4), fill=theme.accent_soft)
+            yield from line_drawing(line, theme, sheet.sizes)
         if panel is sheet.panels[-1]:
             yield from lanes.footnote([*_changed_rules(sheet, present)] if names_rules else [])
 
@@ -97,9 +102,12 @@ def _changed_rules(sheet: DiagramSheet, present: Moment | None) -> Iterator[str]
     """Yield the badge of each run with a changed rule, unless it is secret or a title bar tells the story."""
     for scope in (panel.places.diagram.scope for panel in sheet.panels):
         now = present or scope.end
-        if now.named_variants and not (hides_rules(now) or scope.heading.text):
+        is_told = scope.heading.text and not scope.cited
+        if now.named_variants and not (hides_rules(now) or is_told):
             badge = badge_words(now.named_variants, are_named=True)[0]
-            yield " – ".join(filter(None, (scope.heading.title, "Not Raft", badge)))
+            yield " – ".join(
+                filter(None, (scope.heading.title * (not scope.cited), "Not Raft", badge))
+            )
 
 
 class _LaneDrawing(PanelDrawing):
@@ -108,11 +116,15 @@ class _LaneDrawing(PanelDrawing):
     def _spans(
         self, lane: int, state_at: Callable[[int], _State]
     ) -> Iterator[tuple[float, float, _State]]:
-        """Yield where each state of a lane holds. It changes at the marks of this lane, and in gaps."""
+        """Yield where each state of a lane holds. It changes at the marks of this lane, and in gaps.
+
+        An answer omits events, so its lanes can change at any mark.
+        """
         marks = (
             it
             for it in self._places.marks
-            if (it.mark.lane == lane or it.mark.covered) and it.mark.number < self.now.count
+            if (it.mark.lane == lane or it.mark.covered or self._scope.cited)
+            and it.mark.number < self.now.count
         )
         changes = [(self._area.x, min(self._places.diagram.since, self.now.count))]
         changes += ((it.box.x + min(it.box.w, it.box.h) / 2, it.mark.number + 1) for it in marks)
@@ -135,6 +147,8 @@ class _LaneDrawing(PanelDrawing):
                 yield self._text("you", box.moved(0, 1.1 * font), theme.accent, -1, bold=True)
             elif (part := self.now.staging.label_of(lane)) and self._sizes.words(part).w <= box.w:
                 yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
+            if lane < 0:
+                yield Figure(segment((self._area.x, y), (self._now_x, y)), Stroke(theme.faint, 1))
             for left, right, state in self._spans(lane, partial(lane_state, self.now, lane)):
                 if state is None:
                     continue
@@ -157,7 +171,7 @@ class _LaneDrawing(PanelDrawing):
                 right,
             ]
             for upper, lower in pairwise(ys):
-                if network.groups and network.is_parted(upper, lower):
+                if upper > 0 and network.groups and network.is_parted(upper, lower):
                     y = (ys[upper] + ys[lower]) / 2
                     yield Figure(
                         polylines((x, y + 4 * (at % 2) - 2) for at, x in enumerate(teeth)), stroke
@@ -256,18 +270,18 @@ class _LaneDrawing(PanelDrawing):
             )
         if mark.signs and mark.number in self._scope.step and not now.secrecy.hides_marks:
             yield symbols.halo(placed.box, theme.text, theme)
-        compared = [index for lane, index in self._scope.cited.outlined if lane == mark.lane]
+        compared = [it[1:] for it in self._scope.cited.outlined if it[0] == mark.lane]
         for sign, box in placed.signs:
             # A deleted entry is missing at the end of its lane, so it has its outline here.
-            is_deleted = sign.form == "struck" and not (mark.is_quiet or now.secrecy.hides_marks)
-            if is_deleted and any(index in sign.indexes for index in compared):
+            is_deleted = sign.form == "struck" and not now.secrecy.hides_marks
+            if is_deleted and any(
+                at in sign.indexes and sign.term == term for at, term in compared
+            ):
                 yield symbols.halo(box, theme.accent, theme)
             room = box if sign.form == "symbol" else _clear_of(box, detours, self._font)
             yield from symbols.sign_drawing(
                 sign, room, theme, self._sizes, is_harmed=sign.harmed_at < now.count
             )
-        if mark.is_quiet:
-            yield Figure(rounded(placed.box.grown(0.5, 0.5), 3), fill=theme.surface, opacity=0.35)
 
     def footnote(self, rules: list[str]) -> Drawing:
         """Name the changed ``rules``. Say that the diagram begins later, or that its author follows one entry."""
@@ -276,7 +290,7 @@ class _LaneDrawing(PanelDrawing):
         notes = [ONLY_THE_END] * sheet.is_cut + (
             [f"follows only entry #{entry.index}{others}"] if entry else []
         )
-        width = sheet.width - (KEY_WIDTH * self._font if sheet.log_columns else 0)
+        width = self._panel.frame.right - (KEY_WIDTH * self._font if sheet.log_columns else 0)
         box = Box(0.4 * self._font, sheet.height - height, width - self._font, height)
         if notes or rules:
             color = self._theme.text if rules else self._theme.muted

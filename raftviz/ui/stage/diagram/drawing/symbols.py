@@ -44,6 +44,17 @@ def pill(box: Box, text: str, fill: str, ink: str, sizes: DiagramSizes, line: st
     yield sizes.typeface.around(text, box.at(0.5, 0.5), sizes.font, ink, bold=True, most=box.w)
 
 
+def step_number(number: int, box: Box, theme: Theme, sizes: DiagramSizes) -> Drawing:
+    """Draw the number that ties a step of an answer to its mark."""
+    wide = box.grown(0.15 * sizes.font * (number > 9), 0)
+    yield from pill(wide, str(number), theme.accent, theme.on_accent, sizes)
+
+
+def bolt(at: Point, radius: float, color: str) -> Figure:
+    """Return the sign of a crash."""
+    return Figure(polygon(_BOLT, radius, at), fill=color)
+
+
 def crown(box: Box, term: int, theme: Theme) -> Drawing:
     """Draw the solid disc of a leader."""
     colors = theme.term(term)
@@ -73,7 +84,7 @@ def note_drawing(
     """Draw a note. A ``color`` replaces its usual one."""
     colors = theme.term(note.term)
     for number in note.numbers:
-        yield from pill(box._replace(w=box.h), str(number), theme.accent, theme.on_accent, sizes)
+        yield from step_number(number, box._replace(w=box.h), theme, sizes)
         box = box._replace(x=box.x + NUMBER_WIDTH * sizes.font, w=box.w - NUMBER_WIDTH * sizes.font)
     if note.form == "token":
         inks = (colors.solid, colors.on_solid) if note.term else (theme.muted, theme.surface)
@@ -157,7 +168,7 @@ def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Draw
     else:
         yield Figure(oval(box), fill=theme.text)
         if sign.kind in WITH_SYMBOL:
-            yield Figure(polygon(_BOLT, radius, center), fill=theme.surface)
+            yield bolt(center, radius, theme.surface)
 
 
 def halo(box: Box, color: str, theme: Theme, *, is_round: bool = False) -> Figure:

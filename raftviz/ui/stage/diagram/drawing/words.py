@@ -21,6 +21,7 @@ from raftviz.ui.stage.diagram.events.model import NETWORK, LaneSign, MessageArro
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
 from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
 ONLY_IN_OTHER_RUN = "{sender} sends this response only in the other run."
@@ -59,6 +60,7 @@ def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str
                 if it.signs or it.notes
             ),
             *(f"{item_name(item, now)}." for item in shown_items(panel.places, now)),
+            *(f"{item_name(line, now)}." for line in panel.frame.roll_call),
         )
         lines.append(" ".join(filter(None, sentences)))
     return "\n".join(lines)
@@ -66,13 +68,16 @@ def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str
 
 def item_name(item: PlacedItem, now: Moment) -> str:
     """Return what a mark or an arrow shows, such as “S1: wins term 2”."""
+    if isinstance(item, PlacedLine):
+        name = f"{now.naming.name(item.mark.lane)}: " if item.mark.lane else ""
+        return name + ", ".join(note.text for note in item.mark.notes)
     if isinstance(item, PlacedMark):
         mark = item.mark
         said = (*map(_sign_words, mark.signs), *(note.text for note in mark.notes))
         name = "Network" if mark.lane == NETWORK else now.naming.name(mark.lane)
         if mark.covered:
             name = "Not drawn"
-        cited = "".join(f"Sentence {number}, " for note in mark.notes for number in note.numbers)
+        cited = "".join(f"Step {number}, " for note in mark.notes for number in note.numbers)
         if content := ", ".join(dict.fromkeys(filter(None, said))):
             return f"{cited}{name}: {content}"
         return cited + (
@@ -104,6 +109,8 @@ def explained_event(item: PlacedItem, now: Moment) -> int:
 
 def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
     """Say why a mark or an arrow has happened, as far as the secrecy of ``now`` allows."""
+    if isinstance(item, PlacedLine):
+        return f"{item_name(item, now)}."
     after = moment_after(now, explained_event(item, now) + 1)
     if isinstance(item, PlacedMark):
         sentences = [] if item.mark.covered else [*_mark_sentences(scope, after)]

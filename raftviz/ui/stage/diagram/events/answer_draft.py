@@ -1,32 +1,30 @@
 """The draft for an answer of *Why?*, whose events can be any distance apart.
 
-The cited events, the ends of their messages and the faults are *anchors*. The events between two anchors keep
-only their signs, or become a gap. Long gaps are never read. To fit a width, the diagram gives up detail
-instead of beginning later, because its first event is the root of the answer.
+It has the cited events, their messages, and the responses that their results have counted. Of the other events,
+it has only the crashes, restarts and healings without which these would look impossible. Where the rest changes a
+lane or takes long, a gap stands for it. Gaps are never read, so the age of a cause costs nothing.
 """
 
 from collections.abc import Iterator
-from functools import cache
 from itertools import pairwise
-from typing import Literal, NamedTuple
 
 import attrs
 
-from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.sim.actions.network import Heal, Restore
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.units import NEVER
-from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.reasons import SEND_HEARTBEAT
-from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals
-from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_numbers
-from raftviz.ui.stage.diagram.events.comparison import broadcast_of
-from raftviz.ui.stage.diagram.events.draft import DiagramDraft, is_routine
-from raftviz.ui.stage.diagram.events.faults import faults_in, is_fault
+from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals, without_implied_terms
+from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_citation
+from raftviz.ui.stage.diagram.events.counts import with_counted
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.faults import faults_in, status_change
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, MessageIndex, ended_flight
 from raftviz.ui.stage.diagram.events.model import (
-    DOT,
     NETWORK,
     Diagram,
     EventMark,
@@ -38,31 +36,8 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
 
-_MOST_READ = 120
-"""More events between two anchors are always a gap. A message is followed for this number of events."""
-
-
-class _Detail(NamedTuple):
-    most_marks: int
-    """More marks between two anchors become a gap."""
-    most_faults: int
-    """More faults between two cited events become a part of a gap."""
-    messages: Literal["all", "received", "last"]
-    """Whether cited events have all their messages or only the received ones, or only the last event has one."""
-    starts_with_logs: bool = True
-
-
-_DETAILS = (
-    _Detail(18, 12, "all"),
-    _Detail(8, 12, "all"),
-    _Detail(4, 12, "all"),
-    _Detail(4, 12, "received"),
-    _Detail(4, 12, "received", starts_with_logs=False),
-    _Detail(2, 12, "last", starts_with_logs=False),
-    _Detail(2, 3, "received", starts_with_logs=False),
-    _Detail(2, 0, "received", starts_with_logs=False),
-    _Detail(1, 0, "last", starts_with_logs=False),
-)
+_MOST_READ = 400
+"""The responses that a result has counted are searched in this number of events before it."""
 
 
 def draft_of(scope: DiagramScope) -> DiagramDraft:
@@ -76,111 +51,140 @@ class AnswerDraft(DiagramDraft):
     """The marks and arrows of a scope with cited events."""
 
     def _read(self) -> None:
-        scope = self.scope
-        self._cited = {number for events in scope.cited.events for number in events}
-        self._last = max(self._cited, default=0)
-        ways = [flight for number in self._cited for flight in self._way_to(number)]
-        senders = self._cited.union(map(self._decision, ways))
-        self.since = min(senders, default=scope.end.count)
-        near = {at for first in senders for at in range(first, scope.end.count)[:_MOST_READ]}
-        self._messages = MessageIndex(scope, self.since, sorted(near))
-        self._mark_of = cache(self._read_mark)
-        self.arrows = [*self._cited_arrows({flight.id for flight in ways})]
-        borders = pairwise(sorted({self.since, *self._cited}))
-        self._faults = [faults_in(scope.end, range(left + 1, right)) for left, right in borders]
-        self.marks = self._marks_with(_DETAILS[0], self.arrows, self.since)
+        scope, cited = self.scope, self.scope.cited.events
+        self._lanes.update(scope.cited.clients if self._lanes else ())
+        self._counts = self._read_counts()
+        arrivals = {at for own in self._counts.values() for at, _ in own}
+        flights = {it.id: it for number in cited | arrivals for it in self._way_to(number)}
+        flying = self._branch.flights(scope.end.count).values()
+        flights |= {it.id: it for it in flying if it.cause in cited and self._is_shown(it)}
+        events = cited.union(arrivals, *((it.cause, self._decision(it)) for it in flights.values()))
+        self.since = min(events, default=scope.end.count)
+        self._messages = MessageIndex(scope, self.since, sorted(events))
+        self.arrows = [*self._arrows_of(flights)]
+        ends = {at for it in self.arrows for at in (it.origin, it.end or it.origin)}
+        marks = map(self._mark, sorted({*events, *self._needed_faults(sorted(events))}))
+        self._marks = {it.spot: it for it in marks if it and it.lane in (NETWORK, *self._lanes)}
+        for request in self.arrows:
+            if request.goal and (response := self._messages.answer(request.flight)):
+                self._add_answer(request.goal, request, response)
+        self._marks |= {it.spot: it for it in votes_among_rivals(scope, self._marks, self.arrows)}
+        gaps = self._gaps(sorted(ends.union(number for number, _ in self._marks)))
+        self._marks |= {gap.spot: gap for gap in gaps}
+        self.marks = [*without_implied_terms(self._marks, self.arrows)] if self._lanes else []
 
-    def diagrams(self) -> Iterator[Diagram]:
-        """Yield the diagram with less and less detail. Each has all cited events."""
-        for detail in _DETAILS:
-            ends = self._cited if detail.messages == "received" else {self._last}
-            arrows = [it for it in self.arrows if detail.messages == "all" or it.end in ends]
-            since = min(self._cited.union(it.origin for it in arrows), default=self.since)
-            starts = starting_marks(self.scope, since, arrows, self._maker.clients)
-            if not detail.starts_with_logs:
-                starts = {lane: _without_log(mark) for lane, mark in starts.items()}
-            marks = self._marks_with(detail, arrows, since)
-            yield Diagram(self.scope, since, starts, (*marks,), (*arrows,))
+    def diagrams(self) -> list[Diagram]:
+        """Return the diagram with less and less in its starting states. Only compared logs are worth their room."""
+        whole = self.diagram()
+        starts = starting_marks(self.scope, self.since, self.arrows, self._maker.clients)
+        starts.pop(NETWORK, None)
+        short = {lane: _without_log(mark) for lane, mark in starts.items()}
+        bare = {lane: attrs.evolve(mark, signs=()) for lane, mark in starts.items()}
+        choices = (starts, short, bare) if self.scope.cited.outlined else (short, bare)
+        return [attrs.evolve(whole, starts=it) for it in choices]
+
+    def _read_counts(self) -> dict[int, tuple[tuple[int, int], ...]]:
+        """Return the arrivals that each cited event has counted. A count can also stay short of a result."""
+        scope, counts = self.scope, {}
+        for number in scope.cited.events:
+            if mark := self._maker.mark(number):
+                counted = with_counted(scope, mark, max(0, number - _MOST_READ)).counted
+                counts[number] = tuple(arrival for arrival in counted if arrival[0] >= 0)
+        known = {arrival for own in counts.values() for arrival in own}
+        for line in (line for line in scope.cited.lines if line.fate is Fate.COUNTED):
+            for number in scope.cited.events.intersection(line.events):
+                flight, arrival = ended_flight(self._branch[number]), (number, line.server)
+                is_response = flight and isinstance(flight.message, RESPONSES)
+                if flight and is_response and flight.source == line.server and arrival not in known:
+                    counts[number] = *counts.get(number, ()), arrival
+        return counts
 
     def _decision(self, flight: Flight) -> int:
         decision = decision_of(self.scope.end, flight)
         return flight.cause if decision < 0 else decision
 
+    def _is_shown(self, flight: Flight) -> bool:
+        has_lanes = self._lanes >= {flight.source, flight.target}
+        return has_lanes and shows_message(flight, self.scope.end.secrecy)
+
     def _way_to(self, number: int) -> Iterator[Flight]:
-        """Yield the message between servers that ends in an event, and the request that it answers."""
-        flight = ended_flight(self._branch[number])
-        if flight and min(flight.source, flight.target) > 0:
+        """Yield the message that ends in an event, and the request that it answers."""
+        if (flight := ended_flight(self._branch[number])) and self._is_shown(flight):
             yield flight
             if isinstance(flight.message, RESPONSES):
                 yield from self._way_to(self._decision(flight))
 
-    def _cited_arrows(self, received: set[int]) -> Iterator[MessageArrow]:
-        """Yield the ``received`` messages, the news that cited events send, and what cited results count."""
-        messages = self._messages
-        results = {at for at in self._cited if (mark := self._mark_of(at)) and mark.is_result}
-        senders = {at for at in self._cited - results if not self._branch[at].has(SEND_HEARTBEAT)}
-        counted_at = {broadcast_of(self.scope.end, at): at for at in sorted(results)}
+    def _arrows_of(self, flights: dict[int, Flight]) -> Iterator[MessageArrow]:
+        messages, secrecy = self._messages, self.scope.end.secrecy
         for request in messages.openers:
             broadcast = self._decision(request)
-            for flight in (request, *messages.responses(request)):
-                origin = broadcast if flight is request else self._decision(flight)
-                message = flight.message
-                end = messages.endings.get(flight.id, NEVER)
-                is_heartbeat = isinstance(message, AppendEntriesRequest) and not message.entries
-                is_news = origin in senders and end < self._last and not is_heartbeat
+            for flight in (
+                it for it in (request, *messages.responses(request)) if it.id in flights
+            ):
+                yield (arrow := messages.arrow(flight, self._decision(flight), broadcast))
+                if secrecy.shows_saving and self._is_being_saved(arrow):
+                    yield from messages.unsent_responses(arrow)
+
+    def _is_being_saved(self, request: MessageArrow) -> bool:
+        lines = self.scope.cited.lines
+        return any(it.fate is Fate.BEING_SAVED and request.end in it.events for it in lines)
+
+    def _needed_faults(self, events: list[int]) -> Iterator[int]:
+        """Yield the events that stop or start a server between these events, and the end of each blamed fault."""
+        end, is_disturbed = self.scope.end, False
+        for left, right in pairwise([*events, end.count]):
+            between = range(left + 1, right)
+            yield from (at for server in end.servers for at in status_change(end, server, between))
+            is_disturbed |= left in self.scope.cited.blamed and self._branch[left].part == NETWORK
+            for number in sorted(faults_in(end, between)) if is_disturbed else ():
+                event = self._branch[number].event
                 if (
-                    (flight.id in received or is_news or end < counted_at.get(broadcast, 0))
-                    and self._lanes >= {flight.source, flight.target}
-                    and shows_message(flight, self.scope.end.secrecy)
+                    is_disturbed
+                    and isinstance(event, Acted)
+                    and isinstance(event.act, Heal | Restore)
                 ):
-                    yield messages.arrow(flight, origin, broadcast)
+                    is_disturbed = isinstance(event.act, Restore)
+                    yield number
 
-    def _marks_with(
-        self, detail: _Detail, arrows: list[MessageArrow], since: int
-    ) -> list[EventMark]:
-        anchors = self._cited.union(
-            *(faults for faults in self._faults if len(faults) <= detail.most_faults),
-            *((arrow.origin, arrow.end or arrow.origin) for arrow in arrows),
-        )
-        anchors = {number for number in anchors if number >= since}
-        marks = {mark.spot: mark for mark in map(self._mark_of, anchors) if mark}
-        for spot in marks.keys() & {arrow.goal for arrow in arrows if arrow.fate == "lost"}:
-            marks[spot] = attrs.evolve(marks[spot], signs=())  # The arrow has the cross.
-        for left, right in pairwise([*sorted(anchors), self.scope.end.count]):
-            marks |= {it.spot: it for it in self._between(range(left + 1, right), detail)}
-        marks |= {it.spot: it for it in votes_among_rivals(self.scope, marks, arrows)}
-        return [marks[spot] for spot in sorted(marks) if self._lanes]
-
-    def _between(self, events: range, detail: _Detail) -> list[EventMark]:
-        if len(events) > _MOST_READ:
-            return [gap_mark(self.scope.end, events)]
-        marks = [mark for mark in map(self._mark_of, events) if mark and not _is_idle(mark)]
-        return (
-            marks if len(marks) <= detail.most_marks else [gap_mark(self.scope.end, events, marks)]
-        )
-
-    def _read_mark(self, number: int) -> EventMark | None:
-        """Return the mark of an event. Only cited events and faults have words."""
-        scope, record, is_cited = self.scope, self._branch[number], number in self._cited
-        if not is_cited and is_routine(record):
-            return None
+    def _mark(self, number: int) -> EventMark | None:
+        """Return the mark of an event. It needs none if its arrows say all."""
+        scope, record = self.scope, self._branch[number]
+        arrows = [it for it in self.arrows if number in (it.origin, it.flight.cause, it.end)]
         request = ended_flight(record)
-        responses = self._messages.responses(request) if request and is_cited else ()
-        mark = self._maker.mark(number, next(iter(responses), None))
-        if is_cited:
-            mark = with_numbers(mark or plain_mark(scope, number), scope)
-        elif is_fault(record):
-            mark = mark or plain_mark(scope, number)
-        elif mark and mark.signs != (DOT,):
-            mark = attrs.evolve(mark, notes=(), is_quiet=True)
-        else:
-            return None
-        return mark if mark.lane in (NETWORK, *self._lanes) else None
+        mark = self._maker.mark(number, self._messages.answer(request) if request else None)
+        if ended := next((it for it in arrows if it.end == number), None):
+            if mark is None or ended.fate == "lost":
+                mark = EventMark(number, ended.flight.target, signs=())
+        elif mark is None and arrows:
+            mark = EventMark(number, arrows[0].flight.source, signs=())
+        mark = mark or plain_mark(scope, number)
+        if any(min(it.lanes) < 0 for it in arrows):  # The arrows have the requests and tickets.
+            notes = (it for it in mark.notes if it.form not in ("request", "ticket"))
+            mark = attrs.evolve(mark, notes=tuple(notes))
+        mark = with_citation(attrs.evolve(mark, counted=self._counts.get(number, ())), scope)
+        is_lost = ended is not None and ended.fate == "lost"
+        if not (mark.signs or is_lost or mark.lane == NETWORK) and (mark.notes or mark.counted):
+            return attrs.evolve(mark, signs=(LaneSign("symbol"),))
+        return mark if mark.signs or mark.notes else None
 
+    def _gaps(self, drawn: list[int]) -> Iterator[EventMark]:
+        end = self.scope.end
+        least_us = end.history.settings.election_timeout_us[0]
 
-def _is_idle(mark: EventMark) -> bool:
-    """Return whether a server only turns away a leader or a client. Without its arrow, this “no” reads as a vote."""
-    return mark.kind in (Kind.REJECTION, Kind.REDIRECT) and len(mark.signs) == 1
+        def state(count: int) -> object:
+            hosts = end.history.hosts_at(self._branch, count).items()
+            lanes = [(lane_state(end, at, count), shown_log(it).last_index) for at, it in hosts]
+            return lanes, end.history.network_at(self._branch, count).groups
+
+        for left, right in pairwise([*drawn, end.count]):
+            until_us = self._branch[right].time_us if right < end.count else end.time_us
+            is_timed = not end.history.network_at(self._branch, right).is_whiteboard
+            is_long = is_timed and until_us - self._branch[left].time_us >= least_us
+            is_crossed = any(it.origin <= left < (it.end or 0) for it in self.arrows)
+            if right - left > 1 and (
+                is_long or not (is_crossed or state(left + 1) == state(right))
+            ):
+                yield gap_mark(end, range(left + 1, right))
 
 
 def _without_log(start: EventMark) -> EventMark:

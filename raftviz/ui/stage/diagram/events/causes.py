@@ -1,14 +1,47 @@
 """The scope for the diagram of *Why?*."""
 
+from collections.abc import Iterator
+
 from raftviz.core.explain.pages.answer import WhyAnswer
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import shown_log
+from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.scope import Citations, DiagramScope
+
+_MOST_CLIENTS = 3
+"""The events of further clients stand on the lanes of their servers."""
 
 
 def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
-    """Return the scope for the picture of an answer."""
-    cited = tuple(
-        tuple(at for at in it.events if 0 <= at < moment.count) for it in answer.sentences
+    """Return the scope for the events that an answer tells, and for the actions that it blames."""
+    lines = answer.roll_call.lines if answer.roll_call else ()
+    blamed = frozenset(answer.blamed).union(*(line.blamed for line in lines))
+    told = blamed.union(*(it.events for it in (*answer.sentences, *answer.steps, *lines)))
+    events = frozenset(at for at in told if 0 <= at < moment.count) or frozenset(
+        range(moment.count)[answer.event :][:1]
     )
-    first = min((at for events in cited for at in events), default=moment.count)
-    return DiagramScope(moment, first, answer.violations, cited=Citations(cited, answer.compared))
+    clients = [*dict.fromkeys(_clients(moment, answer, events))][:_MOST_CLIENTS]
+    outlined = frozenset(_compared_entries(moment, answer))
+    cited = Citations(answer, events, blamed, tuple(clients), outlined)
+    return DiagramScope(moment, min(events, default=moment.count), answer.violations, cited=cited)
+
+
+def _clients(moment: Moment, answer: WhyAnswer, events: frozenset[int]) -> Iterator[int]:
+    """Yield the clients that act in the cited events, or whose messages end in a step."""
+    stepped = {at for step in answer.steps for at in step.events}
+    for number in () if moment.secrecy.hides_clients else sorted(events):
+        record = moment.branch[number]
+        flight = ended_flight(record) if number in stepped else None
+        if (client := min(flight.source, flight.target) if flight else record.part) < 0:
+            yield client
+
+
+def _compared_entries(moment: Moment, answer: WhyAnswer) -> Iterator[tuple[int, int, int]]:
+    """Yield each compared entry with the term that it had at the decision. Another one can replace it later."""
+    counts = [
+        min(max(0, at), moment.count) for at in (answer.event, answer.event + 1, moment.count)
+    ]
+    for server, index in answer.compared:
+        hosts = (moment.history.host_at(moment.branch, server, count) for count in counts)
+        if term := next(filter(None, (shown_log(host).term_at(index) for host in hosts)), 0):
+            yield server, index, term

@@ -8,6 +8,7 @@ from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.history import Moment
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -16,21 +17,35 @@ from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 _LONGEST_ACTION = 26
 
 
-def with_numbers(mark: EventMark, scope: DiagramScope) -> EventMark:
-    """Return a mark whose words begin with the numbers of the sentences that cite its event."""
-    numbers = tuple(at for at, events in enumerate(scope.cited.events, 1) if mark.number in events)
+def time_words(end: Moment, number: int) -> str:
+    """Return the time of an event, or an empty text if there is no clock."""
+    times, is_on_board = end.history.times, end.history.network_at(end.branch, number).is_whiteboard
+    return times.text(end.branch[number].time_us, 0) if times.is_known and not is_on_board else ""
+
+
+def with_citation(mark: EventMark, scope: DiagramScope) -> EventMark:
+    """Return a mark whose words have the numbers of its steps, and its time if it is blamed."""
+    steps = enumerate(scope.cited.steps, 1)
+    numbers = tuple(at for at, step in steps if step.events[:1] == (mark.number,))
+    time = time_words(scope.end, mark.number) if mark.number in scope.cited.blamed else ""
+    if not (numbers or time):
+        return mark
     notes = [*mark.notes]
     has_words = notes and notes[0].form in ("words", "hint")
     first = notes.pop(0) if has_words else LaneNote("words", "")
-    return attrs.evolve(mark, notes=(first._replace(form="words", numbers=numbers), *notes))
+    text = ", ".join(filter(None, (first.text, time)))
+    first = first._replace(form="words", text=text, short=first.short * (not time), numbers=numbers)
+    return attrs.evolve(mark, notes=(first, *notes))
 
 
 def plain_mark(scope: DiagramScope, number: int) -> EventMark:
-    """Return a mark for an event that other diagrams leave out. A client's event stands on its server's lane."""
+    """Return a mark for an event that other diagrams leave out. A client without a lane uses that of its server."""
     record, shown = scope.end.branch[number], shown_kinds(scope.end)
     lane, words = max(record.part, NETWORK), ""
     signs: tuple[LaneSign, ...] = (DOT,)
     match record.event:
+        case _ if record.part in scope.cited.clients:
+            lane = record.part
         case Lost(flight=flight, why=why):
             lane = flight.target if flight.target > 0 else flight.source
             if why != "untold":

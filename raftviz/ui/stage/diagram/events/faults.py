@@ -33,11 +33,11 @@ def faults_in(end: Moment, events: range) -> set[int]:
     """Return the faults and healings among some events, without reading all of them."""
     found = {*islice(end.branch.act_numbers(events.start, events.stop), _MOST_ACTIONS)}
     for server in end.servers:
-        found.update(_status_change(end, server, events))
+        found.update(status_change(end, server, events))
     return {number for number in found if is_fault(end.branch[number])}
 
 
-def _status_change(end: Moment, server: int, events: range) -> range:
+def status_change(end: Moment, server: int, events: range) -> range:
     """Return an event that gave a server its last status, if there is one. It can stop without an action."""
 
     def status(count: int) -> object:
@@ -46,14 +46,6 @@ def _status_change(end: Moment, server: int, events: range) -> range:
     if (last := status(events.stop)) == status(events.start):
         return range(0)
     return events[bisect_left(events, 1, key=lambda at: status(at + 1) == last) :][:1]
-
-
-def fault_words(end: Moment, events: range) -> str:
-    """Say how many faults and healings some events have, or return an empty text."""
-    if any(islice(end.branch.act_numbers(events.start, events.stop), _MOST_ACTIONS, None)):
-        return f"over {_MOST_ACTIONS} actions"
-    count = len(faults_in(end, events))
-    return {0: "", 1: "1 fault or repair"}.get(count, f"{count} faults or repairs")
 
 
 def network_mark(number: int, old: Network, new: Network, naming: Naming) -> EventMark | None:

@@ -110,7 +110,7 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     if not logs_matter or is_unknown or scope.end.secrecy.hides_cards:
         return range(0)
     last = max(shown_log(host).last_index for host in hosts)
-    if outlined := sorted({index for _, index in scope.cited.outlined if 0 < index <= last}):
+    if outlined := sorted({index for _, index, _ in scope.cited.outlined if 0 < index <= last}):
         # The compared entries can be far from each other, and from the ends of the logs.
         ranked = outlined[0], *outlined[::-1], *wanted, *range(last, 0, -1)[:most]
         return sorted([*dict.fromkeys(ranked)][: max(len(outlined[:_MOST_OUTLINED]), most)])

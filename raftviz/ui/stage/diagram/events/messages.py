@@ -67,7 +67,8 @@ class MessageIndex:
         self._responses = defaultdict[int, list[Flight]](list)
         self._originals: dict[object, int] = {}
         for _, flight in sorted(flights.items()):
-            if min(flight.source, flight.target) > 0 and flight.cause >= 0:
+            lane = min(flight.source, flight.target)
+            if (lane > 0 or lane in scope.cited.clients) and flight.cause >= 0:
                 self._add(flight, since)
 
     def _add(self, flight: Flight, since: int) -> None:
@@ -152,7 +153,7 @@ class MessageIndex:
     def _outlives_role(self, flight: Flight) -> bool:
         """Return whether a sender's role or term has changed while a message waited for its disk."""
         decision = decision_of(self._end, flight)
-        if decision in (-1, flight.cause):
+        if decision in (-1, flight.cause) or flight.source < 0:
             return False
         old, new = (self._branch[number].after for number in (decision, flight.cause))
         assert isinstance(old, Host)
@@ -162,6 +163,7 @@ class MessageIndex:
 
     def _term_of(self, flight: Flight) -> int:
         is_known = self._end.secrecy.shows_terms and "term" not in flight.unknown
+        is_known &= min(flight.source, flight.target) > 0
         return raft.term_of(flight.message) if is_known else 0
 
     def _label(self, flight: Flight, term: int, arrival: int | None) -> str:

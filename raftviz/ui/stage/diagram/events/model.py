@@ -63,7 +63,7 @@ class LaneNote(NamedTuple):
     short: str = ""
     """What a tight diagram says instead, because a token or a sign nearby has the rest."""
     numbers: tuple[int, ...] = ()
-    """The sentences that cite the event. Their numbers stand before the text."""
+    """The steps of an answer that happen in the event. Their numbers stand before the text."""
 
     @property
     def shortened(self) -> "LaneNote":
@@ -77,13 +77,11 @@ class EventMark:
 
     number: int
     lane: int
-    kind: Kind
+    kind: Kind = Kind.DETAIL
     signs: tuple[LaneSign, ...] = (DOT,)
     notes: tuple[LaneNote, ...] = ()
     is_result: bool = False
     """Whether it follows from counted responses, as a win or a ticket does."""
-    is_quiet: bool = False
-    """Whether it is only the background of an answer."""
     covered: range = range(0)
     """If the mark is a gap, the events for which it stands. Its ``number`` is the last of them."""
     counted: tuple[Spot, ...] = ()

@@ -10,6 +10,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.harms.conflicts import breaks_promise, harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
+from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhyStep
 from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.sim.history import Moment
@@ -71,16 +72,30 @@ class StoryOutline:
 class Citations:
     """What an answer of *Why?* refers to. The diagram of anything else has no citations."""
 
-    events: tuple[tuple[int, ...], ...] = ()
-    """The events of each sentence."""
-    outlined: frozenset[tuple[int, int]] = frozenset()
-    """The servers and indexes of the entries that this answer compares."""
+    answer: WhyAnswer | None = None
+    events: frozenset[int] = frozenset()
+    """The events that the answer tells, including the ``blamed`` actions."""
+    blamed: frozenset[int] = frozenset()
+    clients: tuple[int, ...] = ()
+    """The clients that have a lane."""
+    outlined: frozenset[tuple[int, int, int]] = frozenset()
+    """The server, the index and the term of each entry that the answer compares."""
 
     def __bool__(self) -> bool:
-        return bool(self.events)
+        return self.answer is not None
 
     def __contains__(self, number: int | None) -> bool:
-        return any(number in events for events in self.events)
+        return number in self.events
+
+    @property
+    def lines(self) -> tuple[RollLine, ...]:
+        """The lines of the roll call."""
+        return self.answer.roll_call.lines if self.answer and self.answer.roll_call else ()
+
+    @property
+    def steps(self) -> tuple[WhyStep, ...]:
+        """The steps that stand beside the lanes."""
+        return self.answer.steps if self.answer and not self.lines else ()
 
 
 @attrs.frozen
@@ -196,6 +211,14 @@ class DiagramScope:
     def until(self, present: Moment) -> "DiagramScope":
         """Return this scope up to an earlier moment, or with another secrecy."""
         return self if present is self.end else attrs.evolve(self, end=present)
+
+    @property
+    def exported(self) -> "DiagramScope":
+        """The scope for a picture that stands alone. An answer has its question and its sentences as a heading."""
+        if (answer := self.cited.answer) is None:
+            return self
+        text = " ".join(str(sentence.text) for sentence in answer.sentences)
+        return attrs.evolve(self, heading=DiagramHeading(str(answer.question), text))
 
     def words_of(self, flight: Flight) -> MessageWords:
         """Return what a message says. Only the run that has sent a response knows its reason."""

@@ -32,6 +32,9 @@ _MOST_SPACING = 1 / 8
 _FILLED = 0.94
 """Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
 
+_ANSWER_GROWTH = 1.25
+"""The text in the diagram of an answer must not outgrow the sentences above it."""
+
 _SCARCE = 0.85
 """If the narrowest form fills this part of the width, the first form that is too wide ends the search."""
 
@@ -218,13 +221,22 @@ def _tight_fit(
 def _answer_fit(
     draft: AnswerDraft, with_ends: Callable[..., SheetFrame], sizes: DiagramSizes
 ) -> tuple[SheetFrame, _Fit | None, _Form]:
-    """Return the same as ``_tight_fit`` for an answer, which gives up detail and never begins later."""
-    frames = with_ends(), with_ends(ends="short")
-    for diagram in draft.diagrams():
-        if fit := _Fitter(frames[-1].panels, sizes).fit([diagram], _Form.CROWDED):
-            frame = next(it for it in frames if fit.right <= _Fitter(it.panels, sizes).right)
-            return frame, fit, _Form.OPEN
-    return frames[-1], None, _Form.TIGHT
+    """Return the same as ``_tight_fit`` for an answer, whose logs give way, and which never begins later."""
+    diagrams, short = draft.diagrams(), with_ends(ends="short")
+    # The logs give way to legible arrows, unless the answer compares them.
+    with_logs = _Form.CROWDED if draft.scope.cited.outlined else _Form.TIGHT
+    roles, bare = with_ends(logs=()), with_ends(ends="none")
+    for frame, form, choices in (
+        (with_ends(), _Form.OPEN, diagrams[:-1]),
+        (short, _Form.OPEN, diagrams[:-1]),
+        (short, with_logs, diagrams[-2:]),
+        (roles, _Form.CROWDED, diagrams[-2:]),
+        (bare, _Form.CROWDED, diagrams[-1:]),
+    ):
+        for diagram in choices:
+            if fit := _Fitter(frame.panels, sizes).fit([diagram], form):
+                return frame, fit, _Form.OPEN
+    return bare, None, _Form.TIGHT
 
 
 def _enlarged(
@@ -266,6 +278,7 @@ def lay_out(
     framed = partial(frame_of, diagrams, width, height, only=only)
     with_ends = partial(framed, sizes)
     if isinstance(drafts[0], AnswerDraft):
+        sizes = attrs.evolve(sizes, most_growth=min(sizes.most_growth, _ANSWER_GROWTH))
         frame, fit, widest = _answer_fit(drafts[0], with_ends, sizes)
     else:
         cuts = may_cut and only is None

@@ -7,7 +7,6 @@ from itertools import pairwise
 
 import attrs
 
-from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import carries_data
 from raftviz.ui.stage.diagram.events.model import (
@@ -45,10 +44,7 @@ class Station:
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
-        follows = self.mark and self.mark.is_quiet and self.mark.kind in (Kind.COPY, Kind.VOTE)
-        return (
-            bool(self.incoming or follows) and not asks and not (self.mark and self.mark.is_result)
-        )
+        return bool(self.incoming) and not asks and not (self.mark and self.mark.is_result)
 
 
 Column = list[Station]
@@ -59,8 +55,8 @@ def key_broadcasts(diagram: Diagram) -> tuple[set[int], set[int]]:
     """Return the broadcasts that fold last: the decisive one, and the first one."""
     focus = diagram.scope.focus
     decisive = {it.broadcast for it in diagram.arrows if focus is not None and it.end == focus}
-    if cited := diagram.scope.cited.events:
-        decisive = {it.broadcast for it in diagram.arrows if it.end in cited[-1]}
+    if diagram.scope.cited:
+        decisive = {*sorted(arrow.broadcast for arrow in diagram.arrows)[-1:]}
     begun = (arrow.broadcast for arrow in diagram.arrows if arrow.broadcast >= diagram.since)
     return decisive, {*sorted(begun)[:1]}
 
@@ -72,7 +68,7 @@ def _legible(diagram: Diagram) -> dict[int, int]:
     """
     arrows = defaultdict[int, list[MessageArrow]](list)
     for arrow in diagram.arrows:
-        if arrow.end is not None and not arrow.note:
+        if arrow.end is not None and not arrow.note and min(arrow.lanes) > 0:
             arrows[arrow.broadcast].append(arrow)
     results = {mark.spot for mark in diagram.marks if mark.is_result}
     legible, busy_until = {}, -1
@@ -106,7 +102,7 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
         folds = arrow and not (
             arrow.is_response or arrow.note or arrow.broadcast in opened or lane in passed
         )
-        if arrow and folds and comb and arrow.start == comb[0].spot:
+        if arrow and folds and min(arrow.lanes) > 0 and comb and arrow.start == comb[0].spot:
             comb.append(station)
         else:
             columns.append([station])

@@ -1,6 +1,7 @@
 """Divide a sheet into title bars, rulers, lanes and their ends. This does not depend on how the events fold."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Literal
 
 import attrs
@@ -9,6 +10,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.lanes import lanes_in_order, log_columns, longest_text
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine, RollColumn
 from raftviz.ui.stage.diagram.layout.sizes import (
     LEAST_PITCH,
     MOST_PITCH,
@@ -29,6 +31,9 @@ _MARGIN = SIGN_HEIGHT / 2 + NOTE_HEIGHT + 0.1
 NARROW = 36
 """Below this width, the events need the room of “time →” and of the lanes' ends."""
 
+_ROLL_SHARES = 0.3, 0.36, 0.42
+"""A roll call takes the first of these parts of the width in which its lines need no more than the height."""
+
 _WIDTH_PER_TILE = 22
 """The logs at the ends have three columns, or one for each part of the sheet with this width."""
 
@@ -42,6 +47,9 @@ class PanelFrame:
     ruler: Box
     area: Box
     ys: dict[int, float]
+    right: float
+    """Where the roles and logs end, and the ``roll_call`` begins."""
+    roll_call: tuple[PlacedLine, ...] = ()
 
 
 @attrs.frozen
@@ -70,14 +78,16 @@ def frame_of(
     If the sheet shows ``only`` one of them, each has the whole height.
     The ends show the indexes ``logs``, or else as many as suit the width.
     """
-    font, lanes = sizes.font, lanes_in_order(diagrams)
+    scope, font, lanes = diagrams[0].scope, sizes.font, lanes_in_order(diagrams)
+    lanes[:0] = scope.cited.clients if lanes else ()
+    column, least_pitch, head, foot = _roll_column(scope, lanes, width, height, sizes)
     most_columns = max(3, int(width / font / _WIDTH_PER_TILE)) - 2 * (ends == "short")
     has_ends = ends != "none" and width >= NARROW * font
     if logs is None:
         logs = log_columns(diagrams, most_columns) if has_ends else range(0)
     left, right = (
-        _names_width(diagrams[0].scope, lanes, width, sizes),
-        width - (_ends_width(diagrams, logs, sizes) if has_ends else 0.3 * font),
+        _names_width(scope, lanes, width, sizes),
+        column.left - (_ends_width(diagrams, logs, sizes) if has_ends else 0.3 * font),
     )
 
     def stacked(pitch: float) -> SheetFrame:
@@ -87,21 +97,46 @@ def frame_of(
             title = Box(
                 0, top, width, (len(lines) * LINE_HEIGHT + _TITLE_PADDING) * font if lines else 0
             )
-            ruler = Box(left, top + title.h, right - left, 0 if top else _RULER_HEIGHT * font)
+            ruler = Box(
+                left, top + title.h + head, right - left, 0 if top else _RULER_HEIGHT * font
+            )
             area = Box(left, ruler.y + ruler.h, ruler.w, gaps * pitch + 2 * _MARGIN * font)
             ys = {lane: area.y + _MARGIN * font + at * pitch for at, lane in enumerate(lanes)}
-            panels.append(PanelFrame(title, lines, ruler, area, ys))
+            roll = column.lines(ys, top + title.h + 2, area.y + area.h - top - title.h)
+            panels.append(PanelFrame(title, lines, ruler, area, ys, column.left, tuple(roll)))
             bracket = LINE_HEIGHT * font * (diagram.scope.story.awaited is not None)
-            gap_notes = 2 * NOTE_HEIGHT * font * bool(diagram.scope.cited)
-            bottom = max(bottom, area.y + area.h + bracket + gap_notes)
+            bottom = max(bottom, area.y + area.h + bracket + foot)
             top = bottom if only is None else 0
         return SheetFrame(tuple(panels), logs, round(bottom + FOOT_HEIGHT * font, 3))
 
     gaps = max(0, len(lanes) - 1)
     all_gaps, fixed = gaps * (len(diagrams) if only is None else 1), stacked(0).height
     spare = (height - fixed - 0.01) / max(1, all_gaps)
-    frame = stacked(min(max(spare, LEAST_PITCH * font), MOST_PITCH * font))
-    return attrs.evolve(frame, roomy_height=fixed + all_gaps * ROOMY_PITCH * font)
+    frame = stacked(max(min(spare, MOST_PITCH * font), least_pitch))
+    listed = max((it.box.at(0, 1)[1] for it in frame.panels[0].roll_call), default=0)
+    listed += FOOT_HEIGHT * font
+    roomy = max(fixed + all_gaps * max(ROOMY_PITCH * font, least_pitch), listed * (listed > height))
+    return attrs.evolve(frame, height=max(frame.height, listed), roomy_height=roomy)
+
+
+def _roll_column(
+    scope: DiagramScope, lanes: list[int], width: float, height: float, sizes: DiagramSizes
+) -> tuple[RollColumn, float, float, float]:
+    """Return the column after the lanes, the least distance of the lanes, and the room to add above and below."""
+    font, margin = sizes.font, _MARGIN * sizes.font
+    for share in _ROLL_SHARES:
+        column = RollColumn.at_right(scope, sizes, width, share * width)
+        own = {line.server: column.line(line, 0).box.h / 2 for line in scope.cited.lines}
+        halves = [own.get(lane, 0) for lane in lanes] or [0]
+        pitch = max([LEAST_PITCH * font, *(sum(pair) + 0.3 * font for pair in pairwise(halves))])
+        tally = sum(it.box.h + 0.4 * font for it in column.tally(0))
+        head = max(0, tally + halves[0] - margin - _RULER_HEIGHT * font)
+        foot = max(0, halves[-1] - margin)
+        steps = sum(it.box.h + 0.3 * font for it in column.lines({}, 0, 0))
+        lanes_height = head + foot + (len(lanes) - 1) * pitch + 2 * margin + _RULER_HEIGHT * font
+        if max(steps, lanes_height) + FOOT_HEIGHT * font <= height:
+            break
+    return column, pitch, head, foot
 
 
 def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: DiagramSizes) -> float:

@@ -18,7 +18,8 @@ from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, P
 
 def lanes_at(places: Placement, present: Moment) -> dict[int, float]:
     """Return the positions of the lanes that are visible at a moment."""
-    lanes = shown_servers(places.diagram.scope.until(present))
+    scope = places.diagram.scope
+    lanes = *scope.cited.clients, *shown_servers(scope.until(present))
     return {lane: y for lane, y in places.ys.items() if lane in lanes}
 
 

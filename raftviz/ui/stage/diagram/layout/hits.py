@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
 _REACH_PX = 7
@@ -29,6 +30,8 @@ class DiagramTarget:
     @property
     def key(self) -> tuple[int, str, int]:
         """A value that identifies the target in each layout of its scope."""
+        if isinstance(self.item, PlacedLine):
+            return self.panel, f"line {self.item.mark.words}", self.item.mark.lane
         if isinstance(self.item, PlacedMark):
             return self.panel, f"mark {self.item.mark.lane}", self.item.mark.number
         return self.panel, "arrow", self.item.arrow.flight.id
@@ -62,14 +65,13 @@ class DiagramTarget:
 
 
 def targets_of(sheet: DiagramSheet, present: Moment | None) -> list[DiagramTarget]:
-    """Return what can be selected, diagram by diagram, in the order of the events."""
+    """Return what can be selected, diagram by diagram, in the order of the events. A roll call comes last."""
     targets: list[DiagramTarget] = []
     for index, panel in enumerate(sheet.panels):
         scope = panel.places.diagram.scope
         now = present or scope.end
-        targets += (
-            DiagramTarget(item, index, scope, now) for item in shown_items(panel.places, now)
-        )
+        items = *shown_items(panel.places, now), *panel.frame.roll_call
+        targets += (DiagramTarget(item, index, scope, now) for item in items)
     return targets
 
 

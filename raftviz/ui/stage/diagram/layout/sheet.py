@@ -36,7 +36,9 @@ class DiagramSheet:
     @property
     def is_narrow(self) -> bool:
         """Whether the lanes end without roles or logs."""
-        return all(self.width - it.frame.area.at(1, 0)[0] < self.sizes.font for it in self.panels)
+        return all(
+            it.frame.right - it.frame.area.at(1, 0)[0] < self.sizes.font for it in self.panels
+        )
 
     @property
     def is_cut(self) -> bool:
@@ -58,6 +60,6 @@ class DiagramSheet:
     def log_cell(self, index: int, y: float) -> Box:
         """Return the place of an entry at the end of the lane at this height."""
         font, left = self.sizes.font, self.logs_left
-        wide = ((self.width - left) / font - 2 * FOLD_WIDTH) / len(self.log_columns)
+        wide = ((self.panels[0].frame.right - left) / font - 2 * FOLD_WIDTH) / len(self.log_columns)
         x = left + (FOLD_WIDTH + self.log_columns.index(index) * wide) * font
         return Box(x, y - 1.3 * font, wide * font - 2, 2.6 * font)

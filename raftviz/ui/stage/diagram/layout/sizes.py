@@ -1,5 +1,7 @@
 """The sizes of a diagram's signs and notes."""
 
+import re
+
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -13,6 +15,9 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 # These lengths are multiples of the text size.
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _TICK, _PADDING = 0.6, 1.1, 0.7
+
+_INSIDE_VALUE = re.compile(r"(?<=\d) (?=ms\b)|(?<=\bterm) (?=\d)| (?=[→↔])|(?<=[→↔]) ")
+"""The spaces at which a line must not end, as in “404 ms”."""
 
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """At these distances, one row of notes fits between two lanes, or a row for each of them."""
@@ -34,6 +39,16 @@ class DiagramSizes:
         """Return the room for a line of text."""
         width = self.typeface.width(text, self.font, bold=bold)
         return Box.around(0, 0, width / 2 + 1, NOTE_HEIGHT * self.font / 2)
+
+    def wrapped(self, text: str, room: float, *, bold: bool = False) -> list[str]:
+        """Break a text into lines of at most this width. An empty text has none."""
+        lines: list[str] = []
+        for part in self.typeface.line_parts(_INSIDE_VALUE.sub("\xa0", text)):
+            if lines and self.words((lines[-1] + part).rstrip(), bold=bold).w <= room:
+                lines[-1] += part
+            else:
+                lines.append(part)
+        return [line.rstrip().replace("\xa0", " ") for line in lines]
 
     def pill(self, text: str, *, bold: bool = True) -> Box:
         """Return the room for words with a border."""

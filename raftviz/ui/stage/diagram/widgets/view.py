@@ -142,6 +142,14 @@ class DiagramView(QWidget):
         )
 
     @property
+    def exported_sheet(self) -> DiagramSheet | None:
+        """The sheet for *Copy* and *Save…*. That of an answer also has the question and the sentences."""
+        if (sheet := self.sheet) is None or not self._drafts[0].scope.cited:
+            return sheet
+        draft = draft_of(self._drafts[0].scope.exported)
+        return lay_out([draft], sheet.width, sheet.height + 5 * sheet.sizes.font, self._sizes)
+
+    @property
     def export_priority(self) -> tuple[bool, bool, int]:
         """If several diagrams are visible, the commands take the one with the highest value."""
         is_clicked = self._buttons is not None and self._buttons.is_clicked
@@ -262,7 +270,8 @@ class DiagramView(QWidget):
     def _choose(self, target: DiagramTarget | None) -> None:
         if target and not target.is_gap and (sheet := self.sheet):
             flight = flight_of(target, sheet)
-            self.event_chosen.emit(explained_event(target.item, target.now))
+            if (number := explained_event(target.item, target.now)) >= 0:
+                self.event_chosen.emit(number)
             if flight is not None:
                 self.message_chosen.emit(flight)
 
