@@ -12,6 +12,7 @@ ROWS: Rows = {
     ),
     faults.DECIDED: ReasonWords(
         "{me} followed your decision to {did}, but Raft would {raft}. Raft's reason is that {why}.",
+        plain="{me} followed your decision to {did}.",
         cases={"suspect": "your decision for {me} to {did}, where Raft would {raft}"},
     ),
     faults.OWN_RULE: "{me} used your function {rule}, which returned {result} instead of {expected}.",

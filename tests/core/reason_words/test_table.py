@@ -8,6 +8,7 @@ from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS
 from raftviz.core.reason_words.table import ROWS, TOPICS, reason_sentence, words_for
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.sim.all_reasons import ALL_REASONS
+from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.wordings.marks import WITH_ALONE, WITH_FACT
 from raftviz.core.sim.wordings.table import REWORDINGS
 from raftviz.core.sim.wordings.unsent import SENT_MESSAGES
@@ -56,7 +57,7 @@ def test_each_form_for_a_changed_rule_has_its_text():
 @pytest.mark.parametrize("form", ["changed_rule", "corrected", "plain"])
 def test_each_text_for_a_changed_rule_can_be_chosen(form):
     choosing = {reason for reason in REWORDINGS if form in (it.form for it in REWORDINGS[reason])}
-    assert having(form) == choosing
+    assert having(form) == choosing | ({DECIDED} if form == "plain" else set())
 
 
 def test_each_refusal_has_words_for_its_token_and_its_check():

@@ -68,9 +68,7 @@ def mistake(world: World, decision: OpenDecision, answer: int) -> Because:
     did, raft = decision.deed(answer), decision.deed(decision.right)
     reason = decision.reason(as_you=False)
     (wrong,) = explain(DECIDED, decision.server.id, did=str(did), raft=str(raft), why=str(reason))
-    if world.history.hides_right_answers:
-        wrong = replace(wrong, wording="{me} followed your decision to {did}.")
-    return (wrong,)
+    return (wrong.with_wording("plain") if world.history.hides_right_answers else wrong,)
 
 
 def deliver_with_answer(world: World, decision: OpenDecision, answer: int) -> None:
