@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.pages.answer import WhyAnswer
+from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.stage.diagram.events.messages import ended_flight
@@ -16,7 +16,8 @@ def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
     """Return the scope for the events that an answer tells, and for the actions that it blames."""
     lines = answer.roll_call.lines if answer.roll_call else ()
     blamed = frozenset(answer.blamed).union(*(line.blamed for line in lines))
-    told = blamed.union(*(it.events for it in (*answer.sentences, *answer.steps, *lines)))
+    parts: list[WhySentence | WhyStep | RollLine] = [*answer.sentences, *answer.steps, *lines]
+    told = blamed.union(*(part.events for part in parts))
     events = frozenset(at for at in told if 0 <= at < moment.count) or frozenset(
         range(moment.count)[answer.event :][:1]
     )

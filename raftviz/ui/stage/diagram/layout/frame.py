@@ -120,22 +120,26 @@ def frame_of(
 
 
 def _roll_column(
-    scope: DiagramScope, lanes: list[int], width: float, height: float, sizes: DiagramSizes
+    scope: DiagramScope,
+    lanes: list[int],
+    width: float,
+    height: float,
+    sizes: DiagramSizes,
+    shares: Sequence[float] = _ROLL_SHARES,
 ) -> tuple[RollColumn, float, float, float]:
     """Return the column after the lanes, the least distance of the lanes, and the room to add above and below."""
     font, margin = sizes.font, _MARGIN * sizes.font
-    for share in _ROLL_SHARES:
-        column = RollColumn.at_right(scope, sizes, width, share * width)
-        own = {line.server: column.line(line, 0).box.h / 2 for line in scope.cited.lines}
-        halves = [own.get(lane, 0) for lane in lanes] or [0]
-        pitch = max([LEAST_PITCH * font, *(sum(pair) + 0.3 * font for pair in pairwise(halves))])
-        tally = sum(it.box.h + 0.4 * font for it in column.tally(0))
-        head = max(0, tally + halves[0] - margin - _RULER_HEIGHT * font)
-        foot = max(0, halves[-1] - margin)
-        steps = sum(it.box.h + 0.3 * font for it in column.lines({}, 0, 0))
-        lanes_height = head + foot + (len(lanes) - 1) * pitch + 2 * margin + _RULER_HEIGHT * font
-        if max(steps, lanes_height) + FOOT_HEIGHT * font <= height:
-            break
+    column = RollColumn.at_right(scope, sizes, width, shares[0] * width)
+    own = {line.server: column.line(line, 0).box.h / 2 for line in scope.cited.lines}
+    halves = [own.get(lane, 0) for lane in lanes] or [0]
+    pitch = max([LEAST_PITCH * font, *(sum(pair) + 0.3 * font for pair in pairwise(halves))])
+    tally = sum(it.box.h + 0.6 * font for it in column.tally(0))
+    head = max(0, tally + halves[0] - margin - _RULER_HEIGHT * font)
+    foot = max(0, halves[-1] - margin)
+    steps = sum(it.box.h + 0.3 * font for it in column.lines({}, 0, 0))
+    lanes_height = head + foot + (len(lanes) - 1) * pitch + 2 * margin + _RULER_HEIGHT * font
+    if column.width and shares[1:] and max(steps, lanes_height) + FOOT_HEIGHT * font > height:
+        return _roll_column(scope, lanes, width, height, sizes, shares[1:])
     return column, pitch, head, foot
 
 
