@@ -67,7 +67,7 @@ def test_the_sentence_names_the_decision_and_does_not_defend_it() -> None:
 def test_the_sentence_hides_raft_s_answer_before_a_second_try() -> None:
     session = played(SECOND_CANDIDATE)
     session.history.hides_right_answers = True
-    session.dispatch(act_from_text(DOUBLE_VOTE.splitlines()[-1]))
+    session.dispatch(act_from_text(DOUBLE_VOTE.splitlines()[-1], 3))
     sentence = reason_sentence(session.moment.last.find(DECIDED))
     assert ("your decision" in sentence, "Raft" in sentence) == (True, False)
 
