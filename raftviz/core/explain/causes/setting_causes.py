@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from itertools import islice
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.cause_lookup import Cause
 from raftviz.core.explain.decisions.decision_replay import replay_decision
 from raftviz.core.explain.wordings.setting_text import differences_at
 from raftviz.core.sim.clients.client import DONE
@@ -15,7 +14,7 @@ from raftviz.core.sim.server_settings import SettingDifference
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.sentences import say
+from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Leader
 
 _RESULTS = {why.WIN_ELECTION, why.LEADER_COMMITS, DONE}
@@ -40,18 +39,18 @@ _BY_REASON = {
 """For some reasons, the option that leads to the reason."""
 
 
-def setting_causes(past: CausalityIndex, number: int) -> list[Cause]:
-    """Return the differences of single servers that influenced an event, with the actions that made them."""
+def setting_causes(past: CausalityIndex, number: int) -> list[tuple[Phrase, int]]:
+    """Return the differences of single servers that influenced an event, each with its action or -1."""
     history, found = past.history, {}
     for server, settings, event in _suspects(past, number):
         for difference in _differences_before(past, event, server) if server > 0 else ():
             if difference.setting in settings and (server, difference) not in found:
                 words = say(
-                    "{server} differs: {words}",
+                    "{server} differs: {words}.",
                     server=history.naming.mention(server),
                     words=difference.words,
                 )
-                found[server, difference] = Cause(_origin(past, server, difference, event), words)
+                found[server, difference] = words, _origin(past, server, difference, event)
     return list(found.values())
 
 

@@ -1,175 +1,139 @@
-"""Answer *Why?* for anything that the user can select."""
+"""Answer *Why?* for a question, and for anything that the user can select."""
 
 from itertools import takewhile
 
 import attrs
 
-from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.causes.setting_causes import effective_bugs
+from raftviz.core.explain.causes.setting_causes import setting_causes
 from raftviz.core.explain.harms.conflicts import violation_since
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
-from raftviz.core.explain.pages.client_answers import client_answer
+from raftviz.core.explain.pages.answer_form import extended
 from raftviz.core.explain.pages.event_answers import event_answer
-from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, together
-from raftviz.core.explain.pages.topics import TOPICS
-from raftviz.core.explain.wordings.bug_text import bug_sentence
+from raftviz.core.explain.pages.topics import is_about, own_answer, topic_answer, topic_questions
+from raftviz.core.explain.pages.violation_answers import violation_answer
 from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.explain.wordings.introduced_ideas import LATER_LESSON, shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session import selection
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.sim.clients.client import DONE, Client
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import Phrase, as_phrase, capitalized, paragraph, say
+from raftviz.raft.sentences import as_phrase
 from raftviz.system.text_rules import for_display
-
-_PROVEN_SAFE = "This property only restates a rule of Raft. The changed rules are proven safe for this cluster."
-
-_FORGOTTEN = Kind.LOST_VOTE, Kind.LOST_TERM, Kind.LOST_ENTRIES
 
 
 def answer_for(
     causality: CausalityIndex, moment: Moment, subject: selection.Subject, checker: Checker | None
 ) -> WhyAnswer | None:
-    """Return the answer as it may be shown at a moment. Return None if it is secret, or if no event explains the subject."""
+    """Return the answer as it may be shown at a moment. Return None if it is secret, or if nothing explains the subject."""
     if moment.secrecy.hides_explanations:
         return None
     causality.extend()
+    answer = _answer(RunPast(causality, moment), subject, checker)
+    return answer and _as_shown(answer, moment)
+
+
+def _answer(past: RunPast, subject: selection.Subject, checker: Checker | None) -> WhyAnswer | None:
+    moment = past.moment
     if isinstance(subject, selection.PickedQuestion):
-        past = RunPast(causality, moment)
-        return next(filter(None, (topic.answer(past, subject) for topic in TOPICS)), None)
-    number = _event_of(causality, moment, subject, checker)
+        answer = topic_answer(past, subject)
+        return answer and _with_differences(past, answer, answer.event)
+    if isinstance(subject, selection.PickedClient | selection.PickedEntry | selection.PickedServer):
+        for question in topic_questions(past):
+            if is_about(question, subject):
+                return _answer(past, question.subject, checker)
+    number = _event_of(past, subject, checker)
     if number is None or not 0 <= number < moment.known_count:
         return None
-    answer = _answer(RootLookup(causality, number, moment.branch[number], moment), subject, checker)
-    sentences = (
-        WhySentence(_finished(shown_phrase(part.text, moment)), part.events)
-        for part in answer.sentences
-    )
-    question = shown_phrase(answer.question, moment) or as_phrase(LATER_LESSON)
-    return attrs.evolve(answer, question=question, sentences=(*filter(None, sentences),))
+    if checker and (violation := _violation_of(moment, subject, checker)):
+        return violation_answer(past, violation)
+    if isinstance(subject, selection.PickedValue):
+        return _value_answer(past, subject, number)
+    if number >= moment.count:  # A selected message can end after the displayed time.
+        past = RunPast(past.index, moment_after(moment, number + 1))
+    return _with_differences(past, own_answer(past, number) or event_answer(past, number), number)
 
 
-def _finished(text: Phrase) -> Phrase:
-    """Turn clauses into a sentence, and leave sentences as they are."""
-    if text and text.joint == "; ":
-        return say("{clauses}.", clauses=capitalized(text))
-    return as_sentence(text)
-
-
-def _event_of(
-    causality: CausalityIndex, moment: Moment, subject: selection.Subject, checker: Checker
-) -> int | None:
+def _event_of(past: RunPast, subject: selection.Subject, checker: Checker | None) -> int | None:
+    moment = past.moment
     match subject:
         case selection.PickedEvent(number=number):
             return number
-        case selection.PickedViolation(place=place) if 0 <= place < len(checker.violations):
+        case selection.PickedViolation(place=place) if checker and 0 <= place < len(
+            checker.violations
+        ):
             violation = checker.violations[place]
             shared = moment.branch.shared_with(moment.history.branches[violation.branch])
             return violation.event if violation.event < shared else None
-        case selection.PickedClient(id=address) if address in moment.state.clients:
-            if moment.state.clients[address].operation:
-                return moment.count - 1
-            done = causality.facts.last(("done", address), moment.count)
-            return done[0] if done else moment.branch.last_change(address, moment.count)
-    return event_of(causality, moment, subject)
+        case selection.PickedClient(id=address) | selection.PickedServer(id=address):
+            return moment.branch.last_change(address, moment.count)
+    return event_of(past.index, moment, subject)
 
 
-def _answer(lookup: RootLookup, subject: selection.Subject, checker: Checker) -> WhyAnswer:
-    moment, record = lookup.moment, lookup.record
-    after = moment_after(moment, lookup.position_after)
-    is_answered = record.has(DONE) and lookup.change(lookup.number, Kind.RESPONSE)
-    client = record.after if is_answered else None
+def _violation_of(moment: Moment, subject: selection.Subject, checker: Checker) -> Violation | None:
     match subject:
-        case selection.PickedViolation(place=place) if not moment.secrecy.hides_harm:
-            return _violation_answer(lookup, checker.violations[place])
-        case selection.PickedEvent(number=number) if checker and not moment.secrecy.hides_harm:
-            latest = reversed(checker.violations_at(moment.branch, after.count))
+        case _ if moment.secrecy.hides_harm:
+            return None
+        case selection.PickedViolation(place=place):
+            return checker.violations[place]
+        case selection.PickedEvent(number=number):
+            latest = reversed(checker.violations_at(moment.branch, number + 1))
             own = [*takewhile(lambda violation: violation.event == number, latest)]
-            if violation := violation_since(number, after, own[::-1]):
-                return _violation_answer(lookup, violation)
-        case selection.PickedValue():
-            return _value_answer(lookup, subject)
-        case selection.PickedClient(id=address):
-            client = moment.state.clients[address]
-    answer = client_answer(lookup, client) if isinstance(client, Client) else None
-    return answer or event_answer(lookup)
+            return violation_since(number, moment_after(moment, number + 1), own[::-1])
+    return None
 
 
-def _value_answer(lookup: RootLookup, picked: selection.PickedValue) -> WhyAnswer:
-    """Lead from the entry that has set a value to the event that applied it, unless a snapshot has brought it."""
-    server, moment = picked.server, lookup.moment
+def _with_differences(past: RunPast, answer: WhyAnswer, number: int) -> WhyAnswer:
+    """Add the settings and bugs of single servers that have influenced an event."""
+    causes = setting_causes(past.index, number) if number >= 0 else ()
+    return extended(answer, *(WhySentence(text, (at,) if at >= 0 else ()) for text, at in causes))
+
+
+def _value_answer(past: RunPast, picked: selection.PickedValue, number: int) -> WhyAnswer:
+    """Name the entry that has set a value, unless a snapshot has brought the value."""
+    server, moment = picked.server, past.moment
     value = moment.state.hosts[server].server.replica.values[picked.key]
     words = for_display(f"“{value}” for {picked.key}")
-    question = lookup.say("Why does {server} have {words}?", server=server, words=words)
-    fact = lookup.past.facts.last(("value", server, picked.key), moment.count)
-    if not (fact and fact[0] == lookup.number and (entry := lookup.past.entry_at(*fact))):
-        return attrs.evolve(event_answer(lookup), question=question)
-    committed = moment.committed.event_of(entry.index, entry.term)
+    question = past.say("Why does {server} have {words}?", server=server, words=words)
+    fact = past.index.facts.last(("value", server, picked.key), moment.count)
+    if not (fact and fact[0] == number and (entry := past.index.entry_at(*fact))):
+        return attrs.evolve(event_answer(past, number), question=question)
     template = "{server} applied {index:entry}, and no later entry has changed this value."
+    sentences = [WhySentence(past.say(template, server=server, index=entry.index), (number,))]
+    committed = moment.committed.event_of(entry.index, entry.term)
+    if committed is not None and committed >= 0:
+        template = "{leader} had <committed> this entry."
+        text = past.say(template, leader=moment.branch[committed].part)
+        sentences.append(WhySentence(text, (committed,)))
+    compared = frozenset({(server, entry.index)})
+    return WhyAnswer(question, (*sentences,), number, why.APPLY_LATE.rule, compared)
+
+
+def _as_shown(answer: WhyAnswer, moment: Moment) -> WhyAnswer:
+    """Omit from all texts the ideas that a lesson has not introduced."""
     sentences = (
-        lookup.creation(entry),
-        UNKNOWN if committed is None else lookup.result(committed),
-        WhySentence(lookup.say(template, server=server, index=entry.index), (lookup.number,)),
+        WhySentence(as_sentence(shown_phrase(part.text, moment)), part.events)
+        for part in answer.sentences
     )
-    return WhyAnswer(
-        question, sentences, lookup.number, why.APPLY_LATE.rule, frozenset({(server, entry.index)})
+    steps = (attrs.evolve(step, text=shown_phrase(step.text, moment)) for step in answer.steps)
+    if roll_call := answer.roll_call:
+        lines = (
+            attrs.evolve(
+                line, text=shown_phrase(line.text, moment), cause=shown_phrase(line.cause, moment)
+            )
+            for line in roll_call.lines
+        )
+        label = shown_phrase(roll_call.label, moment)
+        roll_call = attrs.evolve(roll_call, lines=(*lines,), label=label)
+    return attrs.evolve(
+        answer,
+        question=shown_phrase(answer.question, moment) or as_phrase(LATER_LESSON),
+        sentences=(*filter(None, sentences),),
+        roll_call=roll_call,
+        steps=tuple(step for step in steps if step.text),
+        outlook=shown_phrase(answer.outlook, moment),
     )
-
-
-def violation_question(moment: Moment, violation: Violation) -> Phrase:
-    """Return the title of a violation's page."""
-    title = violation.property.title
-    if violation.is_difference:
-        return say("Why does this run differ from Raft?")
-    if moment.property_name(title) == title:
-        return say("Why is {title} violated?", title=title)
-    return say("Why is this guarantee violated?")
-
-
-def _violation_answer(lookup: RootLookup, violation: Violation) -> WhyAnswer:
-    """Lead from the decision of a bug to the two events that contradict each other."""
-    moment = lookup.moment
-    events = sorted({violation.earlier, violation.event} - {-1})
-    answers = [event_answer(lookup.at(event)) for event in events]
-    wins = (event for event in _cited(answers) if lookup.change(event, Kind.WIN))
-    root = _mistake(lookup, _cited([*answers, *(event_answer(lookup.at(win)) for win in wins)]))
-    root = UNKNOWN if {*root.events} <= {*events} else root
-    bugs = bug_sentence(moment_after(moment, violation.event))
-    question = violation_question(moment, violation)
-    account = paragraph(violation.account, _PROVEN_SAFE if violation.is_difference else "")
-    sentences = (
-        WhySentence(paragraph(bugs, _finished(root.text)), root.events),
-        together(*map(lookup.result, events)),
-        WhySentence(account, (violation.event,)),
-    )
-    compared = frozenset(
-        (server, violation.index) for server in violation.servers if violation.index
-    )
-    return WhyAnswer(question, sentences, violation.event, answers[-1].rule, compared, (violation,))
-
-
-def _cited(answers: list[WhyAnswer]) -> list[int]:
-    sentences = (sentence for answer in answers for sentence in answer.sentences)
-    return sorted({event for sentence in sentences for event in sentence.events})
-
-
-def _mistake(lookup: RootLookup, events: list[int]) -> WhySentence:
-    """Tell the first of these events that a bug has changed, or what its server had forgotten."""
-    if hides_rules(lookup.moment):
-        return UNKNOWN
-    for event in events:
-        restart = lookup.last_change("status", lookup.past.branch[event].part, event)
-        if restart > events[0]:
-            stop = lookup.last_change("status", lookup.past.branch[event].part, restart)
-            if forgotten := lookup.clause((stop, restart), *_FORGOTTEN):
-                return together(lookup.clause([stop], Kind.CRASH), forgotten)
-        if effective_bugs(lookup.past, event):
-            return lookup.result(event)
-    return UNKNOWN

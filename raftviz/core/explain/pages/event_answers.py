@@ -1,40 +1,35 @@
-"""Ask the headline's question about an event, and end its answer with the deciding check."""
+"""Answer about an event without a question of its own: its reason, what triggered it, and its rule."""
+
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import INTERRUPTIONS, Change
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import rank
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.causes.lost_entries import lost_entries_words
-from raftviz.core.explain.causes.setting_causes import setting_causes
+from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.events.wave_text import wave_clauses
-from raftviz.core.explain.findings.copies import holders
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
-from raftviz.core.explain.pages.backgrounds import (
-    background_of,
-    compared_entries,
-    main_change,
-    rivals,
-)
-from raftviz.core.explain.pages.roots import RootLookup, of_causes, together
+from raftviz.core.explain.pages.answer_form import extended, has_room
+from raftviz.core.explain.pages.triggers import blamed_for_event, triggers_of
 from raftviz.core.explain.wordings import count_text
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Voice
-from raftviz.core.explain.wordings.entry_words import entries_words
-from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.explain.wordings.event_text import event_sentence, flight_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, say_about, words_for
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import MilestoneKind, milestone_at
-from raftviz.core.session.waves import wave_at
-from raftviz.core.sim.events import Acted, Lost, TimedOut
+from raftviz.core.session.waves import only_saves, wave_at
+from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.fault_reasons import APPOINTED, PARTITION
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.split_vote import split_votes
-from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
-from raftviz.raft.extensions.reasons import ANSWER_READS
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.extensions.reasons import ANSWER_READS, REFUSE_PRE_VOTE_LOG
+from raftviz.raft.messages import VOTE_REQUESTS, RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, paragraph, say, split_reason
 
 BY_ACTION = "You or a scenario performed this action."
@@ -67,58 +62,64 @@ _QUESTIONS = {
 _SAID_BY_TITLE = (
     why.START_ELECTION, why.REFUSE_VOTE_ALREADY_VOTED, why.NOTE_REFUSAL, why.BACK_OFF, why.LEADER_APPENDS,
 )  # fmt: skip
-"""The further sentences of these reasons would only repeat the rule or the background."""
+"""The further sentences of these reasons would only repeat the rule."""
 
 
-def event_answer(lookup: RootLookup) -> WhyAnswer:
+_BY_LAST_ENTRIES = why.GRANT_VOTE, why.REFUSE_VOTE_LOG_BEHIND, REFUSE_PRE_VOTE_LOG
+
+
+def event_answer(past: RunPast, number: int) -> WhyAnswer:
     """Return the answer about an event, and about the other servers that its headline names."""
-    number, moment = lookup.number, lookup.moment
-    change, companions, headline = _headline_change(lookup)
-    root, way = background_of(lookup, change)
-    question, check = _question(lookup, change), _check(lookup, change)
+    after = moment_after(past.moment, number + 1)
+    record = after.branch[number]
+    change, companions, headline = _headline_change(after, number)
+    question, reason = _question(past.moment, change), _reason(after, change)
+    texts = [text for text in reason.items if text]
     if not question:
         fact = split_reason(headline.items[0])[0]
         question = say("{fact} Why?", fact=fact)
-        # Further sentences build on the first one, so only a check that says nothing else can go.
-        if str(check) == str(fact) or change.kind is Kind.REQUEST:
-            check = NOTHING_SAID
-    if isinstance(lookup.record.event, Acted) and not way:
-        way = WhySentence(say(BY_ACTION), (number,))
-    check = check or (
-        NOTHING_SAID
-        if isinstance(lookup.record.event, Acted)
-        else event_sentence(lookup.record, lookup.naming)
+        texts = [text for text in texts if str(text) != str(fact)]
+    if isinstance(record.event, Acted) and (
+        not texts or change.kind in (*INTERRUPTIONS, Kind.REQUEST)
+    ):
+        texts.insert(0, say(BY_ACTION))
+    because = change.because or next(iter(record.because), None)
+    answer = WhyAnswer(
+        question,
+        (),
+        number,
+        because.reason.rule if because else "",
+        frozenset(_compared_entries(after, change)),
+        blamed=blamed_for_event(past, number),
+        outlook=paragraph(*lost_entries_words(past.index, number, record)),
     )
-    because = change.because or next(iter(lookup.record.because), None)
-    rule = because.reason.rule if because else ""
-    if others := {*change.servers} - {lookup.record.part}:
-        check = paragraph(
-            check, say("{others} followed the same rule.", others=moment.naming.mentions(others))
-        )
-    milestone = milestone_at(moment.history, moment.branch, number)
-    joins = change.kind is Kind.ELECTION and lookup.record.part in split_votes(
-        moment.history, moment.branch, number + 1
-    )
-    if joins or (milestone and milestone.kind is MilestoneKind.TIE):
-        way = rivals(lookup, change.term, moment.servers)[1]
-        check = paragraph(check, count_text.split_vote_words(change, moment))
-    check = paragraph(check, *lost_entries_words(lookup.past, number, lookup.record))
-    root = together(of_causes(setting_causes(lookup.past, number)), root)
-    sentences = root, way, WhySentence(check, (number, *companions))
-    return WhyAnswer(question, sentences, number, rule, compared_entries(lookup, change))
+    own = [WhySentence(text, (number, *companions)) for text in texts]
+    triggers = [*triggers_of(past, number)]
+    if not (own or triggers):
+        own = [WhySentence(event_sentence(record, after.naming), (number,))]
+    if answer.blamed:
+        return extended(answer, *triggers)
+    if only_saves(record):
+        return extended(answer, *triggers, *own[-1:])
+    # The first two sentences of a reason decide. The others explain the rule, which the page shows anyway.
+    answer = extended(answer, *own[:1])
+    if own[1:] and has_room(answer, own[1]):
+        answer = extended(answer, own[1])
+    return extended(answer, *triggers)
 
 
-def _headline_change(lookup: RootLookup) -> tuple[Change, list[int], Phrase]:
+def _headline_change(after: Moment, number: int) -> tuple[Change, list[int], Phrase]:
     """Return the change that a headline tells with all its servers, the events of the others, and its words."""
-    number, main = lookup.number, main_change(lookup)
-    after = moment_after(lookup.moment, number + 1)
+    record, voice = after.branch[number], Voice(after.naming)
+    nothing = Change(Kind.DETAIL, number, record, (record.part,), next(iter(record.because), None))
+    main = min(changes_of(record, number), key=rank, default=nothing)
     wave = None if after.network.is_whiteboard else wave_at(after)
     clauses = wave_clauses(wave) if wave else []
     for clause in clauses:
         for change in clause.changes:
             if change.number != number or not (clause is clauses[0] or change.kind is main.kind):
                 continue
-            headline = Voice(lookup.naming).tell(clause)
+            headline = voice.tell(clause)
             if not clause.who or change.kind not in _QUESTIONS:
                 return (
                     replace(main, kind=change.kind) if change.kind is Kind.RESEND else main,
@@ -127,14 +128,16 @@ def _headline_change(lookup: RootLookup) -> tuple[Change, list[int], Phrase]:
                 )
             others = [other.number for other in clause.changes if other.servers != change.servers]
             return replace(change, servers=tuple(sorted(clause.who))), others, headline
-    if clauses and not clauses[0].changes and lookup.record.has(why.SEND_HEARTBEAT):
+    if clauses and not clauses[0].changes and record.has(why.SEND_HEARTBEAT):
         kind = Kind.RESEND if "entries" in clauses[0].values else main.kind
-        return replace(main, kind=kind), [], Voice(lookup.naming).tell(clauses[0])
+        return replace(main, kind=kind), [], voice.tell(clauses[0])
     return main, [], event_headline(after).phrase
 
 
-def _question(lookup: RootLookup, change: Change) -> Phrase:
-    text, voice = ChangeText(change, lookup.moment), Voice(lookup.naming)
+def _question(moment: Moment, change: Change) -> Phrase:
+    text, voice = ChangeText(change, moment), Voice(moment.naming)
+    if isinstance(lost := change.record.event, Lost):
+        return say("Why was {flight} lost?", flight=flight_words(lost.flight, moment.naming))
     is_unelected = change.record.has(why.STAY_LEADER, APPOINTED)
     if change.kind in _QUESTIONS and text.wording.past and not is_unelected:
         return voice.phrase(text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?"))
@@ -149,13 +152,12 @@ def _counts_vote(change: Change) -> bool:
     return because is not None and because.reason is why.COUNT_VOTE and because.form == "usual"
 
 
-def _check(lookup: RootLookup, change: Change) -> Phrase:  # noqa: PLR0911 - one return for each case
+def _reason(after: Moment, change: Change) -> Phrase:  # noqa: PLR0911 - one return for each case
     """Return the recorded reason of a change, with the values that decided."""
-    record, because = lookup.record, change.because
-    after = moment_after(lookup.moment, lookup.number + 1)
+    record, because = change.record, change.because
     text = ChangeText(replace(change, servers=(record.part,)), after)
     if isinstance(record.event, Lost) or not record.because:
-        return event_sentence(record, lookup.naming)
+        return event_sentence(record, after.naming)
     if change.kind is Kind.RESEND:
         return say("A <leader> keeps sending entries until the follower confirms them.")
     if record.has(PARTITION) or _counts_vote(change):
@@ -168,61 +170,44 @@ def _check(lookup: RootLookup, change: Change) -> Phrase:  # noqa: PLR0911 - one
         return text.with_reason
     if because is None or count_text.is_unusual(record, after) or change.kind is Kind.DECISION:
         return paragraph(*(reason_phrase(reason) for reason in titled_reasons(record)))
-    return _usual_check(lookup, text, because)
+    return _usual_reason(text, because)
 
 
-def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation) -> Phrase:
+def _usual_reason(text: ChangeText, because: why.Explanation) -> Phrase:
     """Shorten a recorded reason to its check, and add the values that its sentences omit."""
-    record, change, cases = lookup.record, text.change, words_for(because.reason).cases
+    change, host, event = text.change, text.change.record.before, text.change.record.event
     if because.form not in ("usual", "retry"):
         return reason_phrase(because)
     if change.kind in (Kind.WIN, Kind.COMMIT, Kind.STEP_DOWN, Kind.GIVE_UP):
-        return paragraph(
-            text.with_reason, text.remark.items[0] if change.kind is Kind.WIN else text.remark
-        )
-    if change.kind is Kind.DELETION and because.reason is why.REPLACE_ENTRIES:
-        old = change.entries[0]
-        reason = lookup.say(
-            cases["check"],
-            fact=text.sentence.clause,
-            index=old.index,
-            old=old.term,
-            other=change.source,
-            new=(new := lookup.past.entry_at(lookup.number, old.index)) and new.term,
-        )
-        return paragraph(
-            reason if new and change.source else reason_title(because), loss_words(lookup, change)
-        )
-    if isinstance(record.before, Host) and record.before.unknown.isdisjoint(("timer", "log")):
-        if because.reason is why.START_ELECTION and isinstance(record.event, TimedOut):
-            waited = duration_words(record.before.timer_us - record.before.timer_from_us)
-            return paragraph(reason_title(because), say(cases["check"], waited=waited))
-        if (
-            because.reason is why.GRANT_VOTE
-            and lookup.flight
-            and not lookup.flight.unknown
-            and isinstance(request := lookup.flight.message, RequestVoteRequest)
-        ):
-            log = record.before.server.log
-            ends = {
-                "last_index": log.last_index,
-                "last_term": log.last_term,
-                "their_index": request.last_log_index,
-                "their_term": request.last_log_term,
-            }
-            return say_about(replace(because, values={**because.values, **ends}), cases["check"])
-    return paragraph(*reason_phrase(because).items[: 1 if because.reason in _SAID_BY_TITLE else 2])
+        return paragraph(text.with_reason, text.remark)
+    if (
+        because.reason is why.GRANT_VOTE
+        and isinstance(host, Host)
+        and isinstance(event, Delivered)
+        and isinstance(request := event.flight.message, RequestVoteRequest)
+        and not (event.flight.unknown or "log" in host.unknown)
+    ):
+        ends = {
+            "last_index": host.server.log.last_index,
+            "last_term": host.server.log.last_term,
+            "their_index": request.last_log_index,
+            "their_term": request.last_log_term,
+        }
+        check = words_for(because.reason).cases["check"]
+        return say_about(replace(because, values={**because.values, **ends}), check)
+    return reason_title(because) if because.reason in _SAID_BY_TITLE else reason_phrase(because)
 
 
-def loss_words(lookup: RootLookup, deletion: Change) -> Phrase:
-    """Say how many servers had the first deleted entry, and whether it was committed."""
-    moment, entry = lookup.moment, deletion.entries[0]
-    words = count_text.loss_words(deletion, moment)
-    if not words or moment.committed.event_of(entry.index, entry.term) is not None:
-        return words
-    servers = moment.history.servers_at(moment.branch, deletion.number)
-    had = {*holders(entry, moment, deletion.number)}
-    stored = together(lookup.creation(entry), lookup.copies(entry, servers))
-    had |= {moment.branch[event].part for event in stored.events}
-    template = "{count} of {all} <servers> had stored {entry}, and it was never <committed>."
-    return say(template, count=len(had), all=len(servers), entry=entries_words([entry]))
+def _compared_entries(after: Moment, change: Change) -> Iterator[tuple[int, int]]:
+    """Yield the entries that the rule of a change has compared, each as a server and an index."""
+    because, event = change.because, change.record.event
+    if because is None:
+        return
+    request = event.flight.message if isinstance(event, Delivered) else None
+    for server in {*(change.counted or (*change.servers, change.source))} & {*after.servers}:
+        index = because.values.get("conflict") or because.values.get("index")
+        if because.reason in _BY_LAST_ENTRIES and isinstance(request, VOTE_REQUESTS):
+            log = after.history.host_at(after.branch, server, change.number).server.log
+            index = request.last_log_index if server == change.source else log.last_index
+        if index and isinstance(index, int):
+            yield server, index

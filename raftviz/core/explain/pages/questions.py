@@ -9,12 +9,13 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.harms.conflicts import violation_since
 from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
-from raftviz.core.explain.pages.answers import answer_for, violation_question
-from raftviz.core.explain.pages.topics import TOPICS
+from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.pages.topics import is_about, topic_questions
+from raftviz.core.explain.pages.violation_answers import violation_question
 from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session import selection
-from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
+from raftviz.core.session.selection import Picked, PickedQuestion
 from raftviz.core.sim.history import Moment
 
 MOST_QUESTIONS = 6
@@ -33,9 +34,7 @@ def all_questions(
     if moment.secrecy.hides_explanations:
         return []
     causality.extend()
-    past = RunPast(causality, moment)
-    found = [question for topic in TOPICS for question in topic.questions(past)]
-    found.sort(key=lambda question: (question.group, -question.event))
+    found = topic_questions(RunPast(causality, moment))
     by_title: dict[str, WhyQuestion] = {}
     for question in (*_about_violations(moment, checker), *found):
         if title := shown_phrase(question.title, moment):
@@ -53,7 +52,7 @@ def questions_at(
     questions = all_questions(causality, moment, checker)
     if selected is None:
         return _chosen([it for it in questions if it.group is not QuestionGroup.ON_REQUEST])
-    if own := [question for question in questions if _is_about(question, selected, moment)]:
+    if own := [question for question in questions if is_about(question, selected)]:
         return _chosen(own)
     if answer := answer_for(causality, moment, selected, checker):
         return [WhyQuestion(selected, answer.question, QuestionGroup.ON_REQUEST, answer.event)]
@@ -73,20 +72,6 @@ def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQu
         group = QuestionGroup.ODD if violation is shown else QuestionGroup.ON_REQUEST
         title = violation_question(moment, violation)
         yield WhyQuestion(subject, title, group, violation.event, violation.servers)
-
-
-def _is_about(question: WhyQuestion, selected: Picked, moment: Moment) -> bool:
-    subject = question.subject
-    match selected:
-        case selection.PickedServer(id=address) | selection.PickedClient(id=address):
-            return address in question.about
-        case _ if not isinstance(subject, PickedQuestion):
-            return False
-        case selection.PickedEntry() | selection.PickedCommit():
-            return (subject.index, subject.term) == (selected.index, selected.term)
-        case selection.PickedLink(source=source, target=target):
-            return subject.kind is QuestionKind.FAULT and {source, target} <= question.about
-    return False
 
 
 def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:

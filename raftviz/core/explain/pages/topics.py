@@ -5,7 +5,8 @@ from typing import Protocol
 
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
-from raftviz.core.session.selection import PickedQuestion
+from raftviz.core.session import selection
+from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
 
 
 class WhyTopic(Protocol):
@@ -23,3 +24,37 @@ class WhyTopic(Protocol):
 
 TOPICS: tuple[WhyTopic, ...] = ()
 """If several topics have a question about an event, the first one answers."""
+
+
+def topic_questions(past: RunPast) -> list[WhyQuestion]:
+    """Return the questions of all topics, in the order of the list."""
+    found = (question for topic in TOPICS for question in topic.questions(past))
+    return sorted(found, key=lambda question: (question.group, -question.event))
+
+
+def topic_answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
+    """Return the answer of the topic that knows a question."""
+    return next(filter(None, (topic.answer(past, picked) for topic in TOPICS)), None)
+
+
+def own_answer(past: RunPast, number: int) -> WhyAnswer | None:
+    """Answer the question of an event, if it has one of its own."""
+    for topic in TOPICS:
+        if (picked := topic.about_event(past, number)) and (answer := topic.answer(past, picked)):
+            return answer
+    return None
+
+
+def is_about(question: WhyQuestion, selected: Picked) -> bool:
+    """Return whether a question belongs to a selected thing."""
+    subject = question.subject
+    match selected:
+        case selection.PickedServer(id=address) | selection.PickedClient(id=address):
+            return address in question.about
+        case _ if not isinstance(subject, PickedQuestion):
+            return False
+        case selection.PickedEntry() | selection.PickedCommit():
+            return (subject.index, subject.term) == (selected.index, selected.term)
+        case selection.PickedLink(source=source, target=target):
+            return subject.kind is QuestionKind.FAULT and {source, target} <= question.about
+    return False

@@ -1,0 +1,28 @@
+"""Add to an answer of *Why?*, and keep it short."""
+
+import attrs
+
+from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence, WhyStep
+from raftviz.raft.sentences import paragraph
+
+MOST_SENTENCES, MOST_WORDS = 3, 45
+
+
+def has_room(answer: WhyAnswer, sentence: WhySentence) -> bool:
+    """Return whether an answer stays short with another sentence."""
+    texts = [text for part in (*answer.sentences, sentence) for text in part.text.items]
+    words = sum(len(str(text).split()) for text in texts)
+    return len(texts) <= MOST_SENTENCES and words <= MOST_WORDS
+
+
+def extended(answer: WhyAnswer, *sentences: WhySentence) -> WhyAnswer:
+    """Add whole sentences to an answer. Those that have no room stand beside or below the diagram."""
+    for sentence in filter(None, sentences):
+        if not answer.sentences or has_room(answer, sentence):
+            answer = attrs.evolve(answer, sentences=(*answer.sentences, sentence))
+        elif answer.roll_call:
+            answer = attrs.evolve(answer, outlook=paragraph(sentence.text, answer.outlook))
+        else:
+            step = WhyStep(sentence.text.clause, sentence.events or (answer.event,))
+            answer = attrs.evolve(answer, steps=(*answer.steps, step))
+    return answer

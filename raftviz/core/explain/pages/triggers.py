@@ -1,0 +1,56 @@
+"""Name what has triggered an event, so that the user can ask on."""
+
+from collections.abc import Iterator
+
+from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blame_for_stop
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages.answer import WhySentence
+from raftviz.core.explain.wordings.event_text import event_sentence, message_words
+from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.sentences import about_message, say
+
+
+def triggers_of(past: RunPast, number: int) -> Iterator[WhySentence]:
+    """Yield the message, the timer or the write from which an event has followed."""
+    record, naming = past.record(number), past.moment.naming
+    cause = (record.cause,) if record.cause >= 0 else ()
+    match record.event:
+        case Delivered(flight=flight) | Lost(flight=flight):
+            yield from _of_message(past, flight, number)
+        case Wrote() if cause:
+            began = past.record(record.cause)
+            if action_of(began):
+                text = say("The write began with {action}.", action=action_words(past, *cause))
+            else:
+                text = say(
+                    "The write began when {fact}.", fact=event_sentence(began, naming).clause
+                )
+            yield WhySentence(text, cause)
+        case TimedOut() | Woke() | Applied():
+            yield WhySentence(event_sentence(record, naming), cause)
+
+
+def blamed_for_event(past: RunPast, number: int) -> tuple[int, ...]:
+    """Return the actions because of which the message of an event was lost, or has to wait."""
+    event = past.record(number).event
+    if isinstance(event, Delivered) and event.waits:
+        return blame_for_stop(past.as_of(number), event.flight.target)
+    return blame_for(past, number)
+
+
+def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySentence]:
+    if blamed := blamed_for_event(past, number):
+        text = say("The message was stopped by {actions}.", actions=action_words(past, *blamed))
+        yield WhySentence(text, blamed)
+    sent = decision_of(past.moment, flight)
+    sent = sent if sent >= 0 else past.record(number).cause
+    message = about_message(message_words(flight.message, flight.unknown), flight.id)
+    text = past.say("{source} had sent {message}.", source=flight.source, message=message)
+    yield WhySentence(text, (sent,) if sent >= 0 else ())
+    changes = past.index.facts.backwards(("changed in flight", flight.id), number)
+    actions = sorted(at for at, _ in changes if action_of(past.record(at)))
+    if actions and not blamed:
+        text = say("Its way was changed by {actions}.", actions=action_words(past, *actions))
+        yield WhySentence(text, (*actions,))
