@@ -12,6 +12,7 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.findings.election_start import is_win
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.pages.questions import questions_at
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import Offer, possible
@@ -266,10 +267,10 @@ class WhyPage(IndexedView[CausalityIndex]):
         if answered == self._answered:
             return
         listed = partial(questions_at, causality, moment, checker=checker)
-        questions = listed(selected) if moment.count else []
+        questions = (listed(selected) or listed(None)) if moment.count else []
         if isinstance(subject, Picked):
-            own = questions if subject == selected else listed(subject)
-            subject = own[0].subject if own else subject
+            own = listed(subject)
+            subject = own[0].subject if own else subject_at(moment, subject)
         if isinstance(subject, PickedEvent) and moment.count <= subject.number < len(moment.branch):
             moment = moment_after(moment, subject.number + 1)
         answer = None if subject is None else answer_for(causality, moment, subject, checker)
