@@ -1,0 +1,347 @@
+"""Answer why an entry is committed or not, and why a server does not know of a commit (§5.3, §5.4.2)."""
+
+import attrs
+
+from raftviz.core.explain.causes import entry_facts as facts
+from raftviz.core.explain.causes.blames import action_of, action_words
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages import roll_calls
+from raftviz.core.explain.pages.answer import Fate, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
+from raftviz.core.explain.pages.roll_words import RollSummary
+from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.reason_words.table import reason_title, words_for
+from raftviz.core.session.selection import PickedQuestion
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.quorum_counts import QuorumCount
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions.reasons import ANSWER_READS
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
+
+
+def explain_commit(page: EntryPage) -> bool:
+    """Write why an entry is committed, or why it is not."""
+    past, entry, event = page.past, page.entry, page.picked.event
+    if event >= 0 and past.record(event).has(why.LEADER_COMMITS):
+        page.question = page.say("Why did {me} <commit> {entry}?", me=page.picked.who)
+        _tell_commit(page, event)
+    elif event >= 0 and (held := past.record(event).find(why.HOLD_COMMIT)):
+        page.question = page.say("Why did {me} not <commit> {entry}?", me=page.picked.who)
+        if held.form == "usual":
+            _tell_waiting(page, past.host(page.picked.who))
+        else:
+            page.rule = held.reason.rule
+            page.add("{reason}", event, reason=reason_title(held))
+            page.add_changed_rule(event)
+    elif (committed := facts.commit_event(past.moment, entry)) is not None:
+        _tell_commit(page, committed)
+    else:
+        _tell_uncommitted(page)
+    return True
+
+
+def _tell_commit(page: EntryPage, event: int) -> None:
+    past, entry = page.past, page.entry
+    page.event, page.rule = event, why.LEADER_COMMITS.rule
+    because = past.record(event).find(why.LEADER_COMMITS) if event >= 0 else None
+    if because is None:
+        page.add("The recorded events do not show which copies of {entry} were counted.", event)
+        return
+    then, leader = past.as_of(event), past.record(event).part
+    server = then.host(leader).server
+    page.roll_call = roll_calls.copies_roll_call(then, leader, entry.index)
+    count = page.roll_call and page.roll_call.count
+    if not (count and count.is_reached and count.agreed[1:] and because.form == "usual"):
+        page.add("{reason}", event, reason=reason_title(because))
+        page.add_changed_rule(event)
+        return
+    counted, template = _counted_words(past, count), "{me} <committed> {entry}{when}"
+    if entry.term != server.current_term:
+        page.rule = why.HOLD_COMMIT.rule
+        waited = "{entry} is from <term> {old}, so it had to wait for an entry of {me}'s own term {term}."
+        page.add(
+            waited,
+            facts.creation(past, entry.index, entry.term),
+            me=leader,
+            old=entry.term,
+            term=server.current_term,
+        )
+        template = "{me} <committed> both{when}"
+    if count.number != entry.index:
+        counted = say("{counted} for {index:entry}", counted=counted, index=count.number)
+    page.add(
+        template + ", <because> {counted}.",
+        event,
+        me=leader,
+        when=past.when(event),
+        counted=counted,
+    )
+    page.add_changed_rule(event)
+    if len(page.parts) == 1 and count.number != entry.index:
+        page.add("This <committed> all earlier entries, too.")
+    elif len(page.parts) == 1 and (others := {*count.voters} - {*count.agreed}):
+        page.add("It did not need {others}.", others=past.moment.naming.mentions(others))
+
+
+def _counted_words(past: RunPast, count: QuorumCount) -> Phrase:
+    """Return what follows “because” for a count that is reached."""
+    row, names = words_for(why.LEADER_COMMITS), past.moment.naming.mentions
+    template = f"{row.cause} {row.cases['joint']}" if count.members.outgoing else row.cause
+    if not count.needs_majority or hides_rules(past.moment):
+        template = "it counted {servers}"
+    old, new = count.groups[0].agreed, count.groups[-1].agreed
+    return say(template, old=names(old), new=names(new), servers=names(count.agreed))
+
+
+def _tell_uncommitted(page: EntryPage) -> None:
+    past, entry = page.past, page.entry
+    page.rule = why.LEADER_COMMITS.rule
+    leadership, leaders = facts.last_leadership(past, entry), facts.leaders(past.moment)
+    if leadership and leadership[1] == past.moment.count:
+        _tell_waiting(page, leadership[0])
+        if leaders[0] is not leadership[0] and not facts.has_entry(leaders[0], entry):
+            page.outlook = NOTHING_SAID
+            page.add("{leader} leads a later <term> without it.", leader=leaders[0].id)
+        return
+    if facts.committed_rival(past.moment, entry):
+        page.add(
+            "{entry} can never be <committed>, <because> a later <leader> has committed other entries instead."
+        )
+    elif not any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment)):
+        page.add("No log has {entry} any more.", facts.last_deletion(past, entry))
+    elif leaders:
+        page.add(
+            "Only a <leader> commits, and {leader} leads without {entry}.", leader=leaders[0].id
+        )
+    else:
+        page.add("Only a <leader> commits, and there is none.")
+    tell_failed_copies(page)
+
+
+def _tell_waiting(page: EntryPage, host: Host) -> None:
+    """Say what a leader that has the entry still waits for."""
+    past, entry, leader = page.past, page.entry, host.id
+    log, term, index = host.server.log, host.server.current_term, page.entry.index
+    page.rule, page.event = why.LEADER_COMMITS.rule, past.appended_at(leader, index)
+    page.roll_call = roll_calls.copies_roll_call(past, leader, index)
+    count = page.roll_call and page.roll_call.count
+    if count and entry.term != term and None in count.missing:
+        page.rule = why.HOLD_COMMIT.rule
+        template = "{entry} is from <term> {old}, so {me} can <commit> it only together with an entry of its own term {term}."
+        page.add(template, page.event, me=leader, old=entry.term, term=term)
+        if log.last_term != term:
+            page.add(
+                "{me} {has} no such entry yet.", me=leader, has="had" if past.is_over else "has"
+            )
+            page.outlook = page.say(
+                "The next command that {me} appends can <commit> it.", me=leader
+            )
+            return
+        index = log.first_index_of_term_at(log.last_index)
+        page.roll_call = roll_calls.copies_roll_call(past, leader, index)
+        count = page.roll_call and page.roll_call.count
+    if count is None:
+        page.add(UNTOLD)
+        return
+    template = "{me} {has} counted {copies}"
+    if count.is_plain and not count.is_reached:
+        template = "{me} {has} counted only {got} of the {needed} needed copies"
+        if count.members.outgoing:
+            template = "{me} {has} too few copies among the old or the new members"
+    template += "" if index == entry.index else " of {index:entry}"
+    got, has = len(count.agreed), "had" if past.is_over else "has"
+    copies = f"{got} {'copy' if got == 1 else 'copies'}"
+    page.add(
+        template + ".",
+        page.event,
+        me=leader,
+        has=has,
+        got=got,
+        copies=copies,
+        needed=count.needed_text,
+        index=index,
+    )
+    if not count.is_reached:
+        page.add_summary("{summary}.", past)
+    if not host.is_up:
+        page.add("{me} {be} paused.", past.stopped_at(leader), me=leader)
+    elif count.is_changed and past.moment.named_variants:
+        page.add("It counts by {bugs}.", bugs=bug_words(past.moment.named_variants))
+    elif leader in count.voters and leader not in count.agreed and host.disk.writes:
+        page.add("{me} {be} still saving its own copy.", me=leader)
+
+
+def tell_failed_copies(page: EntryPage) -> None:
+    """Say why the last leader that had the entry did not commit it."""
+    past, entry = page.past, page.entry
+    if (leadership := facts.last_leadership(past, entry)) is None:
+        return
+    host, end = leadership
+    has_ended = end < past.moment.count
+    then = past.before(end) if has_ended else past
+    page.event = page.event if page.event >= 0 else min(end, past.moment.count - 1)
+    if entry.term != host.server.current_term:
+        page.add("{me} had it, but <committed> no entry of its own <term>.", page.event, me=host.id)
+        return
+    page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index)
+    is_stopped = any(line.decides and line.blamed for line in page.lines)
+    if has_ended and not is_stopped:
+        _tell_end(page, end, "before it had counted enough copies")
+    page.add_summary(
+        "{me} never <committed> it, <because> {summary}." if is_stopped else "By then, {summary}.",
+        then,
+        me=host.id,
+    )
+
+
+def _tell_end(page: EntryPage, end: int, rest: str, /, **values: object) -> None:
+    """Say how a leadership has ended."""
+    record = page.past.record(end)
+    has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
+    template = "{me} stopped{when} " if has_crashed else "{me} stepped down{when} "
+    if has_crashed and action_of(record):
+        template = "{action} came "
+        rest = rest.replace("before it", "before {me}")
+    page.add(template + rest + ".", end, me=record.part, when=page.past.when(end), **values)
+
+
+def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
+    """Return the answer about a read that a majority has just confirmed."""
+    roll_call = roll_calls.read_roll_call(past, picked.who)
+    if roll_call is None or roll_call.count is None:
+        return None
+    servers = past.moment.naming.mentions(roll_call.count.agreed)
+    cause = say(words_for(ANSWER_READS).cause, servers=servers)
+    sentences = (
+        WhySentence(
+            past.say("{me} answered, <because> {cause}.", me=picked.who, cause=cause),
+            (picked.event,),
+        ),
+        WhySentence(
+            say(
+                "These confirmations belong to <heartbeats> that were sent after the read had arrived."
+            )
+        ),
+    )
+    question = past.say("Why did {me} answer the read?", me=picked.who)
+    return WhyAnswer(question, sentences, picked.event, ANSWER_READS.rule, roll_call=roll_call)
+
+
+# What a server knows of a commit
+
+
+def explain_unknown_commit(page: EntryPage) -> bool:
+    """Write why servers do not know of a commit. Return False if all know it."""
+    past, entry, who = page.past, page.entry, page.picked.who
+    page.rule = why.FOLLOWER_COMMITS.rule
+    committed = facts.commit_event(past.moment, entry)
+    if page.picked.event >= 0:
+        return _tell_learning(page, committed)
+    unaware = [host for host in facts.unaware_hosts(past.moment, entry) if who in (0, host.id)]
+    if committed is None or not unaware:
+        return False
+    page.event = committed
+    forgotten = {
+        host.id: at for host in unaware if (at := facts.forgetting(past, host.id, entry)) >= 0
+    }
+    leaders = facts.leaders(past.moment)
+    informed = next((host for host in leaders if host.server.commit_index >= entry.index), None)
+    teller, since = (past.record(committed).part, committed) if committed >= 0 else (0, -1)
+    if informed:
+        teller = informed.id
+        since = max(past.committed_at(teller, entry.index), past.leader_since(teller))
+    # A server that has forgotten a commit waits for news only while it runs and a leader can tell it.
+    waiting = [
+        host.id
+        for host in unaware
+        if host.id != teller and (host.id not in forgotten or (informed and host.is_up))
+    ]
+    if forgotten and not waiting:
+        _tell_forgetting(page, forgotten)
+    elif teller and waiting:
+        _tell_news(page, teller, since, waiting, spare=12 if forgotten or not informed else 0)
+        if forgotten:
+            _tell_forgetting(page, forgotten, is_short=True)
+    if informed is None:
+        if leaders and facts.has_entry(leaders[0], entry):
+            page.add(
+                "The <leader> {leader} must first <commit> an entry of its own <term>.",
+                leader=leaders[0].id,
+            )
+        else:
+            page.add(
+                "No <leader> can tell them now." if unaware[1:] else "No <leader> can tell it now."
+            )
+    if not page.parts:
+        page.add("The recorded events do not show who has <committed> {entry}.")
+    return True
+
+
+def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spare: int) -> None:
+    """Say what has become of the requests that tell of a commit."""
+    past, entry = page.past, page.entry
+    names, end = past.moment.naming.mentions(servers), past.first_after(("role", leader), since)
+    page.roll_call = roll_calls.commit_roll_call(past, leader, entry.index, since, *servers)
+    is_sent = any(line.exchanges[0].request for line in page.lines)
+    is_own = since == page.event
+    known = page.say(
+        "{me} <committed> it{when}" if is_own else "{me} knows it", me=leader, when=past.when(since)
+    )
+    if end >= 0 and not is_sent:
+        _tell_end(
+            page,
+            end,
+            "before it had told {names} of its <commit>{then}",
+            names=names,
+            then=past.when(since),
+        )
+        page.parts[-1] = attrs.evolve(page.parts[-1], events=(end, since))
+        return
+    template = "{known}, but <followers> learn this only from its next request or <heartbeat>."
+    page.add(template, since, known=known)
+    page.add_summary("{summary}.", past, spare)
+    if any(line.fate is Fate.ARRIVED for line in page.lines):
+        page.add(
+            "That request did not yet show that the logs match up to {index:entry}.",
+            index=entry.index,
+        )
+    host, fates = past.host(leader), {line.fate for line in page.lines}
+    if fates == {Fate.NEVER_SENT} and (when := next_heartbeat(past, host)):
+        page.outlook = page.say("{me} sends its next <heartbeat>{when}.", me=leader, when=when)
+
+
+def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool = False) -> None:
+    past, events = page.past, sorted(crashes.values(), reverse=True)
+    names = past.moment.naming.mentions(crashes)
+    actions = tuple(event for event in events if action_of(past.record(event)))
+    if any(past.as_of(event).host(server).is_up for server, event in crashes.items()):
+        page.add("{names} knew it, but the <commit> index went back.", *events, names=names)
+        page.add_changed_rule(events[0])
+    elif is_short or len(actions) < len(events):
+        page.add("{names} forgot the <commit> in a crash.", *events, names=names)
+    else:
+        text = say(
+            "{names} knew it, but forgot it in {actions}.",
+            names=names,
+            actions=action_words(past, *actions),
+        )
+        page.parts.append(RollSummary(text, actions, actions))
+        page.add("A server does not save its <commit> index on the disk.")
+
+
+def _tell_learning(page: EntryPage, committed: int | None) -> bool:
+    past, event, me = page.past, page.picked.event, page.picked.who
+    record = past.record(event)
+    if committed is None or not isinstance(record.event, Delivered):
+        return False
+    leader = record.event.flight.source
+    page.question = page.say("Why did {me} mark {entry} as <committed>?", me=me)
+    template = "A request from {leader} told {me} that {entry} is <committed>."
+    page.add(template, event, record.cause, me=me, leader=leader)
+    if committed >= 0:
+        template = "{other} had <committed> it{when}, but <followers> learn this only from the next request."
+        page.add(template, committed, other=past.record(committed).part, when=past.when(committed))
+    page.add_changed_rule(event)
+    return True

@@ -1,0 +1,238 @@
+"""Answer why an entry is committed or not, why a server does not know this, and why a log lacks or loses it.
+
+A question with an ``event`` asks about that event, and is answered as of this event.
+"""
+
+import attrs
+
+from raftviz.core.explain.causes import entry_facts as facts
+from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.causes.lost_entries import lost_entries_words
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.findings.guarantees import guarantees_hold
+from raftviz.core.explain.pages import roll_calls
+from raftviz.core.explain.pages.answer import Fate, WhyAnswer
+from raftviz.core.explain.pages.commit_answers import (
+    confirmed_read,
+    explain_commit,
+    explain_unknown_commit,
+    tell_failed_copies,
+)
+from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
+from raftviz.core.explain.pages.entry_questions import about_event, questions, title
+from raftviz.core.explain.wordings.entry_words import entries_words
+from raftviz.core.reason_words.table import reason_title
+from raftviz.core.session.selection import PickedQuestion, QuestionKind
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.moment_counts import hides_rules, known_cluster
+from raftviz.raft import reasons as why
+from raftviz.raft.messages import entries_of
+from raftviz.raft.sentences import paragraph
+
+__all__ = ["about_event", "answer", "questions"]
+
+
+def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
+    """Answer a question about an entry. Return None for other questions, or if it no longer applies."""
+    if picked.kind not in _ANSWERS or picked.event >= past.moment.known_count:
+        return None
+    if picked.event >= 0:
+        past = past.as_of(picked.event)
+        if not picked.index:
+            return confirmed_read(past, picked)
+    entry = facts.find_entry(past, picked.index, picked.term)
+    if entry is None:
+        return None
+    page = EntryPage(past, entry, picked, title(past, picked, entry))
+    return page.finished() if _ANSWERS[picked.kind](page) else None
+
+
+def _lacking(page: EntryPage) -> bool:
+    past, entry, me, event = page.past, page.entry, page.picked.who, page.picked.event
+    page.rule = why.SEND_HEARTBEAT.rule
+    if event >= 0 and past.record(event).part != me:
+        return _tell_repetition(page)
+    if (
+        facts.has_entry(past.host(me), entry)
+        or entry.index < shown_log(past.host(me)).snapshot_index
+    ):
+        return False
+    leadership = facts.last_leadership(past, entry)
+    if event >= 0 and (rejected := past.record(event).find(why.REJECT_MISSING)):
+        leader = past.record(past.record(event).cause).part
+        page.question = page.say(
+            "Why did {me} reject the request of {leader}?", me=me, leader=leader
+        )
+        page.rule = rejected.reason.rule
+        page.add("{reason}", event, reason=reason_title(rejected))
+    if (deleted := facts.last_deletion(past, entry, me)) >= 0:
+        page.event = deleted
+        template = (
+            "{me} had {entry}, but lost it in {action}."
+            if action_of(past.record(deleted))
+            else "{me} had {entry}, but deleted it{when}."
+        )
+        page.add(template, deleted, me=me, when=past.when(deleted))
+        last = event if event >= 0 else past.last_change("status", me)
+        if last >= 0:
+            page.outlook = paragraph(*lost_entries_words(past.index, last, past.record(last)))
+    elif leadership is None:
+        page.add(UNTOLD)
+    else:
+        _tell_missing_copies(page, *leadership)
+    return True
+
+
+def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
+    past, entry, me = page.past, page.entry, page.picked.who
+    if me not in known_cluster(past.moment, leader.id).configuration_of(leader.server).members:
+        page.add(
+            "{me} is not among the members of {leader}, which sends entries only to its members.",
+            me=me,
+            leader=leader.id,
+        )
+        return
+    # After a leadership has ended, its requests can still arrive or be lost.
+    leads_again = end < past.moment.count and past.leader_since(leader.id) >= end
+    then = past.before(end) if leads_again else past
+    page.event = past.appended_at(leader.id, entry.index)
+    page.roll_call = roll_calls.missing_copy_roll_call(then, leader.id, entry.index, me)
+    main = page.lines[0].exchanges[0]
+    if main.request and entry in entries_of(main.request.message) and main.arrived < 0:
+        page.add_summary("{leader} sent {entry}, but {summary}.", then, 12, leader=leader.id)
+    else:
+        page.add_summary("{summary}.", then, 12)
+    if end < past.moment.count:
+        page.add(
+            "{leader} no longer leads, and only a <leader> sends entries.", end, leader=leader.id
+        )
+    elif page.picked.event < 0:
+        _tell_next_attempt(page, leader, main.fate)
+
+
+def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
+    past, me = page.past, page.picked.who
+    moment, window = past.moment, leader.server.as_leader.flow.get(me)
+    if not guarantees_hold(moment) or window is None or not leader.is_up:
+        return
+    if moment.network.is_cut(leader.id, me) or not past.host(me).is_up:
+        page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
+    elif fate is Fate.NEVER_SENT and window.in_flight:
+        page.add("It first waits for the response to an earlier request.")
+    elif fate is Fate.REFUSED:
+        page.add("{leader} goes back until the logs match.", leader=leader.id)
+    elif (
+        fate in (Fate.LOST, Fate.CRASHED)
+        and window.in_flight
+        and (when := next_heartbeat(past, leader))
+    ):
+        page.add("It repeats a request only at the second <heartbeat> without a confirmation.")
+        is_next = window.overdue == window.in_flight[0]
+        template = (
+            "{leader} repeats the request with its <heartbeat>{when}."
+            if is_next
+            else "{leader} repeats the request with the <heartbeat> after its next one, or earlier."
+        )
+        page.outlook = page.say(template, leader=leader.id, when=when)
+
+
+def _tell_repetition(page: EntryPage) -> bool:
+    past, me, event = page.past, page.picked.who, page.picked.event
+    then, leader = past.before(event), past.record(event).part
+    page.question = page.say("Why did {leader} send {entry} to {me} again?", me=me, leader=leader)
+    page.roll_call = roll_calls.missing_copy_roll_call(then, leader, page.entry.index, me)
+    page.add_summary(
+        "{leader} had no confirmation from {me}, <because> {summary}.",
+        then,
+        11,
+        me=me,
+        leader=leader,
+    )
+    page.add("A <leader> keeps sending entries until the follower confirms them.", event)
+    return True
+
+
+def _deletion(page: EntryPage) -> bool:
+    past, entry = page.past, page.entry
+    page.rule = why.REPLACE_ENTRIES.rule
+    is_kept = any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment))
+    if not page.picked.who and is_kept and (rival := facts.committed_rival(past.moment, entry)):
+        page.event = facts.commit_event(past.moment, rival) or -1
+        template = "A later <leader> has <committed> {rival} as {index:entry}, and a log that differs must follow the leader's."
+        page.add(template, page.event, rival=entries_words([rival]), index=rival.index)
+        tell_failed_copies(page)
+        page.outlook = page.say("A server deletes {entry} when the <leader>'s entries reach it.")
+        return True
+    page.event = event = facts.last_deletion(past, entry, page.picked.who)
+    if event < 0:
+        return False
+    record, page.past = past.record(event), past.as_of(event)
+    page.question = title(page.past, attrs.evolve(page.picked, who=record.part), entry)
+    if not isinstance(record.event, Delivered):
+        _tell_loss(page, event)
+        return True
+    deletions = (
+        why.REPLACE_ENTRIES,
+        why.DELETE_ENTRIES,
+        why.DELETE_BEFORE_CONFLICT,
+        why.INSTALL_AND_DELETE,
+    )
+    because, first = record.find(*deletions), facts.deleted_in(past, event)[0]
+    rival = past.index.entry_at(event, first.index)
+    if because and because.reason is why.REPLACE_ENTRIES and because.form == "usual" and rival:
+        template = "The <leader> {leader} had {rival}[ of <term> {term}] as {index:entry}, so {me} replaced its own entries from there on."
+        leader = record.event.flight.source
+        page.add(
+            template,
+            event,
+            record.cause,
+            me=record.part,
+            leader=leader,
+            rival=entries_words([rival]),
+            term=rival.term,
+            index=rival.index,
+        )
+    elif because:
+        page.rule = because.reason.rule
+        page.add("{reason}", event, reason=reason_title(because))
+    else:
+        page.add(
+            "{me} deleted {entry} after a message from {other}.",
+            event,
+            me=record.part,
+            other=record.event.flight.source,
+        )
+    if (committed := facts.commit_event(page.past.moment, entry)) is None:
+        tell_failed_copies(page)
+    elif not hides_rules(past.moment):
+        page.add(
+            "{entry} stays <committed> without this copy."
+            if guarantees_hold(past.moment)
+            else "But {entry} was <committed>.",
+            committed,
+        )
+    page.add_changed_rule(event)
+    return True
+
+
+def _tell_loss(page: EntryPage, event: int) -> None:
+    """Say why an entry has left a log without a message, as in a crash."""
+    record = page.past.record(event)
+    page.rule = why.ALREADY_DURABLE.rule
+    template = "{me} lost {entry} in {action}." if action_of(record) else "{me} lost {entry}{when}."
+    page.add(template, event, me=record.part, when=page.past.when(event))
+    before = record.before
+    if isinstance(before, Host) and "durable" not in before.unknown:
+        has_crashed = page.past.host(record.part).status is CRASHED
+        if has_crashed and before.disk.durable.log.term_at(page.entry.index) != page.entry.term:
+            page.add("The entry was only in its memory, and not yet on its disk.")
+    page.add_changed_rule(event)
+
+
+_ANSWERS = {
+    QuestionKind.COMMIT: explain_commit,
+    QuestionKind.UNKNOWN_COMMIT: explain_unknown_commit,
+    QuestionKind.LACKS_ENTRY: _lacking,
+    QuestionKind.DELETION: _deletion,
+}

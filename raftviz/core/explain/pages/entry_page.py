@@ -1,0 +1,105 @@
+"""Collect the sentences of an answer about an entry, and keep them to their length."""
+
+from collections.abc import Iterable
+
+import attrs
+
+from raftviz.core.explain.causes import entry_facts as facts
+from raftviz.core.explain.causes.blames import action_words, blamed_by
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.setting_causes import effective_bugs
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.entry_questions import entry_name
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, sum_up
+from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.session.selection import PickedQuestion
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.raft.log import Entry
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, capitalized, paragraph
+
+_MOST_WORDS, _MOST_SENTENCES = 45, 3
+
+UNTOLD = "The recorded events do not show what became of the copies of {entry}."
+
+
+@attrs.define
+class EntryPage:
+    """An answer while it is written. The sentences are in their order, and the last ones can be omitted."""
+
+    past: RunPast
+    entry: Entry
+    picked: PickedQuestion
+    question: Phrase
+    event: int = -1
+    rule: str = ""
+    parts: list[RollSummary] = attrs.Factory(list)
+    roll_call: RollCall | None = None
+    outlook: Phrase = NOTHING_SAID
+
+    @property
+    def lines(self) -> list[ExchangeLine]:
+        """The lines of the roll call that tell of messages."""
+        lines = self.roll_call.lines if self.roll_call else ()
+        return [line for line in lines if isinstance(line, ExchangeLine)]
+
+    def say(self, template: str, /, **values: object) -> Phrase:
+        """Fill a template, in which ``{entry}`` names the entry."""
+        past = self.past
+        was = "was" if past.is_over else "is"
+        return past.say(template, entry=entry_name(past, self.entry), be=was, **values)
+
+    def add(self, template: str, /, *events: int, **values: object) -> None:
+        """Add a sentence. It can have the field ``{action}`` for the first of its events."""
+        blamed = events[:1] if "{action}" in template else ()
+        text = self.say(template, action=action_words(self.past, *blamed), **values)
+        self.parts.append(RollSummary(text, tuple(it for it in events if it >= 0), blamed))
+
+    def add_summary(self, template: str, then: RunPast, spare: int = 0, **values: object) -> bool:
+        """Add a sentence in which ``{summary}`` sums up the roll call. Keep ``spare`` words for later ones."""
+        room = (
+            _MOST_WORDS
+            - spare
+            - _words([*self.parts, RollSummary(self.say(template, summary="", **values))])
+        )
+        if summary := self.roll_call and sum_up(then, self.roll_call, min(room, 26)):
+            text = self.say(template, summary=summary.text, **values)
+            self.parts.append(attrs.evolve(summary, text=text))
+        return bool(summary)
+
+    def add_changed_rule(self, event: int) -> None:
+        """Name the changed rule that has decided an event, unless it is secret."""
+        moment = self.past.moment
+        if not hides_rules(moment) and (bugs := effective_bugs(self.past.index, event)):
+            self.add("The cause is {bugs}.", event, bugs=bug_words(tuple(bugs)))
+
+    def finished(self) -> WhyAnswer:
+        """Return the answer, without the sentences that exceed its length."""
+        parts = self.parts[:_MOST_SENTENCES]
+        while parts[1:] and _words(parts) > _MOST_WORDS:
+            parts.pop()
+        moment, entry = self.past.moment, self.entry
+        event = self.picked.event if self.picked.event >= 0 else self.event
+        event = event if event >= 0 else moment.count - 1
+        holders = facts.known_hosts(self.past.as_of(event).moment)
+        return WhyAnswer(
+            self.question,
+            tuple(WhySentence(paragraph(capitalized(it.text)), it.events) for it in parts),
+            event,
+            self.rule,
+            frozenset((host.id, entry.index) for host in holders if facts.has_entry(host, entry)),
+            roll_call=self.roll_call,
+            blamed=blamed_by(part.blamed for part in parts),
+            outlook=NOTHING_SAID if self.past.is_over else self.outlook,
+        )
+
+
+def _words(parts: Iterable[RollSummary]) -> int:
+    return sum(len(str(part.text).split()) for part in parts)
+
+
+def next_heartbeat(past: RunPast, leader: Host) -> str:
+    """Return words such as “ at 459 ms”, if a running leader has a clock."""
+    moment = past.moment
+    has_clock = leader.is_up and not (moment.network.is_whiteboard or moment.history.is_recording)
+    return moment.history.times.when("at", leader.timer_us, 0) if has_clock else ""
