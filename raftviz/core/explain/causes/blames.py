@@ -181,7 +181,8 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
     past, details = past.present, dict[str, list[Text]]()
     for action in sorted(set(actions)):
         noun, detail = _noun(past, action)
-        span = _span(past, action, noun) if has_times else ""
+        end = end_of(past, action)
+        span = _span(past, action, -1 if end in actions else end, noun) if has_times else ""
         details.setdefault(noun, []).append(Phrase((detail, span)))
     owner = "your" if past.moment.is_free_play else "the"
     phrases = []
@@ -217,8 +218,7 @@ def _noun(past: RunPast, action: int) -> tuple[str, Text]:
     return noun, ""
 
 
-def _span(past: RunPast, action: int, noun: str) -> str:
-    end = end_of(past, action)
+def _span(past: RunPast, action: int, end: int, noun: str) -> str:
     if not (past.when(action) and past.when(end)):
         return past.when(action)
     if noun == "crash":

@@ -25,6 +25,7 @@ from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
@@ -154,11 +155,12 @@ def exchanges_between(
 
 
 def unsent_exchange(
-    past: RunPast, sender: int, receiver: int, types: tuple[type, ...], since: int = 0
+    past: RunPast, sender: int, receiver: int, types: tuple[type, ...], since: int = NEVER
 ) -> Exchange:
     """Say why a server has sent no request: it waits for the disk, or the server has stopped after ``since``.
 
-    Otherwise, the fate is ``NEVER_SENT``. On the whiteboard, this includes the requests that no move let through.
+    Pass ``since`` only if a running server would have sent the request. Otherwise, the fate is ``NEVER_SENT``. On
+    the whiteboard, this includes the requests that no move let through.
     """
     history, stop = past.moment.history, past.stopped_at(sender)
     if _waiting(past.host(sender), receiver, types):
@@ -222,9 +224,10 @@ def _with_response(past: RunPast, exchange: Exchange, request: Flight) -> Exchan
         )
     if isinstance(record.after, Host) and record.after.status is Status.CRASHED:
         return _crashed(past, attrs.evolve(exchange, concerns_response=True), exchange.arrived)
-    if types and past.moment.history.is_recording:
-        return attrs.evolve(exchange, fate=Fate.UNKNOWN, concerns_response=True)
-    return exchange
+    is_untold = types and past.moment.history.is_recording
+    return (
+        attrs.evolve(exchange, fate=Fate.UNKNOWN, concerns_response=True) if is_untold else exchange
+    )
 
 
 def _with_saved_response(

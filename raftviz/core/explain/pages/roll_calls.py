@@ -32,6 +32,7 @@ from raftviz.core.sim.moment_counts import (
     waiting_leader,
 )
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
+from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages as raft
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
 from raftviz.raft.reasons import WIN_ELECTION
@@ -57,7 +58,7 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
     if began < 0:
         return None
     first = past.as_of(began).host(candidate).server
-    ends = (past.first_after((fact, candidate), began) for fact in ("role", "pre_asked"))
+    ends = (past.first_after((key, candidate), began) for key in ("role", "pre_asked"))
     end = began if type(first.role) is Leader else min((at for at in ends if at >= 0), default=-1)
     is_pre_vote = isinstance(first.role, PreCandidate)
     what = Counted.PRE_VOTES if is_pre_vote else Counted.VOTES
@@ -66,9 +67,15 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
     host = (past if end < 0 else past.before(end)).host(candidate)
     count = _votes(then, host.server, what, end)
     kind = raft.PreVoteRequest if is_pre_vote else raft.RequestVoteRequest
-    topic = words.PRE_VOTES if is_pre_vote else words.VOTES
+    topic = attrs.evolve(words.PRE_VOTES if is_pre_vote else words.VOTES, term=term)
+    fact = "pre_granted" if is_pre_vote else "granted"
 
     def exchanges(voter: int) -> list[Exchange]:
+        # With a repeated pre-vote or a bug, a counted response can belong to an earlier attempt.
+        granted = then.index.facts.last((fact, candidate, voter), then.moment.count)
+        counted = exchange_at(then, granted[0] if granted and granted[0] > began else end)
+        if voter in count.agreed and counted and counted.receiver == voter:
+            return [counted]
         found = exchanges_between(then, candidate, voter, began, (kind,))
         own = [exchange for exchange in found if _is_of_term(exchange, term)]
         # A refusal decides, whatever becomes of its response.
@@ -76,7 +83,7 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
             refusals = [exchange for exchange in own if exchange.agrees is False]
             own = [_as_request(refusal) for refusal in refusals[:1]] or own
         asked = past if end < 0 else past.before(end)
-        return own or [unsent_exchange(asked, candidate, voter, (kind,), began)]
+        return own or [unsent_exchange(asked, candidate, voter, (kind,))]
 
     label = say("{noun}[ in <term> {term}]", noun=say(topic.label), term=term)
     roll_call = _counted(then, topic, candidate, count, label, exchanges)
@@ -100,9 +107,10 @@ def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
     server = host.server
     is_leading = isinstance(server.role, Leader) and index <= server.log.last_index
     is_known = is_leading and host.unknown.isdisjoint(("log", "match_index"))
-    if is_known and (count is None or server.log.term_at(index) == server.current_term):
-        if count is None or not count.is_changed:
-            count = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
+    if is_known and (
+        count is None or (server.log.term_at(index) == server.current_term and not count.is_changed)
+    ):
+        count = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
     if count is None:
         return None
     index = count.number
@@ -138,7 +146,7 @@ def read_roll_call(past: RunPast, leader: int) -> RollCall | None:
     def exchanges(follower: int) -> list[Exchange]:
         types, since = (raft.AppendEntriesRequest,), past.leader_since(leader)
         found = takewhile(is_for_read, exchanges_between(past, leader, follower, since, types))
-        return [*found] or [unsent_exchange(past, leader, follower, types, since)]
+        return [*found] or [unsent_exchange(past, leader, follower, types)]
 
     return _counted(past, words.READ, leader, count, say(words.READ.label), exchanges)
 
@@ -165,7 +173,7 @@ def contacts_roll_call(past: RunPast, leader: int) -> RollCall | None:
             heard = (each for each in found if each.fate in (Fate.COUNTED, Fate.REFUSED))
             return [next(heard, Exchange(leader, follower, Fate.COUNTED))]
         missed = [*exchanges_between(past, leader, follower, checked, FROM_LEADER)]
-        return missed or [unsent_exchange(past, leader, follower, FROM_LEADER, checked)]
+        return missed or [unsent_exchange(past, leader, follower, FROM_LEADER)]
 
     roll_call = _counted(past, words.CONTACTS, leader, count, say(words.CONTACTS.label), exchanges)
     return None if past.moment.history.is_recording else roll_call
@@ -283,10 +291,9 @@ def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[E
     """
     main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
     chosen, blamed = [main], {*main.blamed}
-    for exchange in exchanges[exchanges.index(main) + 1 :]:
-        is_repeated = main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)
-        if is_repeated and exchange.is_stopped:
-            if len(chosen) < most or not blamed.issuperset(exchange.blamed):
+    if main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED):
+        for exchange in exchanges[exchanges.index(main) + 1 :]:
+            if exchange.is_stopped and (len(chosen) < most or not blamed >= {*exchange.blamed}):
                 chosen.append(exchange)
                 blamed.update(exchange.blamed)
     return chosen
@@ -308,11 +315,9 @@ def _is_of_term(exchange: Exchange, term: int) -> bool:
 
 def _as_request(exchange: Exchange) -> Exchange:
     """Return an exchange whose fate is that of its request, whatever has become of the response."""
-    if not exchange.concerns_response:
+    if not exchange.concerns_response or exchange.fate is Fate.REFUSED:
         return exchange
     fate = Fate.REFUSED if exchange.agrees is False else Fate.ARRIVED
-    if exchange.fate is Fate.REFUSED:
-        return exchange
     return attrs.evolve(
         exchange, fate=fate, response=None, concerns_response=False, ended=exchange.arrived,
         waits=False, blamed=(),
@@ -321,14 +326,17 @@ def _as_request(exchange: Exchange) -> Exchange:
 
 def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Exchange]:
     """Return the requests with an entry. Without any, return those whose failure has kept it from being sent."""
-    since = max(past.leader_since(leader), past.appended_at(leader, index))
-    sent = [*exchanges_between(past, leader, follower, since, FROM_LEADER)]
+    began = past.leader_since(leader)
+    since = max(began, past.appended_at(leader, index))
+    sent = exchanges_between(past, leader, follower, since, FROM_LEADER)
     if carrying := [exchange for exchange in sent if _carries(exchange, index)]:
         return carrying
-    unsent = unsent_exchange(past, leader, follower, FROM_LEADER, since)
+    unsent = unsent_exchange(past, leader, follower, FROM_LEADER)
+    waits_anyway = past.moment.network.is_whiteboard or past.host(leader).batch_us < NEVER
+    sent = exchanges_between(past, leader, follower, since if waits_anyway else began, FROM_LEADER)
     failed = [*takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, sent)]
     has_failed = any(exchange.is_stopped or exchange.agrees is False for exchange in failed)
-    return failed if has_failed else [unsent]
+    return failed if has_failed and unsent.fate is not Fate.BEING_SAVED else [unsent]
 
 
 def _carries(exchange: Exchange, index: int) -> bool:
@@ -365,13 +373,13 @@ def _heartbeats(
 
 
 def _was_due(past: RunPast, unsent: Exchange) -> bool:
-    """Return whether a leader that has stopped would have sent a heartbeat, on a link that works."""
-    host, moment = past.record(unsent.ended).before, past.moment
+    """Return whether a leader that has stopped would have sent a heartbeat that could have arrived."""
+    host, network = past.record(unsent.ended).before, past.moment.network
+    link = unsent.sender, unsent.receiver
     if not (isinstance(host, Host) and isinstance(host.server.role, Leader)):
         return False
-    has_timer = not (moment.network.is_whiteboard or "timer_us" in host.unknown)
-    if has_timer and host.timer_us >= moment.time_us:
+    if network.is_cut(*link) and past.network_after(unsent.ended).is_cut(*link):
         return False
-    return not moment.network.is_cut(unsent.sender, unsent.receiver) or not past.network_after(
-        unsent.ended
-    ).is_cut(unsent.sender, unsent.receiver)
+    arrives_us = host.timer_us + network.quality_of(*link).latency_us[0]
+    has_timer = not (network.is_whiteboard or past.moment.history.is_recording)
+    return past.host(unsent.receiver).is_up and (arrives_us <= past.moment.time_us or not has_timer)

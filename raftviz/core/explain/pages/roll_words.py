@@ -1,6 +1,6 @@
 """The words of a roll call: its lines, and the clause that sums them up."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import attrs
 
@@ -11,7 +11,8 @@ from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, joined, say, split_reason
+from raftviz.raft.messages import term_of
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
 
 
 @attrs.frozen
@@ -25,6 +26,7 @@ class RollTopic:
     response: str = "response"
     refused: str = "refused"
     index: int = 0
+    term: int = 0
 
 
 VOTES = RollTopic(
@@ -66,6 +68,8 @@ class RollSummary:
 
 _WORDS = {
     "counted": ("{server} {agreed}", "{servers} {agreed}"),
+    "miscounted": ("{server} was counted wrongly", "{servers} {was} counted wrongly"),
+    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted what {servers} had <voted> in an earlier <term>"),
     "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
     "arrived": ("{server} received the {request}{when}", "{servers} received the {request}{s}"),
     "refused": ("{server} {refused}", "{servers}{each} {refused}{because}"),
@@ -74,7 +78,7 @@ _WORDS = {
     "sender down": ("{about} was lost", "{leader} was down"),
     "unsent by crash": ("{about} was never sent", "a crash kept the {messages} from being sent"),
     "stopped sender": ("{server}: {leader} sent no more {request}s", "{leader} had stopped"),
-    "on its way": ("{about} {be} on its way", "the {messages} {are} still on the way"),
+    "on its way": ("{about} {be} still on its way", "the {messages} {are} still on {their} way"),
     "held": ("{about} {be} held up", "the {messages} {are} held up"),
     "saving": ("{about} {be} waiting for the disk", "the {messages} {are} waiting for a disk"),
     "ignored": ("{about} was ignored", "the {messages} {was} ignored{because}"),
@@ -89,14 +93,13 @@ _WORDS = {
 _BLAMING = {
     "down": "{blame} stopped the {request}{s} to {them}",
     "unsent by crash": "{blame} kept the {messages} from being sent",
-    "stopped sender": "{blame} ended its {request}s",
-    "on its way": "the {messages} {are} on the way again after {blame}",
+    "stopped sender": "{blame} ended the {request}s",
+    "on its way": "the {messages} {are} on {their} way again after {blame}",
     "saving": "the {messages} {are} waiting for a disk after {blame}",
 }
 """The clauses that name an action, unless it simply stopped the messages."""
 
 _SITUATIONS = {
-    Fate.COUNTED: "counted",
     Fate.REFUSED: "refused",
     Fate.LOST: "lost",
     Fate.BEING_SAVED: "saving",
@@ -148,46 +151,66 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     """Return the deciding lines as a clause: “your partition at 404 ms stopped the vote requests to S1 and S2”.
 
     Servers with the same fate and blame are named together. A clause with more than ``most_words`` omits the
-    reasons of refusals, then the times, and then its last parts. It is empty if no other server decides.
+    reasons of refusals and all but the latest action of each line, then the times, and then its last parts. It is
+    empty if no other server decides.
     """
-    groups: dict[object, list[ExchangeLine]] = {}
-    for line in roll_call.lines:
-        if line.decides and isinstance(line, ExchangeLine):
-            situation, main = _situation(past, line), line.exchanges[0]
-            is_own_crash = situation == "down" and line.blamed == main.blamed
-            cause = bool(line.blamed) if is_own_crash else (line.blamed, str(line.cause))
-            groups.setdefault((situation, _direction(line), cause), []).append(line)
-    parts = sorted(groups.values(), key=lambda lines: (not lines[0].blamed, bool(lines[0].cause)))
-    brevity = 0
-    while True:
-        clauses = [_clause(past, lines, brevity) for lines in parts]
-        text = joined(
-            ", ", [*clauses[:-1], Phrase(("and ", clauses[-1]))] if parts[1:] else clauses
-        )
-        if len(str(text).split()) <= most_words or (brevity == 2 and not parts[1:]):
+    deciding = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
+    brief = _grouped(past, [*map(_brief, deciding)])
+    attempts = [(_grouped(past, deciding), True), (brief, True), (brief, False)]
+    attempts += [
+        (brief[:size], times) for size in range(len(brief) - 1, 0, -1) for times in (True, False)
+    ]
+    for parts, has_times in attempts:
+        clauses = [_clause(past, lines, has_times=has_times) for lines in parts]
+        text = Phrase(tuple(_with_joints(clauses)))
+        if len(str(text).split()) <= most_words:
             break
-        parts, brevity = (parts, brevity + 1) if brevity < 2 else (parts[:-1], 0)
     told = [line for lines in parts for line in lines]
     endings = (line.exchanges[0].ended for line in told)
     events = dict.fromkeys((*endings, *(event for line in told for event in line.events)))
     events.pop(-1, None)
     blamed = blamed_by(line.blamed for line in told)
-    return RollSummary(Phrase(tuple(filter(None, [text]))), tuple(events), blamed)
+    return RollSummary(text, tuple(events), blamed)
 
 
-def _clause(past: RunPast, lines: list[ExchangeLine], brevity: int) -> Phrase:
+def _with_joints(clauses: list[Phrase]) -> Iterator[Text]:
+    for place, clause in enumerate(clauses):
+        if place:
+            yield ", " if place + 1 < len(clauses) else ", and "
+        yield clause
+
+
+def _brief(line: ExchangeLine) -> ExchangeLine:
+    main = attrs.evolve(line.exchanges[0], reason=None, blamed=line.exchanges[0].blamed[-1:])
+    if line.blamed and not main.blamed:
+        return attrs.evolve(line, blamed=line.blamed[-1:])
+    return attrs.evolve(line, exchanges=(main,), blamed=main.blamed, cause=NOTHING_SAID)
+
+
+def _grouped(past: RunPast, lines: list[ExchangeLine]) -> list[list[ExchangeLine]]:
+    """Return the lines that share a clause: first those that blame actions, and last those with a reason."""
+    groups: dict[object, list[ExchangeLine]] = {}
+    for line in lines:
+        situation = _situation(past, line)
+        is_own_crash = situation == "down" and line.blamed == line.exchanges[0].blamed
+        cause = bool(line.blamed) if is_own_crash else (line.blamed, str(line.cause))
+        groups.setdefault((situation, _direction(line), cause), []).append(line)
+    return sorted(groups.values(), key=lambda group: (not group[0].blamed, bool(group[0].cause)))
+
+
+def _clause(past: RunPast, lines: list[ExchangeLine], *, has_times: bool) -> Phrase:
     line = lines[0]
     situation, main = _situation(past, line), line.exchanges[0]
     template = _WORDS[situation][1]
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
         template = _BLAMING.get(situation if is_alone else "", "{blame} stopped the {messages}")
-    reason = NOTHING_SAID if brevity else _reason(past, main)
+    reason = _reason(past, main)
     return _filled(
         past,
         template,
         lines,
-        blame=action_words(past, *blamed, has_times=brevity < 2),
+        blame=action_words(past, *blamed, has_times=has_times),
         because=say(", <because> {reason}", reason=reason) if reason else "",
         each=" each" if reason and lines[1:] else "",
     )
@@ -196,23 +219,41 @@ def _clause(past: RunPast, lines: list[ExchangeLine], brevity: int) -> Phrase:
 def _situation(past: RunPast, line: ExchangeLine) -> str:
     """Return the key of the words for a line."""
     main = line.exchanges[0]
-    if main.fate in _SITUATIONS:
-        return _SITUATIONS[main.fate]
+    if main.fate is Fate.COUNTED:
+        return _counted_situation(past, line.topic, main)
     if main.fate is Fate.ARRIVED:
         return "uncounted" if main.concerns_response else "arrived"
     if main.fate is Fate.ON_ITS_WAY:
         return "held" if main.blamed or main.waits else "on its way"
-    if main.request is None and main.response is None and main.ended >= 0:
-        return "stopped sender"
-    if main.fate is Fate.CRASHED:
-        if main.concerns_response:
-            return "sender down" if main.response else "unsent by crash"
+    if main.fate is Fate.CRASHED and main.concerns_response:
+        return "sender down" if main.response else "unsent by crash"
+    if main.fate is Fate.CRASHED and main.request:
         return "down"
-    if line.topic is HEARTBEATS and past.leader_until(main.sender) >= 0:
+    return _SITUATIONS.get(main.fate) or _unsent_situation(past, line.topic, main)
+
+
+def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
+    """With a bug, a server can count a refusal, an old vote, or a copy that does not exist."""
+    request = exchange.request
+    if request is None or request.unknown:
+        return "counted"
+    if topic.index:
+        host = past.as_of(exchange.arrived).host(exchange.receiver)
+        is_stored = host.server.log.last_index >= topic.index or "log" in host.unknown
+        return "counted" if is_stored else "miscounted"
+    if topic.term and exchange.agrees is False:
+        return "miscounted"
+    return "old vote" if term_of(request.message) < topic.term else "counted"
+
+
+def _unsent_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
+    if exchange.ended >= 0:
+        return "stopped sender"
+    if topic is HEARTBEATS and past.leader_until(exchange.sender) >= 0:
         return "no more"
     if past.moment.network.is_whiteboard:
         return "no move"
-    return "unsent entry" if line.topic.index else "unsent"
+    return "unsent entry" if topic.index else "unsent"
 
 
 def _direction(line: ExchangeLine) -> str:
@@ -254,6 +295,7 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
         be="was" if past.is_over else "is",
         are=was if past.is_over else are,
         was="were" if is_many else "was",
+        their="their" if is_plural else "its",
         has="had" if past.is_over else "has",
     )
 

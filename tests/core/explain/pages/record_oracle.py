@@ -1,0 +1,283 @@
+"""Judges a page of Why? by the raw records of its run, without the index and the code that follows messages."""
+
+import re
+
+from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.quorum_counts import Counted
+from raftviz.raft import messages as raft
+from raftviz.raft.server import Candidate, Leader, PreCandidate
+
+
+class RecordOracle:
+    """``faults_of`` returns what is false or too long on a page about the ``moment``."""
+
+    def __init__(self, moment):
+        self.moment = moment
+        self.records = list(moment.branch.records(0, moment.count))
+        self.has_bugs = any(self.network(at).breaks_rules for at in self.actions())
+        self.sent = {}
+        for number, record in enumerate(self.records):
+            self.sent.setdefault(number, [])
+            for flight in record.flights:
+                self.sent.setdefault(flight.cause, []).append(flight)
+
+    def actions(self):
+        return [at for at, record in enumerate(self.records) if isinstance(record.event, Acted)]
+
+    def act(self, number):
+        event = self.records[number].event
+        return event.act if isinstance(event, Acted) and not event.note else None
+
+    def network(self, number):
+        """Return the network directly after an event."""
+        return self.moment.history.network_at(self.moment.branch, number + 1)
+
+    def faults_of(self, answer, subject_event=-1):
+        """The action of ``subject_event`` may be named although it has stopped nothing."""
+        lines = answer.roll_call.lines if answer.roll_call else ()
+        named = {
+            event for part in (*answer.sentences, *answer.steps, *lines) for event in part.events
+        }
+        if any(not 0 <= event < len(self.records) for event in (*named, *answer.blamed)):
+            return ["it cites an event that has not happened"]
+        faults = list(self.length_faults(answer))
+        if answer.roll_call:
+            faults += self.roll_call_faults(answer.roll_call)
+        concerned = {line.server for line in lines if line.decides} or {*self.moment.servers}
+        blamed = {*answer.blamed, *(action for line in lines for action in line.blamed)}
+        for action in filter(self.is_fault, {*answer.blamed} - {subject_event}):
+            # A server's own crash also explains what it has forgotten.
+            is_own_stop = self.records[action].part in answer.question.servers
+            if not (is_own_stop or self.has_stopped(action, named, blamed, concerned)):
+                faults.append(f"event {action} has stopped no message of the page")
+        return faults
+
+    def length_faults(self, answer):
+        text = " ".join(str(sentence.text) for sentence in answer.sentences)
+        unquoted = re.sub("“.*?”", "", text)
+        if not 1 <= len(re.findall(r"[.?!](?: |$)", unquoted)) <= 3:
+            yield "it needs one to three sentences"
+        if len(text.split()) > 45:
+            yield f"it has {len(text.split())} words"
+
+    def roll_call_faults(self, roll_call):
+        faults = list(self.tally_faults(roll_call)) if roll_call.count else []
+        for line in roll_call.lines:
+            if not self.has_fate(line, roll_call):
+                faults.append(f"the records do not show {line.fate.name} for S{line.server}")
+            faults += (
+                f"event {action} has stopped no message of S{line.server}"
+                for action in line.blamed
+                if not self.has_stopped(action, line.events, line.blamed, {line.server})
+            )
+        return faults
+
+    # Tallies
+
+    def tally_faults(self, roll_call):
+        count = roll_call.count
+        counted = {line.server for line in roll_call.lines if line.fate is Fate.COUNTED}
+        if counted != {*count.agreed} & {line.server for line in roll_call.lines}:
+            yield f"the lines count {counted}, but the tally {count.agreed}"
+        if not count.is_changed and any(
+            group.needed not in (None, len(group.voters) // 2 + 1) for group in count.groups
+        ):
+            yield "the tally needs no majority"
+        # The tally must have existed when all events of the lines had happened.
+        last = max((event for line in roll_call.lines for event in line.events), default=0)
+        hosts = self.moment.history.hosts_at(self.moment.branch, last + 1).values()
+        tallies = [self.tally(host, count) for host in hosts]
+        for record in self.records[last:]:
+            tallies.append(self.tally(record.after, count))
+            tallies.append(self.tally(record.before, count, record))
+        voters = {*count.voters}
+        if {*count.agreed} not in [tally & voters for tally in tallies if tally is not None]:
+            yield f"no server has counted {count.agreed} for {count.what.value}"
+
+    def tally(self, host, count, record=None):
+        """Return who has agreed, by the state of a host. The event of the ``record`` adds one more server."""
+        role = host.server.role if isinstance(host, Host) else None
+        match role, count.what:
+            case (Candidate(), Counted.VOTES) | (PreCandidate(), Counted.PRE_VOTES):
+                agreed = {*role.granted}
+            case Leader(), Counted.VOTES:
+                return {host.id} if len(count.voters) == 1 or count.is_changed else None
+            case Leader(), Counted.COPIES:
+                agreed = {at for at, match in role.match_index.items() if match >= count.number}
+            case Leader(), Counted.READ:
+                confirmed = role.tasks.confirmed
+                agreed = {host.id, *(at for at in confirmed if confirmed[at] >= count.number)}
+            case Leader(), Counted.CONTACTS:
+                agreed = {host.id, *role.tasks.heard}
+            case _:
+                return None
+        if record and isinstance(record.event, Delivered):
+            flight = record.event.flight
+            if raft.agreement_of(flight.message) or self.has_bugs or count.what is Counted.READ:
+                agreed.add(flight.source)
+        return agreed
+
+    # Fates
+
+    def has_fate(self, line, roll_call):
+        records = [self.records[event] for event in line.events]
+        ended = [
+            record.event
+            for record in records
+            if isinstance(record.event, Delivered | Lost)
+            and line.server in (record.event.flight.source, record.event.flight.target)
+        ]
+        arrived = [event.flight for event in ended if type(event) is Delivered and not event.waits]
+        losses = {event.why for event in ended if type(event) is Lost}
+        if line.fate is Fate.COUNTED:
+            if roll_call.count and not line.events:  # The tally has checked the asker's own line.
+                return True
+            return any(flight.source == line.server for flight in arrived)
+        return {
+            Fate.ARRIVED: lambda: bool(arrived) or not line.events,
+            Fate.LOST: lambda: bool(losses - {"crashed"}),
+            Fate.CRASHED: lambda: "crashed" in losses or any(map(_is_crash, records)),
+            Fate.REFUSED: lambda: any(_refuses(record, line.server) for record in records),
+            Fate.IGNORED: lambda: any(map(_ignores, records)),
+            Fate.ON_ITS_WAY: lambda: self.is_pending(line),
+            Fate.BEING_SAVED: lambda: self.has_saved(line),
+            Fate.NEVER_SENT: lambda: not losses or any(map(_is_pause, records)),
+            Fate.UNKNOWN: lambda: self.moment.history.is_recording,
+        }[line.fate]()
+
+    def is_pending(self, line):
+        last = max(line.events, default=-1)
+        over = {record.ended for record in self.records[: last + 1] if not _waits(record)}
+        flights = (flight for event in line.events for flight in self.sent[event])
+        return any(line.server in (it.source, it.target) and it.id not in over for it in flights)
+
+    def has_saved(self, line):
+        hosts = (record.after for record in self.records[max(line.events, default=0) :])
+        return any(
+            host.id == line.server or any(to == line.server for to, _ in write.messages)
+            for host in hosts
+            if isinstance(host, Host)
+            for write in host.disk.writes
+        )
+
+    # Blames
+
+    def is_fault(self, action):
+        kinds = acts.Crash, acts.Pause, acts.Cut, acts.Partition, acts.Drop, acts.Hold, acts.Delay
+        return isinstance(self.act(action), kinds)
+
+    def has_stopped(self, action, events, blamed, concerned):
+        """Return whether an action stopped a message of these events, or kept one to a server from being sent."""
+        if self.act(action) is None:
+            return False
+        if any(action in self.stoppers(event, blamed) for event in events):
+            return True
+        record = self.records[action]
+        sent = {flight.id: flight for event in events for flight in self.sent[event]}
+        if isinstance(self.act(action), acts.Hold | acts.Delay):
+            return any(flight.id in sent for flight in record.flights)
+        if reach := self.act(action).reach:
+            is_held = any(isinstance(flight, HeldFlight) for flight in sent.values())
+            return is_held or any(map(reach.holds_write, concerned))
+        if not isinstance(record.after, Host) or record.after.can_write:
+            return False
+        return self.has_silenced(record, action, events, concerned)
+
+    def has_silenced(self, record, action, events, concerned):
+        """Return whether a server had something to send or to read when it stopped, or its disk became full."""
+        host, network = record.before, self.network(action)
+        peers = {flight.source for flight in host.backlog}
+        peers |= {target for write in host.disk.writes for target, _ in write.messages}
+        if peers and (host.id in concerned or peers & concerned):
+            return True
+        for event in events:
+            told, between = (
+                self.records[event],
+                self.records[min(event, action) + 1 : max(event, action)],
+            )
+            if told.part != host.id or not isinstance(told.event, Delivered):
+                continue
+            is_asked = isinstance(
+                told.event.flight.message, raft.ClientRequest | raft.ReadIndexRequest
+            )
+            statuses = {it.after.status for it in between if it.part == host.id}
+            if event > action and _waits(told) and statuses <= {Status.PAUSED}:
+                return True
+            if event < action and is_asked and Status.CRASHED not in statuses:
+                return True
+        is_due = network.is_whiteboard or host.timer_us <= self.moment.time_us
+        links = [(host.id, server) for server in concerned - {host.id}]
+        is_open = any(not (network.is_cut(*it) and self.is_ever_cut(it, action)) for it in links)
+        return record.after.disk.full or (type(host.server.role) is Leader and is_due and is_open)
+
+    def is_ever_cut(self, link, since):
+        return all(self.network(at).is_cut(*link) for at in self.actions() if at >= since)
+
+    def stoppers(self, number, blamed):
+        """Return the actions that may be blamed for the loss in an event."""
+        event = self.records[number].event
+        if not isinstance(event, Lost):
+            return set()
+        flight, earlier = (
+            event.flight,
+            [at for at in self.actions() if at < number and self.act(at)],
+        )
+        if event.why == "crashed":
+            crashes = [at for at in earlier if _is_crash(self.records[at])]
+            return {*[at for at in crashes if self.records[at].part == flight.target][-1:]}
+        if event.why == "dropped":
+            if (
+                isinstance(self.act(number - 1), acts.Drop)
+                and self.records[number - 1].flights[0].id == flight.id
+            ):
+                return {number - 1}
+            return {*[at for at in earlier if at <= flight.cause and self.act(at).reach][-1:]}
+        if event.why != "cut":
+            return set()
+        link, first, cut, partition = (flight.source, flight.target), None, None, None
+        for at in earlier:
+            old, new = self.network(at - 1), self.network(at)
+            first = (at if first is None else first) if new.is_cut(*link) else None
+            cut = (at if cut is None else cut) if link in new.cuts else None
+            if old.groups != new.groups:
+                partition = at if new.groups and new.is_parted(*link) else None
+        in_force = {cut, partition} - {None}
+        # A fault that is over may be named only beside the one that has replaced it.
+        return in_force | ({first} if in_force & {*blamed} else set())
+
+
+def _is_crash(record):
+    is_down = isinstance(record.after, Host) and record.after.status is Status.CRASHED
+    return is_down and record.before.status is not Status.CRASHED
+
+
+def _waits(record):
+    return isinstance(record.event, Delivered) and record.event.waits
+
+
+def _ignores(record):
+    return any(re.search("ignor|stale|stay|late", told.reason.id) for told in record.because)
+
+
+def _refuses(record, server):
+    if record.part != server or not isinstance(record.event, Delivered):
+        return False
+    asker = record.event.flight.source
+    saved = [addressed for write in record.after.disk.writes for addressed in write.messages]
+    addressed = [*((flight.target, flight.message) for flight in record.flights), *saved]
+    asked_term = raft.term_of(record.event.flight.message)
+    return any(
+        raft.agreement_of(message) is False
+        or isinstance(message, raft.NotLeader)
+        or (isinstance(message, raft.InstallSnapshotResponse) and message.term > asked_term)
+        for target, message in addressed
+        if target == asker
+    )
+
+
+def _is_pause(record):
+    return isinstance(record.event, Acted) and isinstance(record.event.act, acts.Pause)
