@@ -1,97 +1,350 @@
-"""Tell the way of a client's latest command, and why the client has a response or waits (§8)."""
+"""Answer why a client waits, how it got its result, and why its request is in the log twice (§8)."""
 
-from msgspec.structs import replace
+from collections.abc import Iterator
+from heapq import nlargest
 
-from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.causes.request_attempts import attempts_before
-from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.causes.setting_causes import setting_causes
-from raftviz.core.explain.events.outcomes import single_event_headline
-from raftviz.core.explain.findings.copies import holders
-from raftviz.core.explain.findings.receipts import last_response, ticket_holder
-from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
-from raftviz.core.explain.pages.event_answers import loss_words
-from raftviz.core.explain.pages.roots import UNKNOWN, Background, RootLookup, of_causes, together
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.count_text import concludes
-from raftviz.core.explain.wordings.waiting_clients import reasons_of_clients
-from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.selection import PickedEntry
+import attrs
+
+from raftviz.core.explain.causes.blames import blamed_by
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.request_attempts import (
+    AppendedRequest,
+    SentRequest,
+    entries_of,
+    request_at,
+    request_with,
+)
+from raftviz.core.explain.findings.receipts import Receipt, receipt_in, result_words
+from raftviz.core.explain.pages.answer import (
+    QuestionGroup,
+    WhyAnswer,
+    WhyQuestion,
+    WhyStep,
+)
+from raftviz.core.explain.pages.request_course import (
+    RequestCourse,
+    RequestFinding,
+    Setback,
+    request_page,
+    with_summary,
+    worst_of,
+)
+from raftviz.core.explain.pages.roll_calls import read_roll_call
+from raftviz.core.explain.pages.waiting_answers import waiting_answer
+from raftviz.core.explain.wordings.waiting_clients import why_waiting
+from raftviz.core.reason_words.table import reason_title
+from raftviz.core.session.selection import PickedQuestion, QuestionKind
+from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client
-from raftviz.raft import reasons as why
-from raftviz.raft.log import Entry
-from raftviz.raft.sentences import as_phrase, paragraph
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.moment_counts import known_variants
+from raftviz.core.sim.repeats import skipped_with_compacted
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader
+from raftviz.raft.sentences import NOTHING_SAID, Phrase
+from raftviz.raft.state_machine import SESSION_EXPIRED, command_words, passenger_of
+from raftviz.raft.variants import VARIANTS
+
+_KINDS = QuestionKind.WAITS, QuestionKind.RESULT, QuestionKind.REPEATED
+
+_MOST_COMPARED = 12
+"""A ticket is compared with those of this number of clients, which have asked last."""
 
 
-def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
-    """Return the answer about a client as it is after the event, or None if it has sent nothing."""
-    if not (attempts := attempts_before(lookup.past, client.id, lookup.position_after)):
-        return None
-    after, sent = moment_after(lookup.moment, lookup.position_after), attempts[-1].event
-    start, way, rule = of_causes(attempts), UNKNOWN, ""
-    arrival = lookup.arrival(sent) if client.operation else lookup.deciding(lookup.record.cause)
-    if appended := _entry_of(lookup, client, attempts[0].event):
-        origin, way, rule = _fate(lookup, *appended)
-        start = together(*(of_causes([attempt]) for attempt in attempts), *origin)
-    elif arrival >= 0:
-        way = lookup.result(arrival)
-        rule = next((because.reason.rule for because in after.branch[arrival].because), "")
-    if client.operation is None:
-        start = together(of_causes(setting_causes(lookup.past, lookup.number)), start)
-        response = last_response(after, client.id)
-        got = "a ticket" if response and ticket_holder(*response) else "this response"
-        question = lookup.say("Why did {client} get {got}?", client=client.id, got=got)
-        end = WhySentence(single_event_headline(after, ()).phrase.items[0], (lookup.number,))
-    else:
-        question = lookup.say("Why does {client} wait?", client=client.id)
-        template = "{client} has no result from {server} yet."
-        waits = lookup.say(template, client=client.id, server=client.operation.asked)
-        now = lookup.moment if lookup.moment.count == after.count else after
-        end = WhySentence(as_phrase(reasons_of_clients(now, [client]) or waits))
-    last = max(start.events + way.events + end.events)
-    return WhyAnswer(question, (start, way, end), last, rule)
-
-
-def _entry_of(lookup: RootLookup, client: Client, since: int) -> tuple[Entry, int] | None:
-    """Return the entry of a client's command, and its leader: the first committed one, or else the latest."""
-    past, found = lookup.past, None
-    committed = past.branch.committed(lookup.position_after)
-    asked = past.facts.last(("asked", client.id), lookup.position_after)
-    for event, index in past.facts.backwards(("appended for", client.id), lookup.position_after):
-        if event < since:
-            break
-        entry = past.entry_at(event, index)
-        if not (asked and entry and entry.command and entry.command.serial == asked[1]):
+def questions(past: RunPast) -> Iterator[WhyQuestion]:
+    """Yield the questions about the latest request of each client."""
+    moment, tickets = past.moment, _tickets(past)
+    if moment.secrecy.hides_clients:
+        return
+    for client in moment.state.clients.values():
+        if (request := request_at(past, client.id)) is None:
             continue
-        if found is None or committed.event_of(index, entry.term) is not None:
-            found = entry, past.branch[event].part
-    return found
+        about, group = frozenset({client.id}), QuestionGroup.BOOKING
+        if operation := client.operation:
+            waited_us = moment.time_us - operation.invoked_us
+            is_late = waited_us > moment.history.settings.client_timeout_us
+            group = QuestionGroup.ODD if is_late or why_waiting(moment, client) else group
+        if operation or request.done >= 0:
+            title = _title(past, request, tickets)
+            yield WhyQuestion(_subject(request), title, group, request.first, about)
+        if copies := _repeats(past, request):
+            entry = copies[-1].entry
+            subject = PickedQuestion(
+                QuestionKind.REPEATED, client.id, entry.index, entry.term, request.first
+            )
+            title = _repeat_title(past, request, copies)
+            yield WhyQuestion(subject, title, QuestionGroup.ODD, copies[-1].event, about)
 
 
-def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[Background, WhySentence, str]:
-    """Tell how far an entry came, and whether it was committed or deleted. Also return the deciding rule."""
-    after, rule = moment_after(lookup.moment, lookup.position_after), why.LEADER_COMMITS.rule
-    committed = after.committed.event_of(entry.index, entry.term)
-    if committed is not None:
-        way = lookup.result(committed)
-        if commit := lookup.change(committed, Kind.COMMIT):
-            text = ChangeText(replace(commit, entries=(entry,)), after).with_reason
-            way = WhySentence(text, (committed, *lookup.copies(entry, commit.counted or ()).events))
-        return (UNKNOWN, lookup.creation(entry)), way, rule
-    having = holders(entry, after, after.count)
-    origin = lookup.absence(entry, [*after.servers])
-    last = event_of(lookup.past, after, PickedEntry(leader, entry.index, entry.term))
-    deletion = lookup.change(last, Kind.DELETION, Kind.LOST_ENTRIES) if last else None
-    if deletion is None:
-        template = "The entry is on {count} of {all} <servers>, and no <leader> has committed it."
-        text = lookup.say(template, count=len(having), all=len(after.servers))
-        is_known = concludes(after) and not after.history.is_recording
-        return (
-            origin,
-            WhySentence(text, lookup.copies(entry, having).events) if is_known else UNKNOWN,
-            rule,
+def about_event(past: RunPast, number: int) -> PickedQuestion | None:
+    """Return the question about the request that a client sends, or whose message arrives, in an event."""
+    record, request = past.record(number), None
+    if isinstance(record.event, Delivered) and not record.event.waits:
+        flight = record.event.flight
+        if isinstance(flight.message, ClientRequest):
+            request = request_with(past, flight.source, flight.message.command.serial)
+        elif isinstance(flight.message, ClientResponse | NotLeader):
+            request = request_with(past, flight.target, flight.message.serial)
+    elif isinstance(record.after, Client) and record.flights:
+        request = request_at(past, record.part, number)
+    if request is None:
+        return None
+    if any(copy.event == number for copy in _repeats(past, request)[1:]):
+        return attrs.evolve(_subject(request), kind=QuestionKind.REPEATED)
+    return _subject(request)
+
+
+def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
+    """Answer a question about a request. Whether it waits or has a result follows from the moment."""
+    if picked.kind not in _KINDS or past.moment.secrecy.hides_clients:
+        return None
+    request = request_at(past, picked.who, picked.event)
+    if request is None or picked.event >= past.moment.count:
+        return None
+    course = RequestCourse(past, request)
+    if not course.attempts:
+        return None
+    if picked.kind is QuestionKind.REPEATED:
+        copies = _repeats(past, request)
+        return _repeat_answer(course, copies) if copies else None
+    if request.done >= 0:
+        return _result_answer(course)
+    client = past.moment.state.clients[request.client]
+    is_waiting = client.operation and request.end == past.moment.count
+    return waiting_answer(course, client, _title(past, request, {})) if is_waiting else None
+
+
+def _subject(request: SentRequest) -> PickedQuestion:
+    kind = QuestionKind.WAITS if request.done < 0 else QuestionKind.RESULT
+    return PickedQuestion(kind, request.client, event=request.first)
+
+
+def _title(past: RunPast, request: SentRequest, tickets: dict[SentRequest, Receipt]) -> Phrase:
+    text, receipt = request.command.text, _receipt(past, request)
+    values: dict[str, object] = {"client": request.client, "command": command_words(text)}
+    if request.done < 0:
+        goal = "a seat" if passenger_of(text) else "the result of “{command}”"
+        return past.say(f"Why does {{client}} still wait for {goal}?", **values)
+    if receipt is None:
+        return past.say("How did {client} get the result of “{command}”?", **values)
+    values["result"] = result_words(text, receipt.result)
+    if not receipt.passenger:
+        return past.say("How did {client} get “{result}” for “{command}”?", **values)
+    if (rival := _rival(request, receipt, tickets)) is None:
+        return past.say("How did {client} get {result}?", **values)
+    order = "behind {other}, who booked later"
+    if rival.first < request.first:
+        order = "ahead of {other}, who booked earlier"
+    return past.say(f"Why did {{client}} get {{result}}, {order}?", other=rival.client, **values)
+
+
+def _changed_rule(course: RequestCourse, server: int, rule: str, event: int) -> Phrase:
+    """Name the changed rule by which a server decided in an event, unless it is secret."""
+    names = known_variants(course.past.as_of(event).moment)(server)
+    for variant in filter(None, map(VARIANTS.get, names)):
+        if variant.rule == rule:
+            return course.say(", <because> of the bug “{title}”", title=variant.title)
+    return NOTHING_SAID
+
+
+# Results
+
+
+def _receipt(past: RunPast, request: SentRequest) -> Receipt | None:
+    return receipt_in(past.moment.branch, request.done) if request.done >= 0 else None
+
+
+def _tickets(past: RunPast) -> dict[SentRequest, Receipt]:
+    """Return the tickets for the latest requests of the clients that have asked last."""
+    latest = nlargest(
+        _MOST_COMPARED, past.moment.state.clients, key=lambda it: past.last_change("asked", it)
+    )
+    requests = filter(None, (request_at(past, client) for client in latest))
+    receipts = ((request, _receipt(past, request)) for request in requests)
+    return {request: receipt for request, receipt in receipts if receipt and receipt.passenger}
+
+
+def _rival(
+    request: SentRequest, receipt: Receipt, tickets: dict[SentRequest, Receipt]
+) -> SentRequest | None:
+    """Return a later booking that has overtaken this one, or else an earlier one that this one has overtaken."""
+    if not (receipt.passenger and receipt.entry):
+        return None
+    index = receipt.entry.index
+    swapped = (
+        other
+        for other, ticket in tickets.items()
+        if ticket.entry and (other.first - request.first) * (ticket.entry.index - index) < 0
+    )
+    return max(swapped, key=lambda other: other.first, default=None)
+
+
+def _result_answer(course: RequestCourse) -> WhyAnswer:
+    past, request, tickets = course.past, course.request, _tickets(course.past)
+    receipt, title = _receipt(past, request), _title(past, request, tickets)
+    response = past.record(request.done).event
+    if receipt is None or not isinstance(response, Delivered) or response.flight.cause < 0:
+        text = course.say("{client} got a response, but the records do not tell how it came about.")
+        return request_page(course, title, [RequestFinding(text, (request.done,))])
+    server, responded = response.flight.source, response.flight.cause
+    got = course.say(
+        "{client} got “{result}”", result=result_words(request.command.text, receipt.result)
+    )
+    steps, worst = [WhyStep(got, (request.done, responded))], worst_of(course.outcomes[:-1])
+    delay = worst.as_earlier if worst else None
+    if receipt.entry is None:
+        return request_page(course, title, [*_read_result(course, server, responded), delay], steps)
+    entry = receipt.entry
+    appended = next((it for it in course.entries if it.entry == entry), None)
+    commit = past.moment.committed.event_of(entry.index, entry.term)
+    values = {"server": server, "index": entry.index, "result": receipt.result}
+    if commit is not None and commit >= 0:
+        text = course.say(
+            "{server} <committed> #{index}", **values | {"server": past.record(commit).part}
         )
-    deletion = replace(deletion, entries=(entry,))
-    text = paragraph(ChangeText(deletion, after).with_reason, loss_words(lookup, deletion))
-    rule = deletion.because.reason.rule if deletion.because else ""
-    return origin, WhySentence(text, (deletion.number,)), rule
+        steps.insert(0, WhyStep(text, (commit,)))
+    if rival := _rival(request, receipt, tickets):
+        return _order_answer(
+            course, RequestCourse(past, rival), tickets[rival], receipt, title, steps
+        )
+    bug = _changed_rule(course, server, "may_answer", responded)
+    ending = "{server} responded after it was <committed> and executed"
+    if commit is None or commit > responded:
+        ending = "{server} responded before it was <committed>{bug}"
+        ending = "{server} responded" if past.moment.history.is_recording else ending
+    text = course.say(
+        f"{{client}}'s {{request}} became {{index:entry}}, and {ending}.", bug=bug, **values
+    )
+    events = (responded, request.done, *([appended.event] if appended else []))
+    findings = [RequestFinding(text, events, rule="answer-committed"), delay]
+    if receipt.passenger:
+        findings.append(RequestFinding(course.say("Seats follow the order of the log.")))
+    elif receipt.result == SESSION_EXPIRED:
+        text = course.say(
+            "The session of {client} had expired, so {index:entry} had no effect.", **values
+        )
+        findings[0] = RequestFinding(text, events, rule=clients.SESSION_LOST.rule)
+    return request_page(course, title, findings, steps)
+
+
+def _order_answer(
+    course: RequestCourse,
+    rival: RequestCourse,
+    ticket: Receipt,
+    own: Receipt,
+    title: Phrase,
+    steps: list[WhyStep],
+) -> WhyAnswer:
+    """Say why two bookings have entered the log in the other order than they were made."""
+    past, places, events = course.past, [], []
+    pairs = sorted(((course, own), (rival, ticket)), key=lambda pair: -pair[0].request.first)
+    for booking, receipt in pairs:
+        assert receipt.entry is not None
+        event = next((it.event for it in booking.entries if it.entry == receipt.entry), -1)
+        values = {"index": receipt.entry.index, "when": past.when(event)}
+        noun = "" if places else " {request} became"
+        places.append(booking.say(f"{{client}}'s{noun} {{index:entry}}{{when}}", **values))
+        events += [event] if event >= 0 else []
+    template = "Seats follow the log's order: {first}, and {second}."
+    text = past.say(template, first=places[0], second=places[1])
+    overtaken = pairs[1][0]
+    failed = [
+        outcome
+        for attempt, outcome in zip(overtaken.attempts, overtaken.outcomes, strict=True)
+        if not events or attempt.arrived != events[-1]
+    ]
+    delay = worst_of(failed) or RequestFinding(
+        overtaken.say("{client}'s {request} took longer to reach the <leader>."),
+        overtaken.attempts[0].events,
+    )
+    delay = delay if delay.setback is Setback.NONE else delay.as_earlier
+    findings = [RequestFinding(text, tuple(events), rule="apply"), delay]
+    page = request_page(course, title, findings, [*steps, *rival.steps(findings)])
+    blamed = blamed_by([page.blamed, *(outcome.blamed for outcome in rival.outcomes)])
+    return attrs.evolve(page, blamed=blamed)
+
+
+def _read_result(course: RequestCourse, server: int, responded: int) -> list[RequestFinding]:
+    """Say how a server has answered a request that is in no log."""
+    past = course.past
+    then, record = past.as_of(responded), past.record(responded)
+    asked = [attempt.arrived for attempt in course.attempts if attempt.receiver == server]
+    events = (responded, course.request.done, *(event for event in asked[-1:] if event >= 0))
+    if because := record.find(extensions.READ_LOCALLY, extensions.READ_WITH_LEASE):
+        text = past.moment.naming.renamed(reason_title(because))
+        return [RequestFinding(text, events, rule=because.reason.rule)]
+    roll_call, rule = read_roll_call(then, server), extensions.ANSWER_READS.rule
+    if not record.has(extensions.ANSWER_READS):
+        roll_call, rule, template = None, "be-answered", "{server} sent {client} this result."
+    elif roll_call:
+        template = "{server} answered from its state machine, after it had confirmed that it was still the <leader>."
+    else:
+        rule = extensions.ASK_READ_INDEX.rule
+        template = "{server} asked the <leader> what was committed, and answered when it had applied these entries."
+    text = course.say(template, server=server)
+    return with_summary(then, RequestFinding(text, events, rule=rule, roll_call=roll_call))
+
+
+# Repeated requests
+
+
+def _repeats(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
+    """Return the entries of a request in the log that has most of them, if these are at least two."""
+    entries = entries_of(past, request)
+    if not entries[1:]:
+        return []
+    logs = (past.host(server).server.log for server in past.moment.servers)
+    kept = ([it for it in entries if log.term_at(it.entry.index) == it.entry.term] for log in logs)
+    most = max(kept, key=len)
+    return most if most[1:] else []
+
+
+def _repeat_title(past: RunPast, request: SentRequest, copies: list[AppendedRequest]) -> Phrase:
+    what = "booking" if passenger_of(request.command.text) else "request"
+    times = "more than once" if copies[2:] else "twice"
+    return past.say(f"Why is {{client}}'s {what} in the log {times}?", client=request.client)
+
+
+def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyAnswer:
+    past, (first, repeat) = course.past, copies[:2]
+    pairs = zip(course.attempts, course.outcomes, strict=True)
+    delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)
+    values = {"server": repeat.leader, "index": repeat.entry.index}
+    template = "{client} had no result and asked again, so {server} appended the {request} a second time, as {index:entry}."
+    if past.record(first.event).cause == past.record(repeat.event).cause or not course.attempts[1:]:
+        template, delay = (
+            "The {request} reached {server} twice, so it also became {index:entry}.",
+            None,
+        )
+    findings = [
+        RequestFinding(course.say(template, **values), (repeat.event,), rule="execute-once"),
+        delay.as_earlier if delay and delay.setback is not Setback.NONE else None,
+    ]
+    steps, outlook, moment = [], NOTHING_SAID, past.moment
+    if (
+        stored := past.appended_at(repeat.leader, first.entry.index, first.entry.term)
+    ) > first.event:
+        text = course.say("{server} stored #{index}", server=repeat.leader, index=first.entry.index)
+        steps.append(WhyStep(text, (stored,), decides=True))
+    holders = (
+        host
+        for host in moment.state.hosts.values()
+        if host.server.log.term_at(repeat.entry.index) == repeat.entry.term
+    )
+    host = max(holders, key=lambda holder: holder.server.last_applied)
+    applied, values["server"] = past.applied_at(host.id, repeat.entry.index), host.id
+    if repeat.entry.index in skipped_with_compacted(moment, host) and applied >= 0:
+        outlook = course.say(
+            "{server} knew its serial number, and skipped {index:entry}.", **values
+        )
+        steps.append(
+            WhyStep(course.say("{server} skipped #{index}, a repeat", **values), (applied,))
+        )
+    elif applied >= 0 and (bug := _changed_rule(course, host.id, "execute", applied)):
+        outlook = course.say("{server} also executed {index:entry}{bug}.", bug=bug, **values)
+    elif not (moment.variants or moment.history.is_recording) and moment.secrecy.shows_outlook:
+        outlook = course.say(
+            "The serial numbers are equal, so the <servers> execute it at most once."
+        )
+    page = request_page(course, _repeat_title(past, course.request, copies), findings, steps)
+    return attrs.evolve(page, outlook=outlook)

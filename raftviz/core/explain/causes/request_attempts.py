@@ -1,0 +1,89 @@
+"""Find a client's request, its attempts to get a response, and the entries that leaders made of it (§8)."""
+
+from itertools import islice, takewhile
+
+import attrs
+
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.addresses import Address
+from raftviz.raft.log import Command, Entry
+from raftviz.raft.messages import ClientRequest
+
+_MOST_FOLLOWED = 12
+"""Only this number of the latest attempts and entries of a request is followed, besides the first."""
+
+
+@attrs.frozen
+class SentRequest:
+    """A command that a client sent in the event ``first``, and whose result arrived in ``done``, or -1.
+
+    ``end`` is the event of the client's next request, or else the count of the moment.
+    """
+
+    command: Command
+    first: int
+    done: int
+    end: int
+
+    @property
+    def client(self) -> Address:
+        """The address of the client."""
+        return self.command.client
+
+
+@attrs.frozen
+class AppendedRequest:
+    """An entry with a request, which ``leader`` appended in an event."""
+
+    event: int
+    leader: int
+    entry: Entry
+
+
+def request_at(past: RunPast, client: Address, event: int = -1) -> SentRequest | None:
+    """Return the last request that a client had sent at an event, or by default at the moment."""
+    count = past.moment.count
+    last = past.index.facts.last(("asked", client), min(event + 1, count) if event >= 0 else count)
+    return request_with(past, client, last[1]) if last else None
+
+
+def request_with(past: RunPast, client: Address, serial: int) -> SentRequest | None:
+    """Return a client's request with this serial number, if the history shows that it was sent."""
+    facts, count = past.index.facts, past.moment.count
+    first = facts.first_reaching(("asked", client), serial, 0, count)
+    sender = None if first is None else past.moment.branch[first].after
+    if first is None or not isinstance(sender, Client) or sender.operation is None:
+        return None
+    if sender.operation.command.serial != serial:
+        return None
+    end = facts.first_reaching(("asked", client), serial + 1, first, count) or count
+    done = facts.first_reaching(("done", client), serial, first, min(end + 1, count))
+    return SentRequest(sender.operation.command, first, -1 if done is None else done, end)
+
+
+def attempts_of(past: RunPast, request: SentRequest) -> list[Flight]:
+    """Return the messages of the first attempt and of the latest ones, oldest first."""
+    events = {request.first, *(event for event, _ in _latest(past, request, "asked"))}
+    return [
+        flight
+        for event in sorted(events)
+        for flight in past.moment.branch[event].flights
+        if isinstance(flight.message, ClientRequest)
+    ]
+
+
+def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
+    """Return the latest entries that leaders have made of a request, oldest first."""
+    found = []
+    for event, index in reversed(_latest(past, request, "appended for")):
+        entry = past.index.entry_at(event, index)
+        if entry and entry.command and entry.command.serial == request.command.serial:
+            found.append(AppendedRequest(event, past.moment.branch[event].part, entry))
+    return found
+
+
+def _latest(past: RunPast, request: SentRequest, fact: str) -> list[tuple[int, int]]:
+    found = past.index.facts.backwards((fact, request.client), request.end)
+    return [*islice(takewhile(lambda noted: noted[0] >= request.first, found), _MOST_FOLLOWED)]

@@ -1,0 +1,262 @@
+"""Tell what has become of each attempt of a client's request, as sentences and as steps (§8)."""
+
+from collections.abc import Sequence
+from enum import IntEnum, auto
+from itertools import groupby
+
+import attrs
+
+from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
+from raftviz.core.explain.causes.fates import Exchange, exchange_of
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.request_attempts import (
+    AppendedRequest,
+    SentRequest,
+    attempts_of,
+    entries_of,
+)
+from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence, WhyStep
+from raftviz.core.explain.pages.answer_form import MOST_WORDS, has_room
+from raftviz.core.explain.pages.roll_calls import copies_roll_call, sum_up
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.host import CRASHED
+from raftviz.raft import reasons as why
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, capitalized, say
+from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.state_machine import passenger_of
+
+
+class Setback(IntEnum):
+    """Why an attempt has brought no result. The highest one explains a delay best."""
+
+    NONE = auto()
+    REDIRECTED = auto()
+    REJECTED = auto()
+    LOST = auto()
+    UNANSWERED = auto()
+
+
+@attrs.frozen
+class RequestFinding:
+    """A sentence about a request, with its evidence. ``label`` says the same in a step."""
+
+    text: Phrase
+    events: tuple[int, ...] = ()
+    blamed: Blame = ()
+    rule: str = ""
+    label: Phrase = NOTHING_SAID
+    setback: Setback = Setback.NONE
+    roll_call: RollCall | None = None
+
+    @property
+    def sentence(self) -> WhySentence:
+        """This finding as a sentence of an answer."""
+        return WhySentence(self.text, self.events)
+
+    @property
+    def as_earlier(self) -> "RequestFinding":
+        """This finding, to follow a sentence about a later event."""
+        return attrs.evolve(self, text=say("Earlier, {text}.", text=self.text.clause))
+
+
+class RequestCourse:
+    """The ``attempts`` of a request with their ``outcomes``, and its ``entries``, oldest first."""
+
+    def __init__(self, past: RunPast, request: SentRequest) -> None:
+        self.past, self.request = past, request
+        self.attempts = [exchange_of(past, flight) for flight in attempts_of(past, request)]
+        self.entries = entries_of(past, request)
+        ends = [*(attempt.sent for attempt in self.attempts[1:]), request.done]
+        self.outcomes = [self._outcome(*pair) for pair in zip(self.attempts, ends, strict=False)]
+
+    def say(self, template: str, /, **values: object) -> Phrase:
+        """Fill a template, which can also have the fields ``{client}`` and ``{request}``."""
+        noun = "booking" if passenger_of(self.request.command.text) else "request"
+        return self.past.say(template, client=self.request.client, request=noun, **values)
+
+    def entry_of(self, attempt: Exchange) -> AppendedRequest | None:
+        """Return the entry that a leader appended when an attempt arrived."""
+        return next((entry for entry in self.entries if entry.event == attempt.arrived), None)
+
+    def commit_of(self, appended: AppendedRequest) -> int:
+        """Return the event in which an entry was committed, or -1."""
+        event = self.past.moment.committed.event_of(appended.entry.index, appended.entry.term)
+        return -1 if event is None else event
+
+    def deletion_of(self, appended: AppendedRequest) -> int:
+        """Return the event in which the server that appended an entry deleted it uncommitted, or -1."""
+        key, count = ("stored", "cut", appended.leader), self.past.moment.count
+        cuts = self.past.index.facts.forwards(key, appended.event + 1, count)
+        deletion = next((event for event, kept in cuts if kept < appended.entry.index), -1)
+        return deletion if self.commit_of(appended) < 0 else -1
+
+    def _outcome(self, attempt: Exchange, given_up: int) -> RequestFinding:
+        """Say what became of an attempt, for which the client waited until the event ``given_up``."""
+        if attempt.arrived >= 0 and attempt.fate is not Fate.UNKNOWN:
+            if attempt.agrees is False and attempt.fate in (Fate.REFUSED, Fate.ON_ITS_WAY):
+                return self._rejection(attempt)
+            if attempt.response is None and attempt.fate is not Fate.CRASHED:
+                return self._unanswered(attempt, given_up)
+        setback = Setback.LOST if attempt.is_stopped else Setback.NONE
+        subject, label = "{client}'s {request} to {server}", "{state}"
+        if attempt.concerns_response:
+            subject = "{server}'s rejection" if attempt.agrees is False else "{server}'s response"
+            label = "its response {state}"
+        if appended := self.entry_of(attempt):
+            subject = "{server} appended {client}'s {request} as {index:entry}, but its response"
+            if attempt.fate is Fate.ON_ITS_WAY:
+                subject = "{server} has responded to {client}'s {request}, and the result"
+            label = "appended as #{index}" + ", response {state}" * (
+                attempt.fate is not Fate.COUNTED
+            )
+            setback = Setback.UNANSWERED if attempt.is_stopped else setback
+        values = {"server": attempt.receiver, "index": appended.entry.index if appended else 0}
+        verb, state = self._state(attempt)
+        is_sent = attempt.fate is Fate.ON_ITS_WAY and not attempt.concerns_response
+        is_futile = is_sent and self.past.host(attempt.receiver).status is CRASHED
+        ending = ", but {server} is down" if is_futile else ""
+        text = self.say(f"{subject} {verb}{{state}}{ending}.", state=state, **values)
+        events = (attempt.ended, *attempt.events) if attempt.ended >= 0 else attempt.events
+        short = self.say(label, state=state, **values)
+        return RequestFinding(text, events, attempt.blamed, "ask-again", short, setback)
+
+    def _state(self, attempt: Exchange) -> tuple[str, Phrase]:
+        """Return a verb and the words after it, for the message that has the fate of an attempt."""
+        past, cause = self.past, ""
+        if attempt.blamed:
+            cause = " because of {blame}"
+        elif attempt.fate is Fate.CRASHED:
+            cause = " because {server} had crashed"
+        elif attempt.fate is Fate.LOST and not past.moment.history.is_recording:
+            loss = past.record(attempt.ended).event
+            cause = " at random" if isinstance(loss, Lost) and loss.why == "loss" else ""
+        if attempt.fate in (Fate.LOST, Fate.CRASHED):
+            verb, state = "was ", "lost" if attempt.flight else "never sent"
+        elif attempt.fate is Fate.ON_ITS_WAY:
+            verb, state = "is ", "held up" if attempt.blamed or attempt.waits else "on its way"
+        elif attempt.fate is Fate.BEING_SAVED:
+            verb, state = "is ", "waiting for the disk"
+        elif attempt.fate is Fate.UNKNOWN:
+            verb, state = "is ", "not followed by the recording"
+        else:
+            verb, state = "has ", "arrived"
+        blame = action_words(past, *attempt.blamed)
+        return verb, self.say(state + cause, blame=blame, server=attempt.receiver)
+
+    def _rejection(self, attempt: Exchange) -> RequestFinding:
+        server, then = attempt.receiver, self.past.before(attempt.arrived)
+        state = then.host(server).server
+        start = then.last_change("status", server)
+        has_restarted = start >= 0 and then.before(start).host(server).status is CRASHED
+        leader, label = state.leader_id, "rejected, no <leader> known"
+        if leader:
+            named, label = then.host(leader), "redirected to {leader}"
+            template = "{client} asked the <follower> {server}, which named {leader} as the leader."
+            if named.status is CRASHED or not isinstance(named.server.role, Leader):
+                template = "{server} still took {leader} for the <leader>, and sent {client} there."
+        elif isinstance(state.role, Candidate):
+            template = "{server} was a <candidate>, and rejected {client} without naming a leader."
+        elif has_restarted and then.last_change("role", server) <= start:
+            template = "{server} had restarted, knew no <leader> yet, and rejected {client}."
+        else:
+            template = "{server} knew no <leader>, and rejected {client}."
+        return RequestFinding(
+            self.say(template, server=server, leader=leader),
+            (attempt.arrived, *attempt.events),
+            rule=why.SEND_TO_LEADER.rule,
+            label=self.say(label, leader=leader),
+            setback=Setback.REDIRECTED if leader else Setback.REJECTED,
+        )
+
+    def _unanswered(self, attempt: Exchange, given_up: int) -> RequestFinding:
+        """Say why a server has sent no result, although it has accepted the request."""
+        server, appended = attempt.receiver, self.entry_of(attempt)
+        then = self.past.before(given_up) if given_up > attempt.arrived else self.past
+        change = then.first_after(("role", server), attempt.arrived)
+        ending = "did not respond in time" if then.is_over else "has not responded yet"
+        events, blamed, stopped = attempt.events, Blame(), NOTHING_SAID
+        if change >= 0:
+            was_leader = isinstance(then.before(change).host(server).server.role, Leader)
+            ending = "stepped down before it could respond" if was_leader else "then forgot it"
+            then, events = then.before(change), (*events, change)
+        has, label, index = "got {client}'s {request}", "no response", 0
+        if appended:
+            has, label = "appended {client}'s {request} as {index:entry}", "appended as #{index}"
+            index = appended.entry.index
+            roll_call = copies_roll_call(then, server, index)
+            is_short = roll_call and roll_call.count and not roll_call.count.is_reached
+            if roll_call and is_short and (summary := sum_up(then, roll_call, 16)).blamed:
+                stopped = summary.text
+                events, blamed = (*events, *summary.events), summary.blamed
+        values = {"server": server, "index": index, "stopped": stopped}
+        template = f"{{server}} {has}, but {ending}"
+        if blamed:
+            template = "{server} could not <commit> {client}'s {request} as {index:entry} because of {blame}"
+        if appended and (deletion := self.deletion_of(appended)) >= 0:
+            template, events = f"{template}, and later deleted it", (*events, deletion)
+        text = self.say(f"{template}.", blame=action_words(self.past, *blamed), **values)
+        short = self.say(label + ", but {stopped}" * bool(stopped), **values)
+        events = attempt.arrived, *events
+        return RequestFinding(text, events, blamed, "answer-committed", short, Setback.UNANSWERED)
+
+    def steps(self, deciding: Sequence[RequestFinding]) -> list[WhyStep]:
+        """Return a step for each attempt and deletion. Equal attempts in a row share a step."""
+        steps, pairs = [], zip(self.attempts, self.outcomes, strict=True)
+        for (server, _), group in groupby(pairs, lambda it: (it[0].receiver, str(it[1].label))):
+            attempts, found = zip(*group, strict=True)
+            times = {1: "", 2: " twice"}.get(len(found), f" {len(found)} times")
+            template = "{client} asked {server}{times}: {label}"
+            text = self.say(template, server=server, times=times, label=found[-1].label)
+            events = attempts[0].sent, *(event for outcome in found for event in outcome.events)
+            decides = any(outcome.events == told.events for outcome in found for told in deciding)
+            steps.append(WhyStep(text, tuple(dict.fromkeys(events)), decides))
+        sender = self.past.record(self.attempts[-1].sent).after
+        sent = sender.operation.attempts if isinstance(sender, Client) and sender.operation else 0
+        if (omitted := sent - len(self.attempts)) > 0:
+            times = "once more" if omitted == 1 else f"{omitted:,} more times"
+            text = self.say("{client} asked {times}", times=times)
+            steps.append(WhyStep(text, (self.request.first,)))
+        for appended in self.entries:
+            if (deletion := self.deletion_of(appended)) >= 0:
+                values = {"server": appended.leader, "index": appended.entry.index}
+                steps.append(WhyStep(self.say("{server} deleted #{index}", **values), (deletion,)))
+        return steps
+
+
+def request_page(
+    course: RequestCourse,
+    title: Phrase,
+    findings: Sequence[RequestFinding | None],
+    steps: Sequence[WhyStep] = (),
+) -> WhyAnswer:
+    """Return the page with the first finding, and with each further one that has room."""
+    main, *others = filter(None, findings)
+    event = main.events[0] if main.events else course.request.first
+    page, told = WhyAnswer(title, (main.sentence,), event, main.rule), [main]
+    for finding in others:
+        is_told = any(str(finding.text) == str(known.text) for known in told)
+        if not is_told and has_room(page, finding.sentence):
+            page = attrs.evolve(page, sentences=(*page.sentences, finding.sentence))
+            told.append(finding)
+    if roll_call := next((finding.roll_call for finding in told if finding.roll_call), None):
+        blamed = blamed_by(finding.blamed for finding in told)
+        return attrs.evolve(page, roll_call=roll_call, blamed=blamed)
+    ordered = sorted((*course.steps(told), *steps), key=lambda step: step.events[0])
+    blamed = blamed_by(finding.blamed for finding in (*told, *course.outcomes))
+    return attrs.evolve(page, steps=tuple(ordered), blamed=blamed)
+
+
+def worst_of(outcomes: Sequence[RequestFinding]) -> RequestFinding | None:
+    """Return the first of the outcomes that explain a delay best."""
+    failed = (outcome for outcome in outcomes if outcome.setback is not Setback.NONE)
+    return max(failed, key=lambda outcome: outcome.setback, default=None)
+
+
+def with_summary(past: RunPast, finding: RequestFinding) -> list[RequestFinding]:
+    """Return a finding, and a second one with the deciding lines of its roll call."""
+    room = MOST_WORDS - len(str(finding.text).split())
+    if finding.roll_call is None or not (summary := sum_up(past, finding.roll_call, room)):
+        return [finding]
+    text = past.say("{summary}.", summary=capitalized(summary.text))
+    return [finding, RequestFinding(text, summary.events, summary.blamed)]

@@ -1,0 +1,152 @@
+"""Answer why a client has no result yet (§8)."""
+
+import attrs
+
+from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.pages.answer import (
+    Fate,
+    WhyAnswer,
+)
+from raftviz.core.explain.pages.request_course import (
+    RequestCourse,
+    RequestFinding,
+    Setback,
+    request_page,
+    with_summary,
+    worst_of,
+)
+from raftviz.core.explain.pages.roll_calls import copies_roll_call, read_roll_call
+from raftviz.core.sim.actions.clients import Request
+from raftviz.core.sim.clients import client as clients
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.sentences import NOTHING_SAID, Phrase
+from raftviz.raft.server import Follower, Leader
+
+
+def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyAnswer:
+    """Say what keeps the result from a client, and whether the client will ask again by itself."""
+    past, last, moment = course.past, course.outcomes[-1], course.past.moment
+    findings: list[RequestFinding | None] = [*(_uncommitted(course) or _pending_read(course))]
+    has_timeout = client.retries and client.wake_us < NEVER and not moment.network.is_whiteboard
+    is_idle = not (has_timeout or moment.history.is_recording)
+    action = action_of(past.record(course.request.first))
+    template = "{client} does not ask again until you say so."
+    if isinstance(action, Request) and action.waits and action.target is not None:
+        template = "You chose the server, so {client} asks again only when you say so."
+    idle, attempt = RequestFinding(course.say(template)), course.attempts[-1]
+    is_pending = attempt.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)
+    if findings:
+        findings.append(last if last.setback is not Setback.UNANSWERED else None)
+    elif is_pending and attempt.agrees:
+        findings.append(last)
+    else:
+        worst = worst_of(course.outcomes[:-1])
+        is_worse = worst and worst.setback > max(last.setback, Setback.REDIRECTED)
+        findings += [last, worst.as_earlier if worst and is_worse else None]
+        findings.append(_choice_of_server(course))
+        findings.append(idle if is_idle and moment.is_free_play and not is_pending else None)
+    page = request_page(course, title, findings)
+    outlook = NOTHING_SAID
+    if is_idle and moment.is_free_play and idle.sentence not in page.sentences:
+        outlook = idle.text
+    elif has_timeout and moment.secrecy.shows_outlook and not moment.history.is_recording:
+        settings = moment.grown_settings
+        retrying, _ = clients.time_out(client, settings.servers, client.wake_us, settings)
+        assert retrying.operation is not None
+        when = moment.history.times.when("at", client.wake_us, 0)
+        template = "If no response arrives, {client} asks {server}{when}."
+        outlook = course.say(template, server=retrying.operation.asked, when=when)
+    return attrs.evolve(page, outlook=outlook, idle_client=client.id if is_idle else 0)
+
+
+def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
+    """If a leader still tries to commit the request, say what it lacks."""
+    past = course.past
+    if not course.entries or any(course.commit_of(entry) >= 0 for entry in course.entries):
+        return []
+    leader, term = course.entries[-1].leader, course.entries[-1].entry.term
+    host = past.host(leader)
+    if not isinstance(host.server.role, Leader) or host.server.current_term != term:
+        return []
+    appended = next(entry for entry in course.entries if entry.entry.term == term)
+    index = appended.entry.index
+    roll_call = copies_roll_call(past, leader, index)
+    count, template = roll_call.count if roll_call else None, "has not <committed> it yet"
+    if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
+        have, need = len(count.agreed), count.needed_text
+        template = f"has only {have} of the {need} copies for a <commit>" if have else template
+    text = course.say(
+        f"{{leader}} appended {{client}}'s {{request}} as {{index:entry}}, but {template}.",
+        leader=leader,
+        index=index,
+    )
+    rule = "answer-committed"
+    return with_summary(
+        past, RequestFinding(text, (appended.event,), (), rule, roll_call=roll_call)
+    )
+
+
+def _pending_read(course: RequestCourse) -> list[RequestFinding]:
+    """If the server that was asked last keeps the request outside its log, say what it waits for."""
+    past, attempt, command = course.past, course.attempts[-1], course.request.command
+    server, roll_call = attempt.receiver, None
+    role = past.host(server).server.role
+    if attempt.fate is not Fate.ARRIVED:
+        return []
+    if isinstance(role, Leader) and any(read.command == command for read in role.tasks.reads):
+        roll_call, rule = read_roll_call(past, server), extensions.CONFIRM_LEADER.rule
+        template = (
+            "{server} answers the read only after enough <servers> confirm that it still leads."
+        )
+        if roll_call and roll_call.count and roll_call.count.is_reached:
+            template = "{server} answers the read only after its state machine is up to date."
+            roll_call = None
+    elif isinstance(role, Follower) and (own := [it for it in role.reads if it.command == command]):
+        rule = extensions.ASK_READ_INDEX.rule
+        template = (
+            "{server} answers the read only after the <leader> has told it what is committed."
+        )
+        if own[0].index is not None:
+            text = course.say(
+                "{server} answers the read only after it has applied {index:entry}.",
+                server=server,
+                index=own[0].index,
+            )
+            return [RequestFinding(text, (attempt.arrived, *attempt.events), rule=rule)]
+    elif held := past.record(attempt.arrived).find(extensions.HOLD_COMMAND):
+        if not (isinstance(role, Leader) and role.tasks.transfer):
+            return []
+        rule, template = (
+            held.reason.rule,
+            "{server} holds the {request} while it hands over its <leadership>.",
+        )
+    else:
+        return []
+    text, events = course.say(template, server=server), (attempt.arrived, *attempt.events)
+    return with_summary(past, RequestFinding(text, events, rule=rule, roll_call=roll_call))
+
+
+def _choice_of_server(course: RequestCourse) -> RequestFinding | None:
+    """Say why a client has sent its last attempts to this server, if it did not begin there."""
+    attempts, past = course.attempts, course.past
+    server = attempts[-1].receiver
+    others = [at for at, attempt in enumerate(attempts) if attempt.receiver != server]
+    if not others or attempts[others[-1]].ended != attempts[others[-1] + 1].sent:
+        return None
+    hint, retry = course.outcomes[others[-1]], past.record(attempts[-1].sent)
+    if hint.setback is not Setback.REDIRECTED:
+        return None
+    sender = retry.before
+    if (
+        retry.has(clients.RETRY)
+        and isinstance(sender, Client)
+        and sender.retries
+        and not sender.leader
+    ):
+        template = "{other} had named {server} as the <leader>, and {server} was also next in turn."
+        other = attempts[others[-1]].receiver
+        if server == other % len(past.moment.servers) + 1:
+            return attrs.evolve(hint, text=course.say(template, other=other, server=server))
+    return hint.as_earlier
