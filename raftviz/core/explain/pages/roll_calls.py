@@ -132,6 +132,28 @@ def missing_copy_roll_call(past: RunPast, leader: int, index: int, *servers: int
     return RollCall(tuple(words.line_of(past, topic, each, decides=True) for each in found))
 
 
+def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *servers: int) -> RollCall:
+    """Return what has become of the requests that tell running servers of a commit, since the event ``since``."""
+    types, end = (raft.AppendEntriesRequest,), past.first_after(("role", leader), since)
+
+    def exchanges(server: int) -> list[Exchange]:
+        forgot = past.index.facts.last(("commit", "fell", server), past.moment.count) or (-1, 0)
+        sent = [
+            _as_request(each)
+            for each in exchanges_between(past, leader, server, since, types)
+            if each.request and getattr(each.request.message, "leader_commit", 0) >= index
+        ]
+        # What arrived before a crash is forgotten, and so is what became of earlier requests.
+        if sent := [*takewhile(lambda each: not 0 <= each.arrived < forgot[0], sent)]:
+            return _deciding(past, sent)
+        return [
+            unsent_exchange(past.as_of(end) if end >= 0 else past, leader, server, types, since)
+        ]
+
+    found = map(exchanges, servers)
+    return RollCall(tuple(words.line_of(past, words.HEARTBEATS, it, decides=True) for it in found))
+
+
 def read_roll_call(past: RunPast, leader: int) -> RollCall | None:
     """Return the confirmations for the read that a leader answered in the last event, or else for its oldest read."""
     last = past.moment.last
