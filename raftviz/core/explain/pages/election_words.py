@@ -1,0 +1,63 @@
+"""The sentences that several answers about elections share, and how they become a page."""
+
+from raftviz.core.explain.causes.blames import blamed_by
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.roll_words import RollSummary
+from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.sim.moment_counts import known_variants
+from raftviz.raft.reasons import Reason
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, as_phrase, capitalized
+
+_MOST_SENTENCES, _MOST_WORDS = 3, 45
+
+UNSAID = RollSummary()
+
+
+def tell(past: RunPast, template: str, /, *events: int, **values: object) -> RollSummary:
+    """Fill a template about some events. A clause among the values adds its events and actions.
+
+    If such a clause is empty, the result is empty, too.
+    """
+    clauses = {key: value for key, value in values.items() if isinstance(value, RollSummary)}
+    if not all(clauses.values()):
+        return UNSAID
+    text = past.say(template, **values | {key: clause.text for key, clause in clauses.items()})
+    told = (*events, *(event for clause in clauses.values() for event in clause.events))
+    blamed = blamed_by(clause.blamed for clause in clauses.values())
+    return RollSummary(text, tuple(event for event in dict.fromkeys(told) if event >= 0), blamed)
+
+
+def page(
+    *sentences: RollSummary,
+    rule: Reason,
+    roll_call: RollCall | None = None,
+    outlook: Phrase = NOTHING_SAID,
+) -> WhyAnswer:
+    """Return an answer without its question. It has the first sentence, and the further ones that fit."""
+    kept: list[RollSummary] = []
+    for sentence in filter(None, sentences):
+        words = sum(len(str(each.text).split()) for each in (*kept, sentence))
+        if not kept or (len(kept) < _MOST_SENTENCES and words <= _MOST_WORDS):
+            kept.append(sentence)
+    finished = (
+        WhySentence(Phrase((as_phrase(capitalized(each.text.clause)),), end="."), each.events)
+        for each in kept
+    )
+    return WhyAnswer(
+        NOTHING_SAID,
+        tuple(finished),
+        next((event for each in kept for event in each.events), -1),
+        rule.rule,
+        roll_call=roll_call,
+        blamed=blamed_by(each.blamed for each in kept),
+        outlook=outlook,
+    )
+
+
+def changed_rule(past: RunPast, server: int) -> RollSummary:
+    """Name the changed rules of a server, unless they are secret."""
+    variants = known_variants(past.moment)(server)
+    if not variants or past.moment.secrecy.hides_changed_rules:
+        return UNSAID
+    return tell(past, "{me} has {bugs}", me=server, bugs=bug_words(variants))

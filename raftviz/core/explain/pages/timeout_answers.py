@@ -1,0 +1,244 @@
+"""Answer why a server has timed out, and why it has not."""
+
+from itertools import islice, takewhile
+
+import attrs
+
+from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.causes.fates import exchange_of
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
+from raftviz.core.explain.pages.election_words import UNSAID, page, tell
+from raftviz.core.explain.pages.roll_calls import election_roll_call, heartbeat_roll_call
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, sum_up
+from raftviz.core.reason_words.table import reason_title
+from raftviz.core.sim.actions.cluster import ChangeMembers
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.events import Acted, TimedOut
+from raftviz.core.sim.units import NEVER, duration_words
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, split_reason
+from raftviz.raft.server import Candidate, Follower, PreCandidate
+
+_MOST_READ = 100
+"""The number of elections, heartbeats or actions after which a search gives up."""
+
+
+def attempts(past: RunPast, server: int) -> list[int]:
+    """Return the events in which a server became a candidate or pre-candidate, in its last series, the latest first."""
+
+    def is_running(event: int) -> bool:
+        return isinstance(past.as_of(event).host(server).server.role, Candidate | PreCandidate)
+
+    changes = past.index.facts.backwards(("role", server), past.moment.count)
+    events = (event for event, _ in islice(changes, _MOST_READ))
+    latest = next(filter(is_running, events), None)
+    return [] if latest is None else [latest, *takewhile(is_running, events)]
+
+
+def awaited_leader(past: RunPast, server: int) -> int:
+    """Return the server whose heartbeats a follower waits for, or 0."""
+    state = past.host(server).server
+    elected = past.index.facts.last(("Leader", state.current_term), past.moment.count)
+    running = leader_of(past.moment.state.hosts)
+    known = state.leader_id or (elected[1] if elected else 0)
+    if not known and running and running.server.current_term >= state.current_term:
+        known = running.id
+    return known if known != server and known in past.moment.servers else 0
+
+
+def has_timer(past: RunPast, server: int) -> bool:
+    """Return whether the times of a server's timer are known."""
+    host = past.host(server)
+    is_simulated = not (past.moment.history.is_recording or past.moment.network.is_whiteboard)
+    return is_simulated and host.timer_us < NEVER
+
+
+def next_timeout(past: RunPast, server: int) -> Phrase:
+    """Say when a server times out."""
+    if past.is_over or not has_timer(past, server):
+        return NOTHING_SAID
+    when = past.moment.history.times.when("at", past.host(server).timer_us, 0)
+    template = "{me}'s election <timeout> expires{when}, unless its timer is reset before."
+    return past.say(template, me=server, when=when)
+
+
+def removal(past: RunPast, leader: int, server: int) -> RollSummary:
+    """Say what has removed a voter, if a leader's log has such a change of the members."""
+    changes = (
+        (0, past.moment.history.cluster.configuration),
+        *past.host(leader).server.log.configurations,
+    )
+    without = [*takewhile(lambda change: not change[1].has_vote(server), reversed(changes))]
+    if not 0 < len(without) < len(changes) or (
+        server != leader and server in changes[-1][1].members
+    ):
+        return UNSAID
+    entry = past.appended_at(leader, without[-1][0])
+    actions = islice(past.moment.branch.act_numbers(0, entry + 1), _MOST_READ)
+    entry = next((at for at in actions if type(action_of(past.record(at))) is ChangeMembers), entry)
+    owner = "your" if past.moment.is_free_play else "the"
+    template = "{owner} change of the members{when} removed {me}"
+    told = tell(past, template, entry, owner=owner, when=past.when(entry), me=server)
+    is_action = entry >= 0 and action_of(past.record(entry))
+    return attrs.evolve(told, blamed=(entry,)) if is_action and server != leader else told
+
+
+def timeout_cause(past: RunPast, event: int) -> tuple[RollSummary, RollCall | None]:
+    """Return the clause that says why a server ran for election in an event, and the messages that it missed."""
+    record, then = past.record(event), past.before(event)
+    me = record.part
+    if asked := record.find(extensions.TAKE_OVER):
+        return RollSummary(split_reason(reason_title(asked))[1], (event,)), None
+    if isinstance(record.event, Acted):
+        who = "you" if past.moment.is_free_play else "an action"
+        return tell(past, "{who} made its election <timer> expire", event, who=who), None
+    if not isinstance(then.host(me).server.role, Follower):
+        return tell(past, "it had not won in time"), election_roll_call(then, me)
+    if not isinstance(record.event, TimedOut) or past.moment.history.is_from_logs:
+        return tell(past, "no <heartbeat> is recorded in time"), None
+    if leader := awaited_leader(then, me):
+        return _silence(then, leader, me)
+    return tell(past, "it knew of no <leader>, and no <heartbeat> reset its timer"), None
+
+
+def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall | None]:
+    roll_call, reset = heartbeat_roll_call(past, leader, me), past.host(me).timer_cause
+    (line,) = roll_call.lines
+    assert isinstance(line, ExchangeLine)
+    main = line.exchanges[0]
+    is_sent = main.request is not None
+    if not (is_sent and main.ended > reset) and (removed := removal(past, leader, me)):
+        template = "{removed}, and {leader} sent it no more <heartbeats>"
+        return tell(past, template, removed=removed, leader=leader), None
+    if has_timer(past, me) and main.arrived > reset:
+        template = "the <heartbeat> of {leader} did not reset its timer"
+        return tell(past, template, main.arrived, leader=leader), roll_call
+    if main.fate is Fate.ARRIVED or (is_sent and 0 <= main.ended < reset):
+        template = "the next <heartbeat> of {leader} did not arrive in time"
+        return tell(past, template, leader=leader), None
+    return sum_up(past, roll_call, 22), roll_call
+
+
+def first_timeout(past: RunPast, server: int) -> RollSummary:
+    """Say why a server began its last series of elections."""
+    if not (events := attempts(past, server)):
+        return UNSAID
+    first, record = events[-1], past.record(events[-1])
+    cause, missed = timeout_cause(past, first)
+    template = "{me} had timed out, <because> {cause}"
+    if record.has(extensions.TAKE_OVER):
+        template = "{me} had started the <election>, <because> {cause}"
+    elif not (missed or cause.events) and past.before(first).host(server).server.current_term == 0:
+        rivals = past.index.facts.last(("Candidate", 1), first)
+        template = template if rivals else "{me} had been the first to start an <election>"
+    return tell(past, template, first, me=server, cause=cause)
+
+
+def timed_out(past: RunPast, event: int) -> WhyAnswer:
+    """Say what has become of the heartbeats before a server ran for election."""
+    record = past.record(event)
+    me, then = record.part, past.before(event)
+    if started := record.find(extensions.START_AFTER_PRE_VOTES):
+        fact = RollSummary(reason_title(started), (event,))
+        return page(fact, first_timeout(then, me), rule=started.reason)
+    cause, roll_call = timeout_cause(past, event)
+    host, template = then.host(me), "{me} timed out, <because> {cause}"
+    if record.has(extensions.TAKE_OVER):
+        template = "{me} started it, <because> {cause}"
+    more = UNSAID
+    if roll_call and not isinstance(host.server.role, Follower):
+        more = sum_up(then, roll_call)
+    elif isinstance(record.event, TimedOut) and has_timer(then, me):
+        more = tell(
+            past,
+            "it had waited for its whole election <timeout> of {waited}",
+            waited=duration_words(host.timer_us - host.timer_from_us),
+        )
+    because = record.find(extensions.ASK_PRE_VOTES, extensions.TAKE_OVER)
+    rule = because.reason if because else why.START_ELECTION
+    fact = tell(past, template, event, me=me, cause=cause)
+    return page(fact, more, rule=rule, roll_call=roll_call)
+
+
+def no_timeout(past: RunPast, me: int) -> WhyAnswer:
+    """Say why a follower starts no election at the moment."""
+    host, leader = past.host(me), awaited_leader(past, me)
+    reset, rule = host.timer_cause, why.HEAR_HEARTBEAT
+    declined = extensions.HAS_NO_VOTE, extensions.DOES_NOT_CAMPAIGN
+    if 0 <= reset < past.moment.count and (because := past.record(reset).find(*declined)):
+        return page(RollSummary(reason_title(because), (reset,)), rule=because.reason)
+    if past.moment.network.is_whiteboard:
+        template = "on the whiteboard, no <timer> runs, so {me} times out only in a move"
+        return page(tell(past, template, me=me), rule=why.START_ELECTION)
+    waiting = tell(past, "{me}'s election <timeout> has not expired yet", me=me)
+    if has_timer(past, me):
+        waiting = tell(
+            past,
+            "only {passed} of {me}'s election <timeout> of {whole} have passed",
+            reset,
+            me=me,
+            passed=duration_words(past.moment.time_us - host.timer_from_us),
+            whole=duration_words(host.timer_us - host.timer_from_us),
+        )
+    if not leader:
+        return page(waiting, rule=why.START_ELECTION, outlook=next_timeout(past, me))
+    sent = heartbeat_roll_call(past, leader, me)
+    is_open = past.host(leader).is_up and not past.moment.network.is_cut(leader, me)
+    if is_open and sent.lines[0].fate is Fate.ARRIVED and not removal(past, leader, me):
+        answered = heartbeat_roll_call(past, leader, me, with_responses=True)
+        template = (
+            "the <heartbeats> of {leader} still reach {me}, and each resets its election <timer>"
+        )
+        arriving = tell(past, template, reset, leader=leader, me=me)
+        lost = tell(
+            past, "{lost}, but the <timer> does not depend on them", lost=_stopped(past, answered)
+        )
+        return page(arriving, lost, rule=rule, roll_call=answered if lost else sent)
+    earlier = UNSAID
+    if reset >= 0 and sent.lines[0].fate is not Fate.ARRIVED:
+        then = past.as_of(reset)
+        lost = _stopped(then, heartbeat_roll_call(then, leader, me, with_responses=True))
+        if {*lost.blamed} - {*sent.lines[0].blamed} and not heartbeat_roll_call(
+            then, leader, me
+        ).lines[0].blamed:
+            earlier = tell(past, "before that, {lost}", lost=lost)
+    missed = removal(past, leader, me) or sum_up(past, sent)
+    return page(waiting, missed, earlier, rule=rule, roll_call=sent, outlook=next_timeout(past, me))
+
+
+def _stopped(past: RunPast, roll_call: RollCall) -> RollSummary:
+    """Sum up a roll call, if an action has stopped one of its responses."""
+    lines = (line for line in roll_call.lines if isinstance(line, ExchangeLine))
+    is_stopped = any(line.blamed and line.exchanges[0].concerns_response for line in lines)
+    return sum_up(past, roll_call) if is_stopped else UNSAID
+
+
+def end_of_gap(past: RunPast, leader: int, me: int, loss: int) -> int:
+    """Return the event in which a follower first heard its leader again after a loss, or -1."""
+    key = AppendEntriesRequest, leader, me
+    sent = past.index.facts.forwards(key, past.record(loss).cause + 1, past.moment.count)
+    for number, flight_id in islice(sent, _MOST_READ):
+        flight = next(each for each in past.record(number).flights if each.id == flight_id)
+        if (arrived := exchange_of(past, flight).arrived) > loss:
+            return arrived
+    return -1
+
+
+def survived_gap(past: RunPast, me: int, heard: int) -> WhyAnswer:
+    """Say why a follower did not time out before it heard its leader again in the event ``heard``."""
+    then, leader = past.before(heard), past.as_of(heard).host(me).server.leader_id
+    host, roll_call = then.host(me), heartbeat_roll_call(then, leader, me)
+    gap = tell(
+        past,
+        "{me} heard {leader} again after {gap}, which was less than its election <timeout> of {whole}",
+        heard,
+        host.timer_cause,
+        me=me,
+        leader=leader,
+        gap=duration_words(then.moment.time_us - host.timer_from_us),
+        whole=duration_words(host.timer_us - host.timer_from_us),
+    )
+    return page(gap, sum_up(then, roll_call), rule=why.HEAR_HEARTBEAT, roll_call=roll_call)

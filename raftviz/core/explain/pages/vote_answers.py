@@ -1,0 +1,287 @@
+"""Answer why a candidate has won or has not, from the roll call of its votes."""
+
+from raftviz.core.explain.causes.fates import exchanges_between
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
+from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
+from raftviz.core.explain.pages.roll_calls import election_roll_call
+from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
+from raftviz.core.explain.pages.timeout_answers import attempts, first_timeout, next_timeout
+from raftviz.core.reason_words.table import reason_title
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.fault_reasons import APPOINTED
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.quorum_counts import Counted
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.sentences import NOTHING_SAID
+from raftviz.raft.server import Candidate, Leader, PreCandidate
+
+
+def candidates(past: RunPast) -> list[int]:
+    """Return the running servers that ask for votes or pre-votes."""
+    hosts = past.moment.state.hosts.values()
+    return [
+        it.id for it in hosts if it.is_up and isinstance(it.server.role, Candidate | PreCandidate)
+    ]
+
+
+def won(past: RunPast, event: int) -> WhyAnswer:
+    """Say which votes have made a server the leader, and why the election began."""
+    record, then = past.record(event), past.as_of(event)
+    me, term = record.part, then.host(record.part).server.current_term
+    roll_call, naming = election_roll_call(then, me, term), past.moment.naming
+    count = roll_call.count if roll_call and record.has(why.WIN_ELECTION) else None
+    if count is None:
+        because = record.find(why.WIN_ELECTION, why.STAY_LEADER, APPOINTED)
+        untold = tell(past, "the recording does not tell who <voted> for {me}", event, me=me)
+        fact = RollSummary(reason_title(because), (event,)) if because else untold
+        return page(
+            fact, changed_rule(then, me), rule=because.reason if because else why.WIN_ELECTION
+        )
+    others = [voter for voter in count.agreed if voter != me]
+    template = "{voters} <voted> for {me}" if others else "{me} counted only its own <vote>"
+    if count.is_plain and count.is_reached and others:
+        own = " with its own" if me in count.agreed else ""
+        template += f", so{own} it had the {{needed}} votes that it needed"
+    fact = tell(
+        past, template, event, me=me, voters=naming.mentions(others), needed=count.needed_text
+    )
+    stale = _stale_vote(then, me, term)
+    because = record.find(why.WIN_ELECTION)
+    is_odd = stale or count.is_changed or (because and because.values.get("exception"))
+    return page(
+        fact,
+        stale,
+        changed_rule(then, me) if is_odd else UNSAID,
+        first_timeout(then, me),
+        _deposed(past, me, term),
+        rule=why.WIN_ELECTION,
+        roll_call=roll_call,
+    )
+
+
+def _stale_vote(past: RunPast, me: int, term: int) -> RollSummary:
+    """Name a vote of an earlier term that a bug has let a candidate count."""
+    facts, count = past.index.facts, past.moment.count
+    granted = (facts.last(("granted", me, voter), count) for voter in past.moment.servers)
+    for event in (count - 1, *(fact[0] for fact in granted if fact)):
+        because = past.record(event).find(why.COUNT_VOTE, why.WIN_ELECTION)
+        values = because.values if because else {}
+        if (values.get("me"), values.get("term")) == (me, term) and "their_term" in values:
+            template = "the <vote> of {other} was from the earlier <term> {old}"
+            return tell(past, template, event, other=values["other"], old=values["their_term"])
+    return UNSAID
+
+
+def _deposed(past: RunPast, me: int, term: int) -> RollSummary:
+    """Name the leader that a message of this candidate has made a follower."""
+    for server in past.moment.servers:
+        end = past.leader_until(server)
+        because = past.record(end).find(why.STEP_DOWN) if end >= 0 else None
+        if because and (because.values.get("other"), because.values.get("term")) == (me, term):
+            return tell(past, "its higher <term> made {leader} step down", end, leader=server)
+    return UNSAID
+
+
+def _tally(past: RunPast, me: int, roll_call: RollCall, *, is_over: bool) -> RollSummary:
+    count = roll_call.count
+    if count is None:
+        return tell(past, "the recording does not tell which <votes> {me} counted", me=me)
+    template = "{me} {has} only {agreed} of the {needed} {noun} that it {needs}"
+    if not count.is_plain or count.is_reached:
+        template = "{me} {has} the {noun} of {voters}, and {has_not} won with them"
+    elif count.members.outgoing:
+        template = "{me} {has} only the {noun} of {voters}, but {needs} {needed} voters"
+    return tell(
+        past,
+        template,
+        me=me,
+        has="had" if is_over else "has",
+        has_not="had not" if is_over else "has not",
+        needs="needed" if is_over else "needs",
+        agreed=len(count.agreed),
+        needed=count.needed_text,
+        voters=past.moment.naming.mentions(count.agreed),
+        noun=past.say("pre-<votes>" if count.what is Counted.PRE_VOTES else "<votes>"),
+    )
+
+
+def _previous(past: RunPast, me: int) -> tuple[RunPast, RollCall | None]:
+    """Return a candidate's previous attempt as it ended, if the present one follows it directly."""
+    began = max(past.last_change("role", me), past.last_change("pre_asked", me))
+    then = past.before(began)
+    is_retry = me in candidates(then) and not past.record(began).has(
+        extensions.START_AFTER_PRE_VOTES
+    )
+    return then, election_roll_call(then, me) if began >= 0 and is_retry else None
+
+
+def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> RollSummary:
+    """Say what has become of the missing votes. While requests are under way, the previous attempt can tell more."""
+    summary = sum_up(past, roll_call)
+    if me in candidates(past) and any(line.fate is Fate.ON_ITS_WAY for line in roll_call.lines):
+        then, previous = _previous(past, me)
+        earlier = sum_up(then, previous, 26) if previous else UNSAID
+        if {*earlier.blamed} - {*summary.blamed}:
+            return tell(past, "in its previous attempt, {earlier}", earlier=earlier)
+    return summary
+
+
+def _crashed_count(past: RunPast, roll_call: RollCall) -> RollSummary:
+    is_down = any(line.fate is Fate.CRASHED and line.decides for line in roll_call.lines)
+    return tell(past, "crashed <servers> still count as members") if is_down else UNSAID
+
+
+def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
+    """Say which votes a candidate lacks. A ``term`` selects an election that is over."""
+    roll_call = election_roll_call(past, me, term)
+    if roll_call is None:
+        return None
+    count, then, ending = roll_call.count, past, UNSAID
+    if term:
+        began = next(
+            at
+            for at, who in past.index.facts.backwards(("Candidate", term), past.moment.count)
+            if who == me
+        )
+        if (end := past.first_after(("role", me), began)) >= 0:
+            then, ending = past.before(end), _ending(past, me, end)
+    is_pre_vote = count is not None and count.what is Counted.PRE_VOTES
+    return page(
+        _tally(past, me, roll_call, is_over=then.is_over),
+        _stale_vote(then, me, then.host(me).server.current_term),
+        sum_up(then, roll_call) if term else _obstacles(past, me, roll_call),
+        changed_rule(then, me) if count and count.is_changed else UNSAID,
+        ending or _crashed_count(past, roll_call),
+        rule=extensions.COUNT_PRE_VOTE if is_pre_vote else why.COUNT_VOTE,
+        roll_call=roll_call,
+        outlook=NOTHING_SAID if term else next_timeout(past, me),
+    )
+
+
+def _ending(past: RunPast, me: int, end: int) -> RollSummary:
+    """Say what has ended an election without a win."""
+    happened, host = past.record(end).event, past.as_of(end).host(me)
+    if host.status is Status.CRASHED:
+        return tell(past, "then {me} crashed", end, me=me)
+    if not isinstance(happened, Delivered):
+        return (
+            tell(past, "then {me} timed out", end, me=me)
+            if me in candidates(past.as_of(end))
+            else UNSAID
+        )
+    template = "then it heard from the <leader> {other}"
+    if not host.server.leader_id:
+        template = "then it learned of a higher <term> from {other}"
+    return tell(past, template, end, other=happened.flight.source)
+
+
+def rising_term(past: RunPast, me: int) -> WhyAnswer:
+    """Say why the last finished election of a candidate has failed."""
+    then, roll_call = _previous(past, me)
+    template = "{me} wins no <election>, and each timeout starts another in a higher <term>"
+    return page(
+        tell(past, template, attempts(past, me)[0], me=me),
+        tell(past, "last time, {missed}", missed=sum_up(then, roll_call)) if roll_call else UNSAID,
+        rule=why.START_ELECTION,
+        roll_call=roll_call,
+        outlook=next_timeout(past, me),
+    )
+
+
+def no_leader(past: RunPast) -> WhyAnswer:
+    """Say what the best candidate lacks, or that no election is running."""
+    calls = {me: call for me in candidates(past) if (call := election_roll_call(past, me))}
+    if not calls:
+        return _no_election(past)
+
+    def promise(me: int) -> tuple[int, int, int]:
+        count, blamed = calls[me].count, {at for line in calls[me].lines for at in line.blamed}
+        return len(count.agreed) if count else 0, past.host(me).server.current_term, len(blamed)
+
+    me = max(calls, key=promise)
+    tally = _tally(past, me, calls[me], is_over=False)
+    template = "no <candidate> has won: {tally}" if len(calls) > 1 else "the <candidate> {tally}"
+    obstacles, ended = _obstacles(past, me, calls[me]), _last_leader(past)
+    return page(
+        tell(past, template, tally=tally) if calls[me].count else tally,
+        obstacles,
+        ended if {*ended.events}.isdisjoint(obstacles.blamed) else UNSAID,
+        _crashed_count(past, calls[me]),
+        rule=why.WIN_ELECTION,
+        roll_call=calls[me],
+    )
+
+
+def _last_leader(past: RunPast) -> RollSummary:
+    """Say how the latest leadership has ended."""
+    leader = max(past.moment.servers, key=past.leader_since)
+    if past.leader_since(leader) < 0:
+        return UNSAID
+    leads = isinstance(past.host(leader).server.role, Leader)
+    end = past.stopped_at(leader) if leads else past.leader_until(leader)
+    host = past.as_of(end).host(leader)
+    did = {Status.UP: "stepped down", Status.PAUSED: "was paused"}.get(
+        host.status, host.status_word
+    )
+    template = "the last <leader>, {leader}, {did}{when}"
+    return tell(past, template, end, leader=leader, did=did, when=past.when(end))
+
+
+def _no_election(past: RunPast) -> WhyAnswer:
+    running = [host for host in past.moment.state.hosts.values() if host.is_up]
+    if not running:
+        return page(tell(past, "no server is running"), _last_leader(past), rule=why.START_ELECTION)
+    waiting = "a <follower> starts one only when its election <timeout> expires"
+    if past.moment.network.is_whiteboard:
+        waiting = "on the whiteboard, only a move starts one"
+    fact = tell(past, "{ended}, and no <election> is running", ended=_last_leader(past))
+    return page(
+        fact or tell(past, "all <servers> begin as <followers>, and no election is running"),
+        tell(past, waiting),
+        rule=why.START_ELECTION,
+        outlook=next_timeout(past, min(running, key=lambda host: host.timer_us).id),
+    )
+
+
+def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
+    """Say why a server has given its vote to another server than the winner."""
+    state, vote = past.host(me).server, past.last_change("vote", me)
+    whom = "itself" if state.voted_for == me else past.moment.naming.mention(state.voted_for)
+    template = "{me} had <voted> for {whom}{when}"
+    if state.voted_for == me:
+        template = "{me} had started its own <election>{when}, and <voted> for itself"
+    asked = exchanges_between(past, leader, me, 0, (RequestVoteRequest,))
+    arrivals = (
+        it.arrived
+        for it in asked
+        if it.request and getattr(it.request.message, "term", 0) == state.current_term
+    )
+    arrived = min((at for at in arrivals if at >= 0), default=-1)
+    if arrived > vote:
+        template += " before {leader}'s request arrived{later}"
+    roll_call = election_roll_call(past, leader, state.current_term)
+    count = roll_call.count if roll_call else None
+    voters = [voter for voter in count.agreed if voter != leader] if count else []
+    naming = past.moment.naming
+    return page(
+        tell(
+            past,
+            template,
+            vote,
+            arrived,
+            me=me,
+            whom=whom,
+            leader=leader,
+            when=past.when(vote),
+            later=past.when(arrived),
+        ),
+        tell(past, "a <vote> stays on the disk for its whole <term>, even through a crash"),
+        tell(past, "{leader} won with {voters}", leader=leader, voters=naming.mentions(voters))
+        if voters
+        else UNSAID,
+        rule=why.REFUSE_VOTE_ALREADY_VOTED,
+        roll_call=roll_call,
+    )
