@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Protocol
 
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages import entry_answers
+from raftviz.core.explain.pages import client_answers, election_answers, entry_answers
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.session import selection
 from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
@@ -23,7 +23,7 @@ class WhyTopic(Protocol):
         """Return the topic's question about an event, if it has one."""
 
 
-TOPICS: tuple[WhyTopic, ...] = (entry_answers,)
+TOPICS: tuple[WhyTopic, ...] = (election_answers, client_answers, entry_answers)
 """If several topics have a question about an event, the first one answers."""
 
 
