@@ -21,7 +21,10 @@ ROWS: Rows = {
         exception="{me} crashed and lost {lost}, <because> {why_not_on_disk}. It also lost its role and its commit "
         "index.",
         fact="{me} crashed.",
-        cases={"without_terms": "{me} crashed."},
+        cases={
+            "without_terms": "{me} crashed.",
+            "forgotten": "{me} forgot its role and its commit index, but kept its <term>, <vote> and log.",
+        },
     ),
     faults.CRASH_DURING_WRITE: ReasonWords(
         "{me} crashed while it was writing {lost} to its disk. After a restart, {me} has either all of this data or "

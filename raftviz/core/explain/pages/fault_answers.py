@@ -1,0 +1,271 @@
+"""Answer “What did this fault do?” with the messages that it stopped, and with what has followed."""
+
+from collections.abc import Iterable, Iterator
+from itertools import islice, permutations
+
+from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blamed_by
+from raftviz.core.explain.causes.fates import exchange_of
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.stopped_messages import (
+    MOST_STOPPED,
+    PastFault,
+    StoppedMessage,
+    events_of,
+)
+from raftviz.core.explain.pages.answer import (
+    Fate,
+    QuestionGroup,
+    WhyAnswer,
+    WhyQuestion,
+    WhySentence,
+    WhyStep,
+)
+from raftviz.core.explain.pages.fault_copies import client_effects, copy_effects, news_of
+from raftviz.core.explain.pages.fault_effects import (
+    EffectRank,
+    FaultEffect,
+    leader_effects,
+    timer_effects,
+    vote_effects,
+)
+from raftviz.core.reason_words.table import reason_title, say_about, words_for
+from raftviz.core.session.selection import PickedQuestion, QuestionKind
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.fault_reasons import CRASH
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.links.network import Link
+from raftviz.raft import messages as raft
+from raftviz.raft import reasons as why
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, needing
+from raftviz.raft.server import Follower
+from raftviz.system.plurals import counted
+
+_FAULTS = acts.Drop, acts.Hold, acts.Cut, acts.Partition, acts.Crash, acts.Tear, acts.Pause
+
+_MOST_ACTIONS, _MOST_QUESTIONS, _LISTED = 500, 20, 2
+_MOST_WORDS, _MOST_KINDS, _MOST_STEPS, _MOST_EFFECTS = 45, 2, 3, 6
+
+_NOUNS: dict[type, str] = {
+    raft.RequestVoteRequest: "vote request",
+    raft.RequestVoteResponse: "vote",
+    raft.PreVoteRequest: "pre-vote request",
+    raft.PreVoteResponse: "pre-vote",
+    raft.AppendEntriesRequest: "heartbeat",
+    raft.InstallSnapshotRequest: "snapshot chunk",
+    raft.ClientRequest: "request",
+    raft.ReadIndexRequest: "request",
+    raft.TimeoutNowRequest: "request",
+}
+"""What the messages are called. All others are responses."""
+
+
+def questions(past: RunPast) -> Iterable[WhyQuestion]:
+    """Yield a question for each of the latest faults."""
+    actions = islice(past.moment.branch.act_numbers(0, past.moment.count), _MOST_ACTIONS)
+    faults = (number for number in actions if _is_fault(past, number))
+    for place, number in enumerate(islice(faults, _MOST_QUESTIONS)):
+        group = QuestionGroup.FAULT if place < _LISTED else QuestionGroup.ON_REQUEST
+        picked = PickedQuestion(QuestionKind.FAULT, event=number)
+        yield WhyQuestion(picked, _title(past, number), group, number, _concerned(past, number))
+
+
+def about_event(past: RunPast, number: int) -> PickedQuestion | None:
+    """Return the question of a fault, for its own event or for a loss that it caused."""
+    faults = [event for event in (number, *blame_for(past, number)) if _is_fault(past, event)]
+    return PickedQuestion(QuestionKind.FAULT, event=faults[-1]) if faults else None
+
+
+def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
+    """Say what a fault has stopped, and its most important effects. The steps have the other effects."""
+    if picked.kind is not QuestionKind.FAULT or not _is_fault(past, picked.event):
+        return None
+    fault = PastFault.of(past, picked.event)
+    kinds = _by_kind(fault)
+    sentences = [WhySentence(_summary(fault, kinds), (*events_of(fault.messages), fault.number))]
+    steps = [
+        WhyStep(past.say("{messages}: stopped", messages=_named(past, *kind)), events_of(kind[1]))
+        for kind in islice(kinds.items(), _MOST_STEPS)
+    ]
+    finders = _server_effects, _idle_effects, timer_effects, vote_effects, leader_effects
+    found = (each for find in (*finders, copy_effects, client_effects) for each in find(fault))
+    told: list[FaultEffect] = []
+    for effect in sorted(found, key=lambda effect: effect.rank):
+        events = tuple(dict.fromkeys(event for event in effect.events if event >= 0))
+        if any((each.reason, each.events[0]) == (effect.reason, events[0]) for each in told):
+            continue
+        words = sum(len(str(each.text).split()) for each in (*sentences, effect))
+        if len(sentences) < 3 and words <= _MOST_WORDS:
+            sentences.append(WhySentence(effect.text, events))
+        elif len(told) < _MOST_EFFECTS:
+            steps.append(WhyStep(effect.text.clause, events))
+        else:
+            continue
+        told.append(effect)
+    return WhyAnswer(
+        _title(past, fault.number),
+        tuple(sentences),
+        fault.number,
+        next((effect.reason.rule for effect in told if effect.reason), ""),
+        steps=tuple(sorted(steps, key=lambda step: step.events[0])),
+        blamed=blamed_by([(fault.number,), *(effect.blamed for effect in told)]),
+        outlook=next((effect.outlook for effect in told if effect.outlook), NOTHING_SAID),
+    )
+
+
+def _is_fault(past: RunPast, number: int) -> bool:
+    return 0 <= number < past.moment.count and isinstance(action_of(past.record(number)), _FAULTS)
+
+
+def _title(past: RunPast, number: int) -> Phrase:
+    return past.say("What did {action} do?", action=action_words(past, number))
+
+
+def _concerned(past: RunPast, number: int) -> frozenset[int]:
+    record = past.record(number)
+    if record.part:
+        return frozenset([record.part])
+    links = _new_cuts(past, number) or [(each.source, each.target) for each in record.flights]
+    return frozenset(end for link in links for end in link)
+
+
+def _new_cuts(past: RunPast, number: int) -> list[Link]:
+    old, new = past.network_after(number - 1), past.network_after(number)
+    links = permutations(past.as_of(number).moment.servers, 2)
+    return [link for link in links if new.is_cut(*link) and not old.is_cut(*link)]
+
+
+# The stopped messages
+
+
+def _by_kind(fault: PastFault) -> dict[str, list[StoppedMessage]]:
+    kinds: dict[str, list[StoppedMessage]] = {}
+    for stopped in fault.messages:
+        message = stopped.flight.message
+        noun = _NOUNS.get(type(message), "response")
+        if raft.agreement_of(message) is False:
+            noun = "refusal"
+        elif news_of(fault.past, stopped):
+            noun = "copy" if raft.entries_of(message) else "confirmation"
+        kinds.setdefault(noun, []).append(stopped)
+    return kinds
+
+
+def _amount(noun: str, messages: list[StoppedMessage]) -> Phrase:
+    words = counted(len(messages), noun)
+    if "vote" in noun or noun == "heartbeat":
+        return needing("heartbeats" if noun == "heartbeat" else "roles", words)
+    return Phrase((words,))
+
+
+def _route(past: RunPast, messages: Iterable[StoppedMessage], most: int) -> Phrase:
+    """Return words such as “ from S1 to S2”. An end with more than ``most`` names is left out."""
+    links = {(each.flight.source, each.flight.target) for each in messages}
+    sources, targets = ({link[end] for link in links} for end in (0, 1))
+    mentions = past.moment.naming.mentions
+    if sources & targets:
+        common = [end for end in sorted(sources) if all(end in link for link in links)]
+        word, ends = ("between", common) if common[1:] else ("to and from", common)
+        return Phrase((f" {word} ", mentions(ends))) if common else NOTHING_SAID
+    named = (("from", sources), ("to", targets))
+    return Phrase(
+        tuple(Phrase((f" {word} ", mentions(ends))) for word, ends in named if len(ends) <= most)
+    )
+
+
+def _named(past: RunPast, noun: str, messages: list[StoppedMessage]) -> Phrase:
+    return Phrase((_amount(noun, messages), _route(past, messages, 2)))
+
+
+def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase:
+    past, messages = fault.past, list(fault.messages)
+    act, parts = action_of(past.record(fault.number)), []
+    if leader := fault.stopped_leader:
+        parts.append(past.say("ended {me}'s <heartbeats>", me=leader.id))
+    if messages:
+        amounts = enumerated(_amount(*kind) for kind in kinds.items())
+        if len(messages) >= MOST_STOPPED:
+            amounts = Phrase((f"at least {MOST_STOPPED} messages",))
+        elif len(kinds) > _MOST_KINDS:
+            amounts = _amount("message", messages)
+        elif fault.is_single and (index := news_of(past, messages[0])):
+            amounts = past.say("a {noun} of {index:entry}", noun=next(iter(kinds)), index=index)
+        verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "stopped"
+        parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2))))
+    if parts:
+        return past.say("It {did}.", did=enumerated(parts))
+    if past.moment.history.is_recording:
+        return past.say("The recording does not show which messages it stopped.")
+    return past.say("It has stopped no message yet." if fault.end < 0 else "It stopped no message.")
+
+
+# The effects that need no later event
+
+
+def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
+    """Tell what a crashed server has forgotten, and which receivers had crashed anyway."""
+    past = fault.past
+    crash = past.record(fault.number).find(CRASH)
+    if crash and crash.form == "exception":
+        yield FaultEffect(EffectRank.LOST_DATA, reason_title(crash), (fault.number,))
+    elif crash and crash.form == "usual":
+        text = say_about(crash, words_for(CRASH).cases["forgotten"])
+        yield FaultEffect(EffectRank.DETAIL, text, (fault.number,))
+    if fault.stopped_host or not fault.messages:
+        return
+    crashes = {}
+    for stopped in fault.messages:
+        target = stopped.flight.target
+        if target < 0 or past.as_of(stopped.event).host(target).status is not Status.CRASHED:
+            return
+        restart = past.first_after(("status", target), stopped.event)
+        if restart >= 0 and past.record(restart).time_us <= stopped.flight.arrives_us:
+            return
+        crashes[target] = past.as_of(stopped.event).stopped_at(target)
+    template = "That changed nothing, <because> {all} had crashed anyway."
+    text = past.say(template, all=past.moment.naming.mentions(crashes))
+    yield FaultEffect(EffectRank.NEEDLESS, text, tuple(crashes.values()))
+
+
+def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
+    """Tell why a fault has met no message, or only one without a chance or without news."""
+    past = fault.past
+    if not fault.messages and not fault.stopped_host and not fault.is_single:
+        links = _new_cuts(past, fault.number)
+        hosts = [past.host(end) for link in links for end in link]
+        if not links:
+            template = "These links were blocked already."
+        elif fault.end < 0 and all(isinstance(host.server.role, Follower) for host in hosts):
+            template = "It separates only <followers>, which send each other no messages."
+        else:
+            template = "No message has run into it."
+        if not past.moment.history.is_recording:
+            yield FaultEffect(EffectRank.DETAIL, past.say(template), (fault.number,))
+    if fault.is_single and fault.messages:
+        flight = past.before(fault.number).moment.state.flights.get(fault.messages[0].flight.id)
+        if flight and flight.lost_why == "cut":
+            text = past.say("The link was blocked anyway.")
+            yield FaultEffect(EffectRank.NEEDLESS, text, (fault.number,))
+    if fault.is_single and (responses := fault.of_type(raft.AppendEntriesResponse)):
+        yield from _routine_response(past, responses[0])
+
+
+def _routine_response(past: RunPast, stopped: StoppedMessage) -> Iterator[FaultEffect]:
+    flight, request = stopped.flight, exchange_of(past, stopped.flight).request
+    if news_of(past, stopped) or not raft.agreement_of(flight.message) or request is None:
+        return
+    if not raft.entries_of(request.message) and not raft.round_of(flight.message):
+        template = "This response only answered a <heartbeat>, and told {leader} nothing new about the log."
+        text = past.say(template, leader=flight.target)
+        yield FaultEffect(EffectRank.REPLACED, text, (stopped.event,), why.NOTHING_NEW)
+    sent = past.index.facts.forwards(
+        (raft.AppendEntriesRequest, flight.target, flight.source),
+        request.cause + 1,
+        past.moment.count,
+    )
+    for number, flight_id in islice(sent, 1):
+        (later,) = (each for each in past.record(number).flights if each.id == flight_id)
+        exchange = exchange_of(past, later)
+        if exchange.fate is Fate.COUNTED:
+            template = "{me}'s next response arrived{when}."
+            text = past.say(template, me=flight.source, when=past.when(exchange.ended))
+            yield FaultEffect(EffectRank.IN_TIME, text, (exchange.ended,))

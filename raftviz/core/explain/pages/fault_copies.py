@@ -1,0 +1,164 @@
+"""What has become of the entries and of the clients' requests whose messages a fault has stopped."""
+
+from collections.abc import Iterator
+
+from raftviz.core.explain.causes.fates import FROM_LEADER, exchanges_between
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage
+from raftviz.core.explain.pages.fault_effects import (
+    EffectRank,
+    FaultEffect,
+    leads,
+    reached_servers,
+    states_rules,
+)
+from raftviz.core.sim.clients.client import RETRY, Client
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.moment_counts import event_counts
+from raftviz.core.sim.quorum_counts import Counted
+from raftviz.core.sim.units import NEVER
+from raftviz.raft import messages as raft
+from raftviz.raft import reasons as why
+from raftviz.raft.log import Entry
+from raftviz.raft.sentences import NOTHING_SAID
+
+
+def news_of(past: RunPast, stopped: StoppedMessage) -> int:
+    """Return the last entry that a request carries, or that a response would have been first to confirm, or 0."""
+    flight, message = stopped.flight, stopped.flight.message
+    if isinstance(message, raft.AppendEntriesResponse) and message.success:
+        host = past.as_of(stopped.event).host(flight.target)
+        if leads(host, message.term):
+            known = host.server.as_leader.match_index.get(flight.source, 0)
+            return message.match_index if message.match_index > known else 0
+    return entries[-1].index if (entries := raft.entries_of(message)) else 0
+
+
+def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
+    """Follow the last entry of each leader whose copy or confirmation was stopped, and the last missing copy."""
+    past, by_term = fault.past, dict[tuple[int, int], dict[int, list[StoppedMessage]]]()
+    for stopped in fault.of_type(raft.AppendEntriesRequest, raft.AppendEntriesResponse):
+        flight = stopped.flight
+        leader = flight.source if isinstance(flight.message, FROM_LEADER) else flight.target
+        if index := news_of(past, stopped):
+            entries = by_term.setdefault((leader, raft.term_of(flight.message)), {})
+            entries.setdefault(index, []).append(stopped)
+    for (leader, term), entries in by_term.items():
+        index = max(entries)
+        if effect := _commit(past, leader, term, index, entries[index]):
+            yield effect
+    copies = [stopped for stopped in fault.messages if raft.entries_of(stopped.flight.message)]
+    if copies and (effect := _copy(past, copies[-1])):
+        yield effect
+
+
+def _commit(
+    past: RunPast, leader: int, term: int, index: int, messages: list[StoppedMessage]
+) -> FaultEffect | None:
+    first = messages[0].event
+    host = past.as_of(first).host(leader)
+    if not leads(host, term) or host.server.commit_index >= index:
+        return None
+    until = past.first_after(("role", leader), first)
+    then = past if until < 0 else past.before(until)
+    commit = then.committed_at(leader, index)
+    is_blocked = not reached_servers(past.as_of(first), leader)[1]
+    rank, names = EffectRank.DELAY, NOTHING_SAID
+    if commit >= 0:
+        count = event_counts(past.as_of(commit).moment, past.record(commit)).get(Counted.COPIES)
+        ends = {end for each in messages for end in (each.flight.source, each.flight.target)}
+        if count is None:
+            return None
+        template = "{leader} <committed> {index:entry} only later{when}."
+        if not is_blocked and (ends - {leader}).isdisjoint(count.agreed):
+            template = "{leader} <committed> {index:entry} anyway, with the copies on {names}."
+            rank, names = EffectRank.REPLACED, past.moment.naming.mentions(count.agreed)
+    elif until < 0:
+        template = "{leader} has not <committed> {index:entry} yet."
+        rank = EffectRank.REPLACED
+        if not reached_servers(past, leader)[1]:
+            template = "{index:Entry} still waits for its <commit>, <because> {leader} gets too few confirmations."
+            rank = EffectRank.WAITING
+    elif is_blocked:
+        template = "{leader} could not <commit> {index:entry}."
+        log = past.host(leader).server.log
+        if index > log.snapshot_index and log.term_at(index) != host.server.log.term_at(index):
+            template = "{leader} could not <commit> {index:entry}, and has lost it since."
+    else:
+        return None
+    when = past.when(commit) and f",{past.when(commit)}"
+    text = past.say(template, leader=leader, index=index, names=names, when=when)
+    return FaultEffect(rank, text, (max(commit, first), first), why.LEADER_COMMITS)
+
+
+def _copy(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
+    flight, entry = stopped.flight, raft.entries_of(stopped.flight.message)[-1]
+    me, leader, index = flight.target, flight.source, entry.index
+    stored, when = past.appended_at(me, index, entry.term), ""
+    if stored > stopped.event:
+        template, when = "{me} got {index:entry} later{when}.", past.when(stored)
+        when = when and f",{when}"
+    elif stored >= 0 or not _still_lacks(past, flight, entry):
+        return None
+    elif (due_us := _repeats_at(past, stopped, entry)) < NEVER:
+        template = (
+            "{me} still lacks {index:entry}, <because> {leader} repeats it only with the second <heartbeat> "
+            "after the request{when}."
+        )
+        when = (due_us and f",{past.moment.history.times.when('at', due_us, 0)}") or ""
+    else:
+        template = "{me} still lacks {index:entry}."
+    text = past.say(template, me=me, leader=leader, index=index, when=when)
+    return FaultEffect(EffectRank.COPY, text, (max(stored, stopped.event),), why.RESEND_ENTRIES)
+
+
+def _still_lacks(past: RunPast, request: Flight, entry: Entry) -> bool:
+    """Return whether the receiver of a request is known to lack an entry that its present leader has sent."""
+    server, term = past.host(request.target).server, raft.term_of(request.message)
+    if past.moment.history.is_recording or server.current_term > term:
+        return False
+    is_stored = (
+        entry.index <= server.log.snapshot_index or server.log.term_at(entry.index) == entry.term
+    )
+    return not is_stored and leads(past.host(request.source), term)
+
+
+def _repeats_at(past: RunPast, stopped: StoppedMessage, entry: Entry) -> int:
+    """Return the time at which a leader repeats an entry, 0 if the next heartbeat is too early, or else ``NEVER``."""
+    me, leader = stopped.flight.target, stopped.flight.source
+    host = past.host(leader)
+    if not (states_rules(past) and host.is_up and me in reached_servers(past, leader)[0]):
+        return NEVER
+    for later in exchanges_between(past, leader, me, stopped.flight.cause + 1, FROM_LEADER):
+        if later.request and raft.entries_of(later.request.message):
+            return NEVER
+    window = host.server.as_leader.flow[me]
+    if window.in_flight[:1] != (entry.index,) or host.timer_us >= NEVER:
+        return NEVER
+    return host.timer_us if window.overdue == entry.index else 0
+
+
+def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
+    """Tell whether the clients have asked again whose request or response a fault has stopped."""
+    past, first = fault.past, dict[int, int]()
+    if host := fault.stopped_leader:
+        for client in past.as_of(fault.number).moment.state.clients.values():
+            if client.operation and client.operation.asked == host.id:
+                first[client.id] = fault.number
+    for stopped in reversed(fault.of_type(raft.ClientRequest, raft.ClientResponse, raft.NotLeader)):
+        first[min(stopped.flight.source, stopped.flight.target)] = stopped.event
+    for address, event in sorted(first.items(), key=lambda item: item[1])[:3]:
+        again, done = (past.first_after((fact, address), event) for fact in ("asked", "done"))
+        client = past.moment.state.clients.get(address)
+        if not isinstance(client, Client) or (done >= 0 and not 0 <= again < done):
+            continue
+        if again >= 0 and (event != fault.number or past.record(again).has(RETRY)):
+            rank, template = EffectRank.DELAY, "{client} had to ask again{when}."
+        elif again < 0 and client.operation:
+            rank, template = EffectRank.WAITING, "{client} still waits for a response."
+            if not client.retries:
+                template = "{client} still waits, and does not ask again unless you say so."
+        else:
+            continue
+        text = past.say(template, client=address, when=past.when(again))
+        yield FaultEffect(rank, text, (max(again, event),), RETRY)
