@@ -5,6 +5,7 @@ from itertools import takewhile
 import attrs
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.causes.setting_causes import setting_causes
@@ -22,7 +23,7 @@ from raftviz.core.session import selection
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import as_phrase
+from raftviz.raft.sentences import as_phrase, paragraph
 from raftviz.system.text_rules import for_display
 
 
@@ -88,8 +89,12 @@ def _violation_of(moment: Moment, subject: selection.Subject, checker: Checker) 
 
 
 def _with_differences(past: RunPast, answer: WhyAnswer, number: int) -> WhyAnswer:
-    """Add the settings and bugs of single servers that have influenced an event."""
-    causes = setting_causes(past.index, number) if number >= 0 else ()
+    """Add the settings, bugs and emptied disks of single servers that have influenced an event."""
+    if number < 0:
+        return answer
+    if advice := paragraph(*lost_entries_words(past.index, number, past.record(number))):
+        answer = attrs.evolve(answer, outlook=advice)
+    causes = setting_causes(past.index, number)
     return extended(answer, *(WhySentence(text, (at,) if at >= 0 else ()) for text, at in causes))
 
 

@@ -8,7 +8,6 @@ from raftviz.core.changes.change import INTERRUPTIONS, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import rank
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.events.wave_text import wave_clauses
@@ -91,7 +90,6 @@ def event_answer(past: RunPast, number: int) -> WhyAnswer:
         because.reason.rule if because else "",
         frozenset(_compared_entries(after, change)),
         blamed=blamed_for_event(past, number),
-        outlook=paragraph(*lost_entries_words(past.index, number, record)),
     )
     own = [WhySentence(text, (number, *companions)) for text in texts]
     triggers = [*triggers_of(past, number)]
