@@ -21,7 +21,7 @@ def known_hosts(moment: Moment) -> list[Host]:
 
 
 def has_entry(host: Host, entry: Entry) -> bool:
-    """Return whether a server's log or snapshot has an entry. A snapshot only has committed entries."""
+    """Return whether a server's log has an entry. A snapshot tells this only for its last entry."""
     return shown_log(host).term_at(entry.index) == entry.term
 
 
@@ -78,7 +78,7 @@ def deleted_in(past: RunPast, event: int) -> tuple[Entry, ...]:
         new.snapshot_index > old.snapshot_index
         and old.term_at(new.snapshot_index) != new.snapshot_term
     ):
-        entries = old.slice(1, old.last_index)
+        entries = old.slice(before.server.commit_index + 1, old.last_index)
         return tuple(entry for entry in entries if commit_event(past.moment, entry) is None)
     return old.slice(old.last_common_index(new) + 1, old.last_index)
 

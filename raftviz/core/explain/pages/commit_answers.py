@@ -186,7 +186,8 @@ def tell_failed_copies(page: EntryPage) -> None:
         page.add("{me} had it, but <committed> no entry of its own <term>.", page.event, me=host.id)
         return
     page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index)
-    is_stopped = any(line.decides and line.blamed for line in page.lines)
+    if is_stopped := any(line.decides and line.blamed for line in page.lines):
+        page.keep_stopped_requests(then)
     if has_ended and not is_stopped:
         _tell_end(page, end, "before it had counted enough copies")
     page.add_summary(
@@ -301,7 +302,10 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
         return
     template = "{known}, but <followers> learn this only from its next request or <heartbeat>."
     page.add(template, since, known=known)
-    page.add_summary("{summary}.", past, spare)
+    if is_sent:
+        page.add_summary("{summary}.", past, spare)
+    else:
+        page.add("It has sent none since then.")
     if any(line.fate is Fate.ARRIVED for line in page.lines):
         page.add(
             "That request did not yet show that the logs match up to {index:entry}.",
@@ -320,7 +324,11 @@ def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool
         page.add("{names} knew it, but the <commit> index went back.", *events, names=names)
         page.add_changed_rule(events[0])
     elif is_short or len(actions) < len(events):
-        page.add("{names} forgot the <commit> in a crash.", *events, names=names)
+        page.add(
+            "{names} forgot the <commit>, because a crash erases the commit index.",
+            *events,
+            names=names,
+        )
     else:
         text = say(
             "{names} knew it, but forgot it in {actions}.",

@@ -66,6 +66,8 @@ def _lacking(page: EntryPage) -> bool:
         )
         page.rule = rejected.reason.rule
         page.add("{reason}", event, reason=reason_title(rejected))
+        # Only earlier requests could have brought the entry. They can be those of an earlier leader.
+        leadership = facts.last_leadership(past.before(past.record(event).cause), entry)
     if (deleted := facts.last_deletion(past, entry, me)) >= 0:
         page.event = deleted
         template = (
@@ -94,8 +96,11 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
         )
         return
     # After a leadership has ended, its requests can still arrive or be lost.
-    leads_again = end < past.moment.count and past.leader_since(leader.id) >= end
-    then = past.before(end) if leads_again else past
+    is_rejection = page.picked.event >= 0
+    is_cut_short = past.leader_since(leader.id) >= end or (
+        is_rejection and past.host(leader.id).server.leader_id == leader.id
+    )
+    then = past.before(end) if end < past.moment.count and is_cut_short else past
     page.event = past.appended_at(leader.id, entry.index)
     page.roll_call = roll_calls.missing_copy_roll_call(then, leader.id, entry.index, me)
     main = page.lines[0].exchanges[0]
@@ -103,11 +108,13 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
         page.add_summary("{leader} sent {entry}, but {summary}.", then, 12, leader=leader.id)
     else:
         page.add_summary("{summary}.", then, 12)
+    if is_rejection:
+        return
     if end < past.moment.count:
         page.add(
             "{leader} no longer leads, and only a <leader> sends entries.", end, leader=leader.id
         )
-    elif page.picked.event < 0:
+    else:
         _tell_next_attempt(page, leader, main.fate)
 
 
@@ -119,7 +126,7 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
     if moment.network.is_cut(leader.id, me) or not past.host(me).is_up:
         page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
     elif fate is Fate.NEVER_SENT and window.in_flight:
-        page.add("It first waits for the response to an earlier request.")
+        page.add("{leader} first waits for the response to an earlier request.", leader=leader.id)
     elif fate is Fate.REFUSED:
         page.add("{leader} goes back until the logs match.", leader=leader.id)
     elif (
@@ -127,7 +134,10 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
         and window.in_flight
         and (when := next_heartbeat(past, leader))
     ):
-        page.add("It repeats a request only at the second <heartbeat> without a confirmation.")
+        page.add(
+            "{leader} sends an entry again only at the second <heartbeat> without a confirmation.",
+            leader=leader.id,
+        )
         is_next = window.overdue == window.in_flight[0]
         template = (
             "{leader} repeats the request with its <heartbeat>{when}."

@@ -10,7 +10,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_questions import entry_name
-from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, sum_up
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, line_of, sum_up
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.host import Host
@@ -66,6 +66,17 @@ class EntryPage:
             text = self.say(template, summary=summary.text, **values)
             self.parts.append(attrs.evolve(summary, text=text))
         return bool(summary)
+
+    def keep_stopped_requests(self, then: RunPast) -> None:
+        """Let each line tell the requests that an action stopped, instead of a later one that came too late."""
+        assert self.roll_call is not None
+        retold = {
+            line.server: line_of(then, line.topic, stopped, decides=line.decides)
+            for line in self.lines
+            if (stopped := [exchange for exchange in line.exchanges if exchange.is_stopped])
+        }
+        lines = tuple(retold.get(line.server, line) for line in self.roll_call.lines)
+        self.roll_call = attrs.evolve(self.roll_call, lines=lines)
 
     def add_changed_rule(self, event: int) -> None:
         """Name the changed rule that has decided an event, unless it is secret."""

@@ -34,7 +34,10 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
         entry for entry in commands or holders if facts.commit_event(moment, entry) is not None
     ]
     latest = max(known, key=lambda entry: entry.index, default=None)
-    for entry, servers in holders.items():
+    tells_commits = moment.secrecy.shows_commits and not any(
+        "commit_index" in host.unknown for host in hosts
+    )
+    for entry, servers in holders.items() if tells_commits else ():
         odd = QuestionGroup.ODD if entry.content or not commands else QuestionGroup.ON_REQUEST
         created = facts.creation(past, entry.index, entry.term)
         if (committed := facts.commit_event(moment, entry)) is None:
