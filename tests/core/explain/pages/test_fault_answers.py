@@ -1,0 +1,134 @@
+"""The page of a fault says what it stopped, and what has followed."""
+
+from random import Random
+
+import pytest
+
+from raftviz.core.explain.causes.blames import blame_for
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages import fault_answers
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.events import Lost
+
+
+def past_of(cluster, script):
+    lines = ["raft 1", f"cluster {cluster} machine=seats disk=0ms", *script.split("; "), ""]
+    session = Session.of_scenario(parse_scenario("\n".join(lines)))
+    session.seek_event(len(session.branch))
+    index = CausalityIndex(session.moment.history, session.branch)
+    index.extend()
+    return RunPast(index, session.moment)
+
+
+def pages_of(past):
+    return [fault_answers.answer(past, asked.subject) for asked in fault_answers.questions(past)]
+
+
+def words_of(page):
+    return " ".join(str(sentence.text) for sentence in page.sentences)
+
+
+def latest(cluster, script):
+    """Return the answer about the last fault after S1 has become the leader."""
+    return words_of(pages_of(past_of(cluster, f"timeout S1; run 120ms; {script}"))[0])
+
+
+def test_a_cut_from_the_leader_leads_to_a_timeout_and_another_leader():
+    words = latest("3 seed=1", "cut S1 -> S2; run 400ms")
+    assert "S2 timed out" in words
+    assert "S2 then won term 2" in words
+    assert "S1 stepped down" in words
+
+
+def test_a_cut_towards_the_leader_lets_heartbeats_through():
+    words = latest("3 seed=1", "cut S2 -> S1; run 400ms")
+    assert "heartbeats still reached S2" in words
+    assert "could still reach S3" in words
+
+
+def test_a_leader_without_responses_stays_and_both_cuts_are_blamed():
+    script = "timeout S1; run 120ms; cut S2 -> S1; run 100ms; cut S3 -> S1; run 400ms"
+    page = pages_of(past_of("3 seed=1", script))[0]
+    assert "do not step down" in words_of(page)
+    assert len(page.blamed) == 2
+
+
+def test_check_quorum_ends_a_leader_without_responses():
+    words = latest("2 seed=1 check_quorum=on", "cut S2 -> S1; run 700ms")
+    assert "do not step down" not in words
+    assert "CheckQuorum made it step down" in words
+
+
+def test_a_recent_partition_gives_the_numbers_of_the_timer():
+    assert "S2 has not timed out yet" in latest("3 seed=1", "partition S2 | S1 S3; run 80ms")
+
+
+def test_a_short_partition_ends_before_the_timeout():
+    words = latest("3 seed=1", "partition S2 | S1 S3; run 50ms; heal; run 400ms")
+    assert "did not expire" in words
+
+
+def test_a_later_crash_of_the_leader_is_no_effect_of_a_short_partition():
+    script = "timeout S1; run 120ms; partition S2 | S1 S3; run 50ms; heal; run 200ms; crash S1; run 600ms"
+    crash, partition = map(words_of, pages_of(past_of("3 seed=1", script)))
+    assert "timed out" in crash
+    assert "timed out" not in partition
+
+
+def test_a_dropped_request_to_a_crashed_server_changes_nothing():
+    words = latest("3 seed=1", "crash S1; timeout S2; drop RequestVote S2 -> S1; run 100ms")
+    assert "S1 had crashed anyway" in words
+    assert "votes of S2 and S3" in words
+
+
+@pytest.mark.parametrize(("waited", "told"), [(40, "still lacks entry 2"), (200, "got entry 2")])
+def test_a_dropped_copy_is_followed_to_its_end(waited, told):
+    script = "timeout S1; run 105ms; latency 10ms; request book Ann to S1 from C1; run 11ms"
+    past = past_of("3 seed=1", f"{script}; drop AppendEntries S1 -> S2; run {waited}ms")
+    words = words_of(pages_of(past)[0])
+    assert told in words
+    assert "copies on S1 and S3" in words
+
+
+def test_a_passenger_at_a_crashed_server_still_waits():
+    words = latest("3 seed=1", "crash S2; request book Ann to S2 wait from C1; run 100ms")
+    assert "Ann still waits" in words
+
+
+def test_a_loss_has_the_question_of_its_fault_and_random_loss_has_none():
+    past = past_of("3 seed=1", "timeout S1; run 120ms; loss 20%; cut S2 -> S1; run 600ms")
+    (question,) = fault_answers.questions(past)
+    asked = {
+        (record.event.why, fault_answers.about_event(past, number))
+        for number, record in enumerate(past.moment.branch.records())
+        if isinstance(record.event, Lost)
+    }
+    assert asked == {("cut", question.subject), ("loss", None)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", ["", "pre_vote=on check_quorum=on", "snapshot_every=2"])
+def test_pages_of_random_runs_are_short_and_blame_only_causes_of_their_events(options):
+    for seed in range(8):
+        random, script = Random(seed), ["until leader"]
+        for client in range(1, 6):
+            one, other = random.sample(["S1", "S2", "S3"], 2)
+            faults = (
+                f"crash {one}",
+                f"pause {one}",
+                f"cut {one} -> {other}",
+                f"partition {one} | {other}",
+            )
+            script += [random.choice(faults), f"request book P{client} from C{client}"]
+            script += [f"run {random.randrange(20, 400)}ms"]
+            script += [random.choice(("heal", f"restart {one}", f"resume {one}"))]
+        past = past_of(f"3 seed={seed} {options}", "; ".join(script))
+        for page in pages_of(past):
+            assert len(page.sentences) <= 3
+            assert len(words_of(page).split()) <= 45
+            cited = [event for part in (*page.sentences, *page.steps) for event in part.events]
+            causes = {action for event in cited for action in blame_for(past, event)}
+            stops = {action for action in page.blamed if past.record(action).part}
+            assert set(page.blamed) <= {page.event, *causes, *stops}
