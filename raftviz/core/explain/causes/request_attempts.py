@@ -11,8 +11,8 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest
 
-_MOST_FOLLOWED = 12
-"""Only this number of the latest attempts and entries of a request is followed, besides the first."""
+_MOST_FOLLOWED = 10
+"""Only this number of the latest attempts and entries of a request is followed, besides the first two."""
 
 
 @attrs.frozen
@@ -64,26 +64,28 @@ def request_with(past: RunPast, client: Address, serial: int) -> SentRequest | N
 
 
 def attempts_of(past: RunPast, request: SentRequest) -> list[Flight]:
-    """Return the messages of the first attempt and of the latest ones, oldest first."""
-    events = {request.first, *(event for event, _ in _latest(past, request, "asked"))}
+    """Return the messages of the first and the latest attempts, oldest first."""
     return [
         flight
-        for event in sorted(events)
+        for event, _ in _followed(past, request, "asked")
         for flight in past.moment.branch[event].flights
         if isinstance(flight.message, ClientRequest)
     ]
 
 
 def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
-    """Return the latest entries that leaders have made of a request, oldest first."""
+    """Return the first and the latest entries that leaders have made of a request, oldest first."""
     found = []
-    for event, index in reversed(_latest(past, request, "appended for")):
+    for event, index in _followed(past, request, "appended for"):
         entry = past.index.entry_at(event, index)
         if entry and entry.command and entry.command.serial == request.command.serial:
             found.append(AppendedRequest(event, past.moment.branch[event].part, entry))
     return found
 
 
-def _latest(past: RunPast, request: SentRequest, fact: str) -> list[tuple[int, int]]:
-    found = past.index.facts.backwards((fact, request.client), request.end)
-    return [*islice(takewhile(lambda noted: noted[0] >= request.first, found), _MOST_FOLLOWED)]
+def _followed(past: RunPast, request: SentRequest, fact: str) -> list[tuple[int, int]]:
+    """Return the first and the latest values of a fact about a client during a request, with their events."""
+    facts, key = past.index.facts, (fact, request.client)
+    latest = takewhile(lambda noted: noted[0] >= request.first, facts.backwards(key, request.end))
+    first = islice(facts.forwards(key, request.first, request.end), 2)
+    return sorted({*first, *islice(latest, _MOST_FOLLOWED)})

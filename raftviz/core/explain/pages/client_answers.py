@@ -236,7 +236,7 @@ def _order_answer(
     steps: list[WhyStep],
 ) -> WhyAnswer:
     """Say why two bookings have entered the log in the other order than they were made."""
-    past, places, events = course.past, [], []
+    past, places, events = course.past, list[Phrase](), list[int]()
     pairs = sorted(((course, own), (rival, ticket)), key=lambda pair: -pair[0].request.first)
     for booking, receipt in pairs:
         assert receipt.entry is not None
@@ -310,7 +310,7 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
     pairs = zip(course.attempts, course.outcomes, strict=True)
     delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)
     values = {"server": repeat.leader, "index": repeat.entry.index}
-    template = "{client} had no result and asked again, so {server} appended the {request} a second time, as {index:entry}."
+    template = "{client} had no result and asked again, so {server} appended the {request} again, as {index:entry}."
     if past.record(first.event).cause == past.record(repeat.event).cause or not course.attempts[1:]:
         template, delay = (
             "The {request} reached {server} twice, so it also became {index:entry}.",

@@ -185,8 +185,8 @@ class RequestCourse:
             has, label = "appended {client}'s {request} as {index:entry}", "appended as #{index}"
             index = appended.entry.index
             roll_call = copies_roll_call(then, server, index)
-            is_short = roll_call and roll_call.count and not roll_call.count.is_reached
-            if roll_call and is_short and (summary := sum_up(then, roll_call, 16)).blamed:
+            if roll_call and _is_blocked(roll_call):
+                summary = sum_up(then, roll_call, 16)
                 stopped = summary.text
                 events, blamed = (*events, *summary.events), summary.blamed
         values = {"server": server, "index": index, "stopped": stopped}
@@ -216,12 +216,19 @@ class RequestCourse:
         if (omitted := sent - len(self.attempts)) > 0:
             times = "once more" if omitted == 1 else f"{omitted:,} more times"
             text = self.say("{client} asked {times}", times=times)
-            steps.append(WhyStep(text, (self.request.first,)))
+            steps.append(WhyStep(text, (self.attempts[:2][-1].sent,)))
         for appended in self.entries:
             if (deletion := self.deletion_of(appended)) >= 0:
                 values = {"server": appended.leader, "index": appended.entry.index}
                 steps.append(WhyStep(self.say("{server} deleted #{index}", **values), (deletion,)))
         return steps
+
+
+def _is_blocked(roll_call: RollCall) -> bool:
+    """Return whether actions have stopped so many servers that the others are too few."""
+    stopped = {line.server for line in roll_call.lines if line.blamed}
+    groups = roll_call.count.groups if roll_call.count else ()
+    return any(len(set(group.voters) - stopped) < (group.needed or 0) for group in groups)
 
 
 def request_page(

@@ -44,7 +44,11 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
     else:
         worst = worst_of(course.outcomes[:-1])
         is_worse = worst and worst.setback > max(last.setback, Setback.REDIRECTED)
-        findings += [last, worst.as_earlier if worst and is_worse else None]
+        findings += [
+            last,
+            _unknown_commit(course),
+            worst.as_earlier if worst and is_worse else None,
+        ]
         findings.append(_choice_of_server(course))
         findings.append(idle if is_idle and moment.is_free_play and not is_pending else None)
     page = request_page(course, title, findings)
@@ -86,6 +90,15 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     return with_summary(
         past, RequestFinding(text, (appended.event,), (), rule, roll_call=roll_call)
     )
+
+
+def _unknown_commit(course: RequestCourse) -> RequestFinding | None:
+    """Say that the request is committed, if it is."""
+    for appended in course.entries:
+        if (commit := course.commit_of(appended)) >= 0:
+            template = "The {request} is <committed> as {index:entry}, but {client} does not know."
+            return RequestFinding(course.say(template, index=appended.entry.index), (commit,))
+    return None
 
 
 def _pending_read(course: RequestCourse) -> list[RequestFinding]:

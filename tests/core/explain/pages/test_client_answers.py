@@ -79,6 +79,7 @@ def test_a_repeat_has_few_steps_after_many_attempts():
     answer = ask(past, REPEATED)
     assert answer.rule == "execute-once"
     assert len(answer.steps) <= 15
+    assert answer.sentences[0].text.entries == {3}
     assert REPEATED in {question.subject.kind for question in client_answers.questions(past)}
 
 
@@ -95,3 +96,16 @@ def test_each_event_of_a_client_asks_about_its_own_request():
     picked = [client_answers.about_event(past, number) for number in events]
     titles = [str(client_answers.answer(past, question).question) for question in picked]
     assert ["x=1" in title for title in titles] == [True, True, True, False, False]
+
+
+def test_a_booking_that_another_leader_has_committed_is_told_as_committed():
+    booking = "cut S2 -> S1", "cut S3 -> S1", "request book Ann to S1 wait from C1", "run 60ms"
+    past = past_of(*booking, "crash S1", "run 900ms")
+    commit = past.moment.committed.event_of(2, 1)
+    assert (commit,) in [sentence.events for sentence in ask(past, WAITS).sentences]
+
+
+def test_a_crash_that_leaves_enough_servers_is_not_blamed_for_a_missing_commit():
+    booking = "crash S3", "request book Ann to S1 wait from C1", "run 16ms", "wake C1 to S1 wait"
+    past = past_of(*booking, "run 200ms")
+    assert not ask(past, RESULT).blamed
