@@ -4,7 +4,7 @@ from itertools import islice, takewhile
 
 import attrs
 
-from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.causes.blames import action_of, action_words, blame_for_stop
 from raftviz.core.explain.causes.fates import exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
@@ -119,6 +119,12 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall
     if main.fate is Fate.ARRIVED or (is_sent and 0 <= main.ended < reset):
         template = "the next <heartbeat> of {leader} did not arrive in time"
         return tell(past, template, leader=leader), None
+    end = past.leader_until(leader)
+    crash = blame_for_stop(past.as_of(end), leader) if end >= 0 else ()
+    if crash and main.fate is Fate.NEVER_SENT and not line.blamed:
+        template = "{crash} had ended its <heartbeats>"
+        ended = tell(past, template, end, crash=action_words(past, *crash))
+        return attrs.evolve(ended, blamed=crash), roll_call
     return sum_up(past, roll_call, 22), roll_call
 
 
@@ -205,7 +211,8 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
             then, leader, me
         ).lines[0].blamed:
             earlier = tell(past, "before that, {lost}", lost=lost)
-    missed = removal(past, leader, me) or sum_up(past, sent)
+    missed = UNSAID if sent.lines[0].fate is Fate.ARRIVED else sum_up(past, sent)
+    missed = removal(past, leader, me) or missed
     return page(waiting, missed, earlier, rule=rule, roll_call=sent, outlook=next_timeout(past, me))
 
 

@@ -92,6 +92,8 @@ def _tally(past: RunPast, me: int, roll_call: RollCall, *, is_over: bool) -> Rol
     template = "{me} {has} only {agreed} of the {needed} {noun} that it {needs}"
     if not count.is_plain or count.is_reached:
         template = "{me} {has} the {noun} of {voters}, and {has_not} won with them"
+        if count.agreed == (me,):
+            template = "{me} {has} only its own <vote>, and {has_not} won with it"
     elif count.members.outgoing:
         template = "{me} {has} only the {noun} of {voters}, but {needs} {needed} voters"
     return tell(

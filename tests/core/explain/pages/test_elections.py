@@ -81,3 +81,8 @@ def test_win_names_a_vote_of_an_earlier_term():
 
 def test_restarted_server_has_kept_its_vote():
     assert "vote for S1" in ask(LED + "crash S2\nrestart S2", Kind.RETURNED, 2)[1]
+
+
+def test_timeout_blames_the_crash_of_a_leader_that_is_back():
+    run = LED + "crash S1\nrun 100ms\nrestart S1\npartition S3\nrun 400ms"
+    assert ask(run, Kind.TIMED_OUT, 2)[2] == ["crash"]
