@@ -4,7 +4,12 @@ from collections.abc import Iterable
 from typing import Protocol
 
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages import client_answers, election_answers, entry_answers
+from raftviz.core.explain.pages import (
+    client_answers,
+    election_answers,
+    entry_answers,
+    fault_answers,
+)
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.session import selection
 from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
@@ -23,7 +28,7 @@ class WhyTopic(Protocol):
         """Return the topic's question about an event, if it has one."""
 
 
-TOPICS: tuple[WhyTopic, ...] = (election_answers, client_answers, entry_answers)
+TOPICS: tuple[WhyTopic, ...] = (fault_answers, election_answers, client_answers, entry_answers)
 """If several topics have a question about an event, the first one answers."""
 
 
