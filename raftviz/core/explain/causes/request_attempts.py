@@ -11,7 +11,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest
 
-_MOST_FOLLOWED = 10
+_MOST_FOLLOWED = 8
 """Only this number of the latest attempts and entries of a request is followed, besides the first two."""
 
 

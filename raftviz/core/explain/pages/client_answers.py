@@ -310,7 +310,9 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
     pairs = zip(course.attempts, course.outcomes, strict=True)
     delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)
     values = {"server": repeat.leader, "index": repeat.entry.index}
-    template = "{client} had no result and asked again, so {server} appended the {request} again, as {index:entry}."
+    template = (
+        "{client} had no result and asked again, so {server} appended a repeat as {index:entry}."
+    )
     if past.record(first.event).cause == past.record(repeat.event).cause or not course.attempts[1:]:
         template, delay = (
             "The {request} reached {server} twice, so it also became {index:entry}.",
