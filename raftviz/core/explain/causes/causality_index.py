@@ -188,7 +188,8 @@ def _note_record(facts: FactIndex, number: int, record: Record) -> None:
         crashed = flight.target if record.event.why == "crashed" else 0
         facts.note(("lost by", record.event.why, crashed), number, number)
     for flight in record.flights:
-        is_new, kind = flight.id // FLIGHTS_PER_EVENT == number, type(flight.message)
+        is_new = flight.id // FLIGHTS_PER_EVENT == number
+        kind: type = type(flight.message)
         if is_new and kind is not AppendEntriesResponse:  # Its request leads to such a response.
             facts.note((kind, flight.source, flight.target), number, flight.id)
         if is_new and flight.cause != number:

@@ -35,7 +35,7 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages as raft
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
-from raftviz.raft.reasons import WIN_ELECTION
+from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING, WIN_ELECTION
 from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 
@@ -81,12 +81,19 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
         # A refusal decides, whatever becomes of its response.
         if not any(exchange.agrees for exchange in own):
             refusals = [exchange for exchange in own if exchange.agrees is False]
-            own = [_as_request(refusal) for refusal in refusals[:1]] or own
+            own = [it if it.fate is Fate.REFUSED else _as_request(it) for it in refusals[:1]] or own
         asked = past if end < 0 else past.before(end)
         return own or [unsent_exchange(asked, candidate, voter, (kind,))]
 
     label = say("{noun}[ in <term> {term}]", noun=say(topic.label), term=term)
     roll_call = _counted(then, topic, candidate, count, label, exchanges)
+    if isinstance(then.host(candidate).server.role, Leader) and not count.is_reached:
+        # A changed rule has let it win, so the responses decide, and not what is missing.
+        heard = Fate.COUNTED, Fate.REFUSED
+        lines = (
+            attrs.evolve(it, decides=bool(it.events) and it.fate in heard) for it in roll_call.lines
+        )
+        roll_call = attrs.evolve(roll_call, lines=tuple(lines))
     return attrs.evolve(roll_call, count=None) if "votes" in host.unknown else roll_call
 
 
@@ -105,7 +112,7 @@ def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
         past = past.before(until)
     host = past.host(leader)
     server = host.server
-    is_leading = isinstance(server.role, Leader) and index <= server.log.last_index
+    is_leading = isinstance(server.role, Leader) and 0 < index <= server.log.last_index
     is_known = is_leading and host.unknown.isdisjoint(("log", "match_index"))
     if is_known and (
         count is None or (server.log.term_at(index) == server.current_term and not count.is_changed)
@@ -243,19 +250,18 @@ def _count(
 def _attempt_began(past: RunPast, server: int, term: int) -> int:
     """Return the event in which a server last asked for votes or pre-votes. Alone, it wins in the same event."""
     facts, count = past.index.facts, past.moment.count
-    if term:
-        for role in (Candidate, Leader):
-            for event, who in facts.backwards((role.__name__, term), count):
-                if who == server and (role is Candidate or past.record(event).has(WIN_ELECTION)):
-                    return event
-        return -1
-    asked = past.last_change("pre_asked", server)
-    for event, code in facts.backwards(("role", server), count):
-        if event < asked:
-            break
-        if code in (CANDIDATE, LEADER):
-            return _attempt_began(past, server, past.as_of(event).host(server).server.current_term)
-    return asked
+    if not term:
+        asked = past.last_change("pre_asked", server)
+        roles = takewhile(lambda fact: fact[0] >= asked, facts.backwards(("role", server), count))
+        last = next((event for event, role in roles if role in (CANDIDATE, LEADER)), -1)
+        if last < 0:
+            return asked
+        term = past.as_of(last).host(server).server.current_term
+    for role in (Candidate, Leader):
+        for event, who in facts.backwards((role.__name__, term), count):
+            if who == server and (role is Candidate or past.record(event).has(WIN_ELECTION)):
+                return event
+    return -1
 
 
 def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCount:
@@ -337,7 +343,7 @@ def _is_of_term(exchange: Exchange, term: int) -> bool:
 
 def _as_request(exchange: Exchange) -> Exchange:
     """Return an exchange whose fate is that of its request, whatever has become of the response."""
-    if not exchange.concerns_response or exchange.fate is Fate.REFUSED:
+    if not exchange.concerns_response:
         return exchange
     fate = Fate.REFUSED if exchange.agrees is False else Fate.ARRIVED
     return attrs.evolve(
@@ -377,7 +383,7 @@ def _heartbeats(
     since = past.leader_since(leader)
     sent: Iterable[Exchange] = exchanges_between(past, leader, follower, since, FROM_LEADER)
     missed, heard = list[Exchange](), list[Exchange]()
-    for exchange in sent if with_responses else map(_as_request, sent):
+    for exchange in map(_as_heartbeat, sent if with_responses else map(_as_request, sent)):
         if not (exchange.is_stopped or exchange.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)):
             heard.append(exchange)
             break
@@ -394,6 +400,15 @@ def _heartbeats(
     return heard or missed[:1] or [unsent]
 
 
+def _as_heartbeat(exchange: Exchange) -> Exchange:
+    """Treat a rejection because of the logs as a success, because the follower has reset its timer."""
+    reason = exchange.reason.reason if exchange.reason else None
+    if exchange.fate is not Fate.REFUSED or reason not in (REJECT_MISSING, REJECT_MISMATCH):
+        return exchange
+    fate = Fate.COUNTED if exchange.concerns_response else Fate.ARRIVED
+    return attrs.evolve(exchange, fate=fate, reason=None)
+
+
 def _was_due(past: RunPast, unsent: Exchange) -> bool:
     """Return whether a leader that has stopped would have sent a heartbeat that could have arrived."""
     host, network = past.record(unsent.ended).before, past.moment.network
@@ -403,5 +418,5 @@ def _was_due(past: RunPast, unsent: Exchange) -> bool:
     if network.is_cut(*link) and past.network_after(unsent.ended).is_cut(*link):
         return False
     arrives_us = host.timer_us + network.quality_of(*link).latency_us[0]
-    has_timer = not (network.is_whiteboard or past.moment.history.is_recording)
+    has_timer = host.timer_us < NEVER
     return past.host(unsent.receiver).is_up and (arrives_us <= past.moment.time_us or not has_timer)

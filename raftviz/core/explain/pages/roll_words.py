@@ -69,7 +69,7 @@ class RollSummary:
 _WORDS = {
     "counted": ("{server} {agreed}", "{servers} {agreed}"),
     "miscounted": ("{server} was counted wrongly", "{servers} {was} counted wrongly"),
-    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted what {servers} had <voted> in an earlier <term>"),
+    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted the {messages} in the wrong <term>"),
     "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
     "arrived": ("{server} received the {request}{when}", "{servers} received the {request}{s}"),
     "refused": ("{server} {refused}", "{servers}{each} {refused}{because}"),
@@ -81,7 +81,8 @@ _WORDS = {
     "on its way": ("{about} {be} still on its way", "the {messages} {are} still on {their} way"),
     "held": ("{about} {be} held up", "the {messages} {are} held up"),
     "saving": ("{about} {be} waiting for the disk", "the {messages} {are} waiting for a disk"),
-    "ignored": ("{about} was ignored", "the {messages} {was} ignored{because}"),
+    "ignored": ("{server} ignored the {request}", "{servers}{each} ignored the {request}{because}"),
+    "ignored response": ("{about} was ignored", "{leader} ignored the {messages}{because}"),
     "unsent": ("{server}: no {request} was sent", "{leader} sent no {request} to {servers}"),
     "unsent entry": ("{server}: {index:entry} was not sent", "{leader} {has} not sent {index:entry} to {servers}"),
     "no more": ("{server}: {leader} sent no more {request}s", "{leader} no longer led, and sent no {request}s"),
@@ -93,19 +94,22 @@ _WORDS = {
 _BLAMING = {
     "down": "{blame} stopped the {request}{s} to {them}",
     "unsent by crash": "{blame} kept the {messages} from being sent",
-    "stopped sender": "{blame} ended the {request}s",
+    "stopped sender": "{blame} stopped its {request}s",
     "on its way": "the {messages} {are} on {their} way again after {blame}",
     "saving": "the {messages} {are} waiting for a disk after {blame}",
 }
 """The clauses that name an action, unless it simply stopped the messages."""
 
 _SITUATIONS = {
-    Fate.REFUSED: "refused",
-    Fate.LOST: "lost",
-    Fate.BEING_SAVED: "saving",
-    Fate.IGNORED: "ignored",
-    Fate.UNKNOWN: "unknown",
+    Fate.ARRIVED: ("arrived", "uncounted"),
+    Fate.REFUSED: ("refused", "refused"),
+    Fate.LOST: ("lost", "lost"),
+    Fate.CRASHED: ("down", "sender down"),
+    Fate.BEING_SAVED: ("saving", "saving"),
+    Fate.IGNORED: ("ignored", "ignored response"),
+    Fate.UNKNOWN: ("unknown", "unknown"),
 }
+"""The keys of the words for the fate of a request, and for that of a response."""
 
 
 def line_of(
@@ -160,6 +164,7 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     attempts += [
         (brief[:size], times) for size in range(len(brief) - 1, 0, -1) for times in (True, False)
     ]
+    text, parts = NOTHING_SAID, brief
     for parts, has_times in attempts:
         clauses = [_clause(past, lines, has_times=has_times) for lines in parts]
         text = Phrase(tuple(_with_joints(clauses)))
@@ -221,15 +226,13 @@ def _situation(past: RunPast, line: ExchangeLine) -> str:
     main = line.exchanges[0]
     if main.fate is Fate.COUNTED:
         return _counted_situation(past, line.topic, main)
-    if main.fate is Fate.ARRIVED:
-        return "uncounted" if main.concerns_response else "arrived"
     if main.fate is Fate.ON_ITS_WAY:
         return "held" if main.blamed or main.waits else "on its way"
-    if main.fate is Fate.CRASHED and main.concerns_response:
-        return "sender down" if main.response else "unsent by crash"
-    if main.fate is Fate.CRASHED and main.request:
-        return "down"
-    return _SITUATIONS.get(main.fate) or _unsent_situation(past, line.topic, main)
+    if main.fate is Fate.CRASHED and main.flight is None:
+        return "unsent by crash" if main.concerns_response else "stopped sender"
+    if main.fate is Fate.NEVER_SENT:
+        return _unsent_situation(past, line.topic, main)
+    return _SITUATIONS[main.fate][main.concerns_response]
 
 
 def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
@@ -280,7 +283,7 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
     messages = {
         "to": "{request}{s} to {servers}",
         "from": "{response}{s} from {servers}",
-        "between": "messages between {leader} and {servers}",
+        "between": "messages to and from {servers}",
     }[direction]
     values |= {"servers": servers, "them": "them" if is_many else "it"}
     is_plural = bool(values["s"]) or direction == "between"

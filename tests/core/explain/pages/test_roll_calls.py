@@ -180,3 +180,28 @@ def test_a_response_leads_back_to_its_request():
     past = past_of("cluster 3 seed=1 disk=20ms; timeout S1; run 200ms")
     exchange = next(exchanges_between(past, 1, 2, 0, (RequestVoteRequest,)))
     assert exchange_at(past, exchange.ended) == exchange
+
+
+def test_a_follower_that_lacks_entries_has_still_heard_its_leader():
+    past = past_of(f"{THREE}; crash S3; timeout S1; run 100ms; restart S3; timeout S2; run 35ms")
+    (exchange,) = roll_calls.heartbeat_roll_call(past, 2, 3).lines[0].exchanges
+    assert (exchange.agrees, exchange.fate) == (False, Fate.ARRIVED)
+
+
+def test_a_paused_candidate_is_not_blamed_for_requests_that_no_move_delivered():
+    past = past_of(f"{THREE}; whiteboard on; elect S1 with S2 but lose request; pause S1")
+    assert roll_calls.election_roll_call(past, 1).lines[2].blamed == ()
+
+
+def test_the_responses_decide_a_win_without_a_majority():
+    past = past_of(
+        f"{THREE}; variant-on responses_are_votes; crash S3; timeout S1; timeout S2; run 25ms"
+    )
+    assert summary(past, roll_calls.election_roll_call(past, 1)).startswith("S2 refused")
+
+
+def test_a_counted_vote_of_an_earlier_term_is_named():
+    held = f"crash S3; timeout S1; run 12ms; hold {VOTE}; cut S1 -> S2; timeout S1; release {VOTE}"
+    past = past_of(f"{THREE}; variant-on stale_response_accepted; {held}; run 15ms")
+    line = roll_calls.election_roll_call(past, 1).lines[1]
+    assert str(line.text) == "S2's vote of an earlier term was counted"
