@@ -25,9 +25,8 @@ from raftviz.core.explain.pages.fault_effects import (
     EffectRank,
     FaultEffect,
     leader_effects,
-    timer_effects,
-    vote_effects,
 )
+from raftviz.core.explain.pages.fault_elections import timer_effects, vote_effects
 from raftviz.core.reason_words.table import reason_title, say_about, words_for
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.actions import types as acts
@@ -36,7 +35,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Link
 from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, needing
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, needing, paragraph
 from raftviz.raft.server import Follower
 from raftviz.system.plurals import counted
 
@@ -82,8 +81,11 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     fault = PastFault.of(past, picked.event)
     kinds = _by_kind(fault)
     sentences = [WhySentence(_summary(fault, kinds), (*events_of(fault.messages), fault.number))]
+    template = "{messages}: stopped"
+    if len(fault.messages) >= MOST_STOPPED:
+        template = "At least " + template
     steps = [
-        WhyStep(past.say("{messages}: stopped", messages=_named(past, *kind)), events_of(kind[1]))
+        WhyStep(past.say(template, messages=_named(past, *kind)), events_of(kind[1]))
         for kind in islice(kinds.items(), _MOST_STEPS)
     ]
     finders = _server_effects, _idle_effects, timer_effects, vote_effects, leader_effects
@@ -93,7 +95,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
         events = tuple(dict.fromkeys(event for event in effect.events if event >= 0))
         if any((each.reason, each.events[0]) == (effect.reason, events[0]) for each in told):
             continue
-        words = sum(len(str(each.text).split()) for each in (*sentences, effect))
+        words = len(str(paragraph(*(each.text for each in sentences), effect.text)).split())
         if len(sentences) < 3 and words <= _MOST_WORDS:
             sentences.append(WhySentence(effect.text, events))
         elif len(told) < _MOST_EFFECTS:
@@ -180,7 +182,8 @@ def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase
     past, messages = fault.past, list(fault.messages)
     act, parts = action_of(past.record(fault.number)), []
     if leader := fault.stopped_leader:
-        parts.append(past.say("ended {me}'s <heartbeats>", me=leader.id))
+        verb = "interrupted" if isinstance(act, acts.Pause) else "ended"
+        parts.append(past.say("{verb} {me}'s <heartbeats>", verb=verb, me=leader.id))
     if messages:
         amounts = enumerated(_amount(*kind) for kind in kinds.items())
         if len(messages) >= MOST_STOPPED:

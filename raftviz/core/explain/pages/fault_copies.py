@@ -149,8 +149,8 @@ def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
         first[min(stopped.flight.source, stopped.flight.target)] = stopped.event
     for address, event in sorted(first.items(), key=lambda item: item[1])[:3]:
         again, done = (past.first_after((fact, address), event) for fact in ("asked", "done"))
-        client = past.moment.state.clients.get(address)
-        if not isinstance(client, Client) or (done >= 0 and not 0 <= again < done):
+        client = past.moment.state.clients.get(address, Client(address))
+        if done >= 0 and not 0 <= again < done:
             continue
         if again >= 0 and (event != fault.number or past.record(again).has(RETRY)):
             rank, template = EffectRank.DELAY, "{client} had to ask again{when}."

@@ -132,3 +132,17 @@ def test_pages_of_random_runs_are_short_and_blame_only_causes_of_their_events(op
             causes = {action for event in cited for action in blame_for(past, event)}
             stops = {action for action in page.blamed if past.record(action).part}
             assert set(page.blamed) <= {page.event, *causes, *stops}
+
+
+def test_a_paused_follower_is_not_said_to_have_a_longer_timeout():
+    words = latest("3 seed=1", "pause S2; run 400ms; resume S2; run 50ms")
+    assert "held back" in words
+    assert "did not expire" not in words
+
+
+def test_a_page_on_the_whiteboard_has_no_times():
+    script = (
+        "whiteboard on; elect S1 with S2 S3; partition S1 | S2 S3; elect S2 with S1 S3; crash S2"
+    )
+    for page in pages_of(past_of("3 seed=1", script)):
+        assert " ms" not in f"{page.question} {words_of(page)} {page.outlook}"
