@@ -25,6 +25,8 @@ from raftviz.raft.server import Candidate, Follower, PreCandidate
 _MOST_READ = 100
 """The number of elections, heartbeats or actions after which a search gives up."""
 
+_UNRECORDED = "it received no <heartbeat> in time, as far as the recording tells"
+
 
 def attempts(past: RunPast, server: int) -> list[int]:
     """Return the events in which a server became a candidate or pre-candidate, in its last series, the latest first."""
@@ -98,7 +100,7 @@ def timeout_cause(past: RunPast, event: int) -> tuple[RollSummary, RollCall | No
     if not isinstance(then.host(me).server.role, Follower):
         return tell(past, "it had not won in time"), election_roll_call(then, me)
     if not isinstance(record.event, TimedOut) or past.moment.history.is_from_logs:
-        return tell(past, "no <heartbeat> is recorded in time"), None
+        return tell(past, _UNRECORDED), None
     if leader := awaited_leader(then, me):
         return _silence(then, leader, me)
     return tell(past, "it knew of no <leader>, and no <heartbeat> reset its timer"), None
@@ -109,6 +111,8 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall
     (line,) = roll_call.lines
     assert isinstance(line, ExchangeLine)
     main = line.exchanges[0]
+    if main.fate is Fate.UNKNOWN:
+        return tell(past, _UNRECORDED), roll_call
     is_sent = main.request is not None
     if not (is_sent and main.ended > reset) and (removed := removal(past, leader, me)):
         template = "{removed}, and {leader} sent it no more <heartbeats>"
