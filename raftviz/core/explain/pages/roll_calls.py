@@ -117,7 +117,9 @@ def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
     if is_known and (
         count is None or (server.log.term_at(index) == server.current_term and not count.is_changed)
     ):
-        count = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
+        own = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
+        # If the commit has let the leader change the members, the earlier members have counted.
+        count = own if count is None or (own and own.members == count.members) else count
     if count is None:
         return None
     index = count.number
