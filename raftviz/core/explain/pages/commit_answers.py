@@ -10,7 +10,7 @@ from raftviz.core.explain.pages.answer import Fate, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.roll_words import RollSummary
 from raftviz.core.explain.wordings.bug_text import bug_words
-from raftviz.core.reason_words.table import reason_title, words_for
+from raftviz.core.reason_words.table import reason_phrase, reason_title, words_for
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import CRASHED, Host
@@ -52,10 +52,13 @@ def _tell_commit(page: EntryPage, event: int) -> None:
     then, leader = past.as_of(event), past.record(event).part
     server = then.host(leader).server
     page.roll_call = roll_calls.copies_roll_call(then, leader, entry.index)
-    count = page.roll_call and page.roll_call.count
+    count = page.count
     if not (count and count.is_reached and count.agreed[1:] and because.form == "usual"):
-        page.add("{reason}", event, reason=reason_title(because))
+        first, *details = reason_phrase(because).items
+        page.add("{reason}", event, reason=first)
         page.add_changed_rule(event)
+        for detail in details[-1:] if because.form != "usual" else ():
+            page.add("{reason}", event, reason=detail)
         return
     counted, template = _counted_words(past, count), "{me} <committed> {entry}{when}"
     if entry.term != server.current_term:
@@ -126,7 +129,7 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
     log, term, index = host.server.log, host.server.current_term, page.entry.index
     page.rule, page.event = why.LEADER_COMMITS.rule, past.appended_at(leader, index)
     page.roll_call = roll_calls.copies_roll_call(past, leader, index)
-    count = page.roll_call and page.roll_call.count
+    count = page.count
     if count and entry.term != term and None in count.missing:
         page.rule = why.HOLD_COMMIT.rule
         template = "{entry} is from <term> {old}, so {me} can <commit> it only together with an entry of its own term {term}."
@@ -141,14 +144,22 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
             return
         index = log.first_index_of_term_at(log.last_index)
         page.roll_call = roll_calls.copies_roll_call(past, leader, index)
-        count = page.roll_call and page.roll_call.count
+        count = page.count
     if count is None:
         page.add(UNTOLD)
-        return
+    else:
+        _tell_count(page, host, count)
+
+
+def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
+    """Say how many copies a leader has counted, and what has become of the others."""
+    past, entry, leader, index = page.past, page.entry, host.id, count.number
     template = "{me} {has} counted {copies}"
     if count.is_plain and not count.is_reached:
-        template = "{me} {has} counted only {got} of the {needed} needed copies"
-        if count.members.outgoing:
+        template = "{me} {has} counted {got} of the {needed} needed copies"
+        if count.needed_text == "1":
+            template = "{me} {has} not yet counted any copy"
+        elif count.members.outgoing:
             template = "{me} {has} too few copies among the old or the new members"
     template += "" if index == entry.index else " of {index:entry}"
     got, has = len(count.agreed), "had" if past.is_over else "has"
@@ -158,7 +169,7 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
         page.event,
         me=leader,
         has=has,
-        got=got,
+        got=f"only {got}" if got else "none",
         copies=copies,
         needed=count.needed_text,
         index=index,

@@ -20,6 +20,7 @@ from raftviz.core.explain.pages.commit_answers import (
 )
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.entry_questions import about_event, questions, title
+from raftviz.core.explain.wordings.bug_text import bug_sentence
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
@@ -104,7 +105,19 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     page.event = past.appended_at(leader.id, entry.index)
     page.roll_call = roll_calls.missing_copy_roll_call(then, leader.id, entry.index, me)
     main = page.lines[0].exchanges[0]
-    if main.request and entry in entries_of(main.request.message) and main.arrived < 0:
+    is_carried = main.request is not None and entry in entries_of(main.request.message)
+    if is_rejection and main.fate in (Fate.NEVER_SENT, Fate.BEING_SAVED) and not main.blamed:
+        page.roll_call = None
+        page.add("No earlier request had brought {entry} to {me}.", me=me)
+    elif (
+        main.concerns_response and main.fate is not Fate.REFUSED and (main.reason or not is_carried)
+    ):
+        if main.reason:
+            page.add("{reason}", main.arrived, reason=reason_title(main.reason))
+        else:
+            page.add("The last request from {leader} did not contain {entry}.", leader=leader.id)
+        page.add_summary("{summary}.", then)
+    elif is_carried and main.arrived < 0:
         page.add_summary("{leader} sent {entry}, but {summary}.", then, 12, leader=leader.id)
     else:
         page.add_summary("{summary}.", then, 12)
@@ -123,17 +136,14 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
     moment, window = past.moment, leader.server.as_leader.flow.get(me)
     if not guarantees_hold(moment) or window is None or not leader.is_up:
         return
-    if moment.network.is_cut(leader.id, me) or not past.host(me).is_up:
+    is_lost = fate in (Fate.LOST, Fate.CRASHED)
+    if is_lost and (moment.network.is_cut(leader.id, me) or not past.host(me).is_up):
         page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
     elif fate is Fate.NEVER_SENT and window.in_flight:
         page.add("{leader} first waits for the response to an earlier request.", leader=leader.id)
     elif fate is Fate.REFUSED:
         page.add("{leader} goes back until the logs match.", leader=leader.id)
-    elif (
-        fate in (Fate.LOST, Fate.CRASHED)
-        and window.in_flight
-        and (when := next_heartbeat(past, leader))
-    ):
+    elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):
         page.add(
             "{leader} sends an entry again only at the second <heartbeat> without a confirmation.",
             leader=leader.id,
@@ -169,8 +179,10 @@ def _deletion(page: EntryPage) -> bool:
     is_kept = any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment))
     if not page.picked.who and is_kept and (rival := facts.committed_rival(past.moment, entry)):
         page.event = facts.commit_event(past.moment, rival) or -1
-        template = "A later <leader> has <committed> {rival} as {index:entry}, and a log that differs must follow the leader's."
-        page.add(template, page.event, rival=entries_words([rival]), index=rival.index)
+        template = "A later <leader> has <committed> {rival}[ of <term> {term}] as {index:entry}, and a log that differs must follow the leader's."
+        page.add(
+            template, page.event, rival=entries_words([rival]), term=rival.term, index=rival.index
+        )
         tell_failed_copies(page)
         page.outlook = page.say("A server deletes {entry} when the <leader>'s entries reach it.")
         return True
@@ -223,6 +235,8 @@ def _deletion(page: EntryPage) -> bool:
             committed,
         )
     page.add_changed_rule(event)
+    if committed is not None and not (page.parts[2:] or hides_rules(past.moment)):
+        page.add("{bugs}", bugs=bug_sentence(past.moment))
     return True
 
 
@@ -237,7 +251,8 @@ def _tell_loss(page: EntryPage, event: int) -> None:
         has_crashed = page.past.host(record.part).status is CRASHED
         if has_crashed and before.disk.durable.log.term_at(page.entry.index) != page.entry.term:
             page.add("The entry was only in its memory, and not yet on its disk.")
-    page.add_changed_rule(event)
+        elif has_crashed and not hides_rules(page.past.moment):
+            page.add("{bugs}", bugs=bug_sentence(page.past.moment))
 
 
 _ANSWERS = {

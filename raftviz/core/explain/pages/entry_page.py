@@ -15,12 +15,21 @@ from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.quorum_counts import QuorumCount
+from raftviz.core.sim.server_cluster import replaced_rules
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, capitalized, paragraph
+from raftviz.raft.state_machine import passenger_of
 
 _MOST_WORDS, _MOST_SENTENCES = 45, 3
 
 UNTOLD = "The recorded events do not show what became of the copies of {entry}."
+
+_RULES = frozenset((
+    "leader_commit_index", "replicated_index", "match_index_after_success", "commit_index_from",
+    "entries_match", "merge_entries", "keeps_committed", "kept_at_conflict", "log_with_new_leader",
+))  # fmt: skip
+"""The functions of ``Rules`` that decide about an entry. The same event can use others, such as those for votes."""
 
 
 @attrs.define
@@ -38,6 +47,11 @@ class EntryPage:
     outlook: Phrase = NOTHING_SAID
 
     @property
+    def count(self) -> QuorumCount | None:
+        """What the leader has counted in the roll call."""
+        return self.roll_call.count if self.roll_call else None
+
+    @property
     def lines(self) -> list[ExchangeLine]:
         """The lines of the roll call that tell of messages."""
         lines = self.roll_call.lines if self.roll_call else ()
@@ -46,6 +60,12 @@ class EntryPage:
     def say(self, template: str, /, **values: object) -> Phrase:
         """Fill a template, in which ``{entry}`` names the entry."""
         past = self.past
+        if (
+            template.startswith("{entry}")
+            and self.entry.command
+            and not passenger_of(self.entry.text)
+        ):
+            template = "The entry " + template  # A capital letter would change the command.
         was = "was" if past.is_over else "is"
         return past.say(template, entry=entry_name(past, self.entry), be=was, **values)
 
@@ -79,14 +99,14 @@ class EntryPage:
         self.roll_call = attrs.evolve(self.roll_call, lines=lines)
 
     def add_changed_rule(self, event: int) -> None:
-        """Name the changed rule that has decided an event, unless it is secret."""
-        moment = self.past.moment
-        if not hides_rules(moment) and (bugs := effective_bugs(self.past.index, event)):
-            self.add("The cause is {bugs}.", event, bugs=bug_words(tuple(bugs)))
+        """Name the changed rule about logs or commits that has decided an event, unless it is secret."""
+        changed = () if hides_rules(self.past.moment) else effective_bugs(self.past.index, event)
+        if bugs := tuple(bug for bug in changed if not _RULES.isdisjoint(replaced_rules((bug,)))):
+            self.add("The cause is {bugs}.", event, bugs=bug_words(bugs))
 
     def finished(self) -> WhyAnswer:
         """Return the answer, without the sentences that exceed its length."""
-        parts = self.parts[:_MOST_SENTENCES]
+        parts = [part for part in self.parts if part][:_MOST_SENTENCES]
         while parts[1:] and _words(parts) > _MOST_WORDS:
             parts.pop()
         moment, entry = self.past.moment, self.entry

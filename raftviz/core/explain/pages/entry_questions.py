@@ -147,9 +147,11 @@ def about_event(past: RunPast, number: int) -> PickedQuestion | None:
         entries = new.log.slice(index, index) if isinstance(index, int) else ()
     elif isinstance(record.event, Delivered) and (entries := facts.deleted_in(past, number)):
         kind = QuestionKind.DELETION
-    elif record.has(why.REJECT_MISSING) and record.cause >= 0:
-        kind = QuestionKind.LACKS_ENTRY
-        entries = [*filter(None, [past.index.entry_at(record.cause, new.log.last_index + 1)])]
+    elif (rejected := record.find(why.REJECT_MISSING)) and record.cause >= 0:
+        kind, index = QuestionKind.LACKS_ENTRY, rejected.values.get("index")
+        if isinstance(sender := past.record(record.cause).after, Host) and isinstance(index, int):
+            last = min(index, new.log.last_index + _LISTED_ENTRIES)
+            entries = sender.server.log.slice(new.log.last_index + 1, last)
     elif record.has(why.FOLLOWER_COMMITS) and new.log.last_index == old.log.last_index:
         kind = QuestionKind.UNKNOWN_COMMIT
         entries = new.log.slice_with_compacted(old.commit_index + 1, new.commit_index)[::-1]
@@ -179,7 +181,10 @@ def _repeated_copy(past: RunPast, number: int, leader: Host) -> tuple[int, tuple
     ]
     network = past.moment.history.network_at(past.moment.branch, number)
     flight = min(repeats, key=lambda it: network.is_cut(it.source, it.target), default=None)
-    return (flight.target, entries_of(flight.message)) if flight else (0, ())
+    if flight is None:
+        return 0, ()
+    last = max(flow[flight.target].in_flight)
+    return flight.target, tuple(it for it in entries_of(flight.message) if it.index <= last)
 
 
 def _confirms_read(past: RunPast, number: int) -> bool:
