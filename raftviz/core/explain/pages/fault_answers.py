@@ -183,7 +183,8 @@ def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase
     act, parts = action_of(past.record(fault.number)), []
     if leader := fault.stopped_leader:
         verb = "interrupted" if isinstance(act, acts.Pause) else "ended"
-        parts.append(past.say("{verb} {me}'s <heartbeats>", verb=verb, me=leader.id))
+        work = "<leadership>" if past.network_after(fault.number).is_whiteboard else "<heartbeats>"
+        parts.append(past.say("{verb} {me}'s " + work, verb=verb, me=leader.id))
     if messages:
         amounts = enumerated(_amount(*kind) for kind in kinds.items())
         if len(messages) >= MOST_STOPPED:
@@ -237,10 +238,12 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
         hosts = [past.host(end) for link in links for end in link]
         if not links:
             template = "These links were blocked already."
+        elif past.network_after(fault.number).is_whiteboard:
+            template = "On the whiteboard, only moves send messages, and a move cannot cross a blocked link."
         elif fault.end < 0 and all(isinstance(host.server.role, Follower) for host in hosts):
             template = "It separates only <followers>, which send each other no messages."
         else:
-            template = "No message has run into it."
+            template = "No message has reached a blocked link."
         if not past.moment.history.is_recording:
             yield FaultEffect(EffectRank.DETAIL, past.say(template), (fault.number,))
     if fault.is_single and fault.messages:

@@ -57,6 +57,11 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
     silences = [found for server in past.moment.servers if (found := _silence(fault, server))]
     if expired := [each for each in silences if _is_timeout(past, each.end)]:
         yield from _timeout_effects(fault, min(expired, key=lambda each: each.end))
+    elif silences and any(
+        past.network_after(at).is_whiteboard for at in (fault.number, past.moment.count - 1)
+    ):
+        text = past.say("On the whiteboard, no <timer> runs, so no server times out by itself.")
+        yield FaultEffect(EffectRank.DETAIL, text, (fault.number,), why.START_ELECTION)
     elif running := [each for each in silences if each.end < 0]:
         yield _running_timer(past, min(running, key=lambda each: each.host.timer_us))
     elif heard := [each for each in silences if leader_heard(past, each.end) == each.leader]:
@@ -149,9 +154,6 @@ def _say_timer(past: RunPast, silence: _Silence, template: str, now_us: int, whe
 
 def _running_timer(past: RunPast, silence: _Silence) -> FaultEffect:
     host, outlook = past.host(silence.host.id), NOTHING_SAID
-    if host.timer_us >= NEVER:
-        text = past.say("On the whiteboard, {me} times out only by your move.", me=host.id)
-        return FaultEffect(EffectRank.IN_TIME, text, (silence.missed,), why.START_ELECTION)
     template = "{me} has not timed out yet: only {gap} ms of its <election> <timeout> of {timeout} ms have passed."
     text = _say_timer(past, attrs.evolve(silence, host=host), template, past.moment.time_us, "")
     if concludes(past.moment):
