@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.recordings.writer import recording_lines
@@ -16,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Follower, Leader
-from tests.as_text import as_text
+from tests.core.explain.answer_texts import cited_events, event_page
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
 
@@ -88,6 +87,6 @@ def test_the_recording_passes_all_checks_and_explains_each_election(
     assert len(elections_in(history)) == ELECTIONS - (part == "end")
     for number in elections_in(history):
         record = history.root[number]
-        votes = [cause.event for cause in as_text(causes_of(causality, number, record))]
+        votes = {*cited_events(event_page(causality, number))} - {number}
         assert record.because
         assert votes

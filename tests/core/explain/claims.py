@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.events.outcomes import (
     explained_count,
     milestone_headline,
@@ -39,9 +38,9 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         yield from (
             ("why", number, reason_phrase(because)) for because in titled_reasons(moment.last)
         )
-        yield from (("why", number, check.text) for check in page.sentences[-1:])
+        # Only these sentences are about the event itself.
         yield from (
-            ("cause", number, cause.words) for cause in causes_of(causality, number, moment.last)
+            ("why", number, part.text) for part in page.sentences if part.events[:1] == (number,)
         )
         for flight in moment.last.flights:
             if words := message_words(moment, flight):

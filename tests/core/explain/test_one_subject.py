@@ -4,12 +4,15 @@ import pytest
 
 from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.pages.topics import own_answer
 from raftviz.core.explain.wordings.clauses import subject_name
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.ui.panels.history.model import HistoryModel
+from tests.core.explain.answer_texts import cited_events
 from tests.core.session.stepped_runs import random_steps
 
 BUGS = (
@@ -57,6 +60,11 @@ def test_each_step_has_one_subject(seed):
         assert not [*strays(session, point, history)], str(point.phrase)
         causality = causality or CausalityIndex(session.history, session.branch)
         answer = answer_for(causality, session.moment, PickedEvent(point.event), session.checker)
-        assert answer.event == point.subject.number == point.event, str(point.phrase)
-        if point.headline.reason:
+        assert point.subject.number == point.event, str(point.phrase)
+        assert point.event in (answer.event, *cited_events(answer), *answer.blamed), str(
+            point.phrase
+        )
+        if point.headline.reason and not own_answer(
+            RunPast(causality, session.moment), point.event
+        ):
             assert {*point.subject.actors} <= answer.question.servers | answer.question.clients

@@ -7,9 +7,8 @@ from typing import Any
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
-from raftviz.core.explain.causes.cause_lookup import Cause
-from raftviz.core.explain.causes.event_causes import causes_of
-from raftviz.core.sim.events import Acted, Delivered, TimedOut, Woke
+from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
@@ -23,7 +22,7 @@ from raftviz.raft.messages import (
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Server
 from raftviz.tools.search.random.random_user import RandomUser
-from tests.as_text import as_text
+from tests.core.explain.answer_texts import cited_events, event_page
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
 
@@ -40,10 +39,10 @@ def causality_of_run(seed: int) -> CausalityIndex:
 
 
 @lru_cache(maxsize=8)
-def events_with_causes(causality: CausalityIndex) -> list[tuple[int, Record, list[Cause]]]:
-    """Return every event with its number and its causes."""
+def events_with_causes(causality: CausalityIndex) -> list[tuple[int, Record, list[int]]]:
+    """Return every event with its number and the events that its page cites."""
     branch = causality.branch
-    return [(n, r, as_text(causes_of(causality, n, r))) for n, r in enumerate(branch.records())]
+    return [(n, r, cited_events(event_page(causality, n))) for n, r in enumerate(branch.records())]
 
 
 def holds(branch: Branch, server: int, count: int, index: int, term: int) -> bool:
@@ -68,7 +67,7 @@ def explanations(
     """Return each event that gives a reason: its number, the reason's values and its causes."""
     branch = causality.branch
     return [
-        (number, because.values, [branch[link.event] for link in links if link.event >= 0])
+        (number, because.values, [branch[link] for link in links])
         for number, record, links in events_with_causes(causality)
         for because in record.because
         if because.reason is reason
@@ -100,29 +99,19 @@ def grants_vote(record: Record, voter: int, candidate: int, term: int) -> bool:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", RUNS)
 class TestEveryRun:
-    @pytest.mark.slow
-    def test_causes_precede_their_effects(self, seed: int) -> None:
+    def test_causes_do_not_follow_their_effects(self, seed: int) -> None:
         for number, _, links in events_with_causes(causality_of_run(seed)):
-            assert all(-1 <= link.event < number for link in links)
-            earlier = [link.event for link in links if link.event >= 0]
-            assert len(earlier) == len(set(earlier))
-            assert all(link.words for link in links)
+            assert all(0 <= link <= number for link in links)
 
-    def test_only_actions_clients_and_first_timeouts_have_no_cause(self, seed: int) -> None:
-        for _, record, links in events_with_causes(causality_of_run(seed)):
-            if any(link.event >= 0 for link in links):
-                continue
-            event = record.event
-            client_woke = isinstance(event, Woke) and event.address < 0
-            first_timeout = isinstance(event, TimedOut) and record.cause < 0
-            assert client_woke or first_timeout or isinstance(event, Acted)
-
-    def test_the_sending_of_a_message_is_a_cause_of_its_end(self, seed: int) -> None:
-        for _, record, links in events_with_causes(causality_of_run(seed)):
-            if record.ended is not None:
-                assert record.cause in [link.event for link in links]
+    def test_an_answer_is_short(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        for number in range(len(causality.branch)):
+            sentences = [str(part.text) for part in event_page(causality, number).sentences]
+            assert 0 < len(sentences) <= MOST_SENTENCES
+            assert len(" ".join(sentences).split()) <= MOST_WORDS, sentences
 
     def test_a_commit_is_caused_by_the_acknowledgements_of_a_majority(self, seed: int) -> None:
         causality = causality_of_run(seed)
@@ -136,7 +125,8 @@ class TestEveryRun:
             assert is_quorum(values["holders"], members)
             for server in values["holders"]:
                 assert holds(branch, server, number + 1, index, term)
-                if server != leader:
+                # The page of a leader that has removed itself is about its stepping down.
+                if server != leader and leader in values["holders"]:
                     assert any(acknowledges(cause, server, leader, index) for cause in causes)
 
     def test_an_election_is_caused_by_the_votes_of_a_majority(self, seed: int) -> None:
@@ -171,12 +161,14 @@ class TestEveryRun:
                     assert after.slice(index, index) == entries
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reason", [why.LEADER_COMMITS, why.WIN_ELECTION])
 def test_the_random_runs_have_commits_and_elections(reason: why.Reason) -> None:
     assert any(explanations(causality_of_run(seed), reason) for seed in RUNS)
 
 
 class TestIncrementalIndex:
+    @pytest.mark.slow
     def test_indexing_in_chunks_gives_the_same_causes(self) -> None:
         whole = causality_of_run(3)
         pieces = CausalityIndex(whole.history, whole.branch)

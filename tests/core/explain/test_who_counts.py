@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import event_headline
+from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.decisions.open_decisions import open_decisions
@@ -16,6 +16,7 @@ from raftviz.raft.extensions.reasons import ASK_PRE_VOTES, COUNT_PRE_VOTE
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.panels.selection.cluster_model import inspect_cluster
 from raftviz.ui.stage.model.state import stage_state
+from tests.core.explain.answer_texts import event_page
 from tests.core.explain.chronicle_lines import lines
 from tests.core.explain.moments import decision_line, first, moments
 from tests.core.session.sample_runs import played
@@ -38,12 +39,8 @@ def last(session, reason):
     return [moment for moment in moments(session.history) if moment.last.has(reason)][-1]
 
 
-def causes(moment):
-    causality = CausalityIndex(moment.history, moment.branch)
-    causality.extend()
-    return " ".join(
-        str(cause.words) for cause in causes_of(causality, moment.count - 1, moment.last)
-    )
+def why_page(moment):
+    return event_page(CausalityIndex(moment.history, moment.branch), moment.count - 1)
 
 
 def copied_to_learner_first():
@@ -86,7 +83,8 @@ def test_the_reason_of_a_commit_names_no_learner():
 
 
 def test_the_copy_of_a_learner_is_no_cause_of_a_commit():
-    assert "S4 ack" not in causes(last(copied_to_learner_first(), why.LEADER_COMMITS))
+    page = why_page(last(copied_to_learner_first(), why.LEADER_COMMITS))
+    assert {line.server for line in page.roll_call.lines if line.fate is Fate.COUNTED} <= {1, 2}
 
 
 def test_a_learner_does_not_confirm_a_read():
@@ -108,10 +106,15 @@ def test_pre_votes_are_not_called_votes(reason):
     assert " vote" not in count + decision.line
 
 
-@pytest.mark.parametrize("text_at", [decision_line, causes, lambda at: event_headline(at).sentence])
+@pytest.mark.parametrize("text_at", [decision_line, lambda at: event_headline(at).sentence])
 def test_a_candidate_needs_the_votes_of_its_changed_rule(text_at):
     moment = first(led(6, variant="half_of_votes_wins").history, why.COUNT_VOTE)
     assert "needs 3" in str(text_at(moment))
+
+
+def test_why_counts_the_votes_that_a_changed_rule_needs():
+    moment = first(led(6, variant="half_of_votes_wins").history, why.COUNT_VOTE)
+    assert why_page(moment).roll_call.count.groups[0].needed == 3
 
 
 def test_an_entry_waits_for_the_copies_of_an_unsafe_rule():

@@ -5,7 +5,6 @@ from collections import Counter
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
@@ -31,7 +30,7 @@ from raftviz.teaching.lessons.running.hidden_variants import (
     hidden_variants,
 )
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.as_text import as_text
+from tests.core.explain.answer_texts import answer_lines, event_page
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_hunts import (
     BUGS,
@@ -227,10 +226,10 @@ def causes_in_hunt(bug: str, reason: Reason, server: int) -> str:
     index = CausalityIndex(run.session.history, branch)
     index.extend()
     return " ".join(
-        cause.words
+        line
         for number, record in enumerate(branch.records())
         if record.part == server and any(because.reason is reason for because in record.because)
-        for cause in as_text(causes_of(index, number, record))
+        for line in answer_lines(event_page(index, number))
     )
 
 
@@ -239,17 +238,17 @@ class TestExplanationsDuringAHunt:
 
     def test_a_late_vote_is_from_its_own_term(self) -> None:
         causes = causes_in_hunt("stale_response_accepted", WIN_ELECTION, 1)
-        assert "S2 voted for S1 in term 2" in causes
+        assert "The vote of S2 was from the earlier term 2" in causes
 
     def test_a_follower_acknowledges_only_entries_that_it_has_confirmed(self) -> None:
         causes = causes_in_hunt("match_is_current_len", LEADER_COMMITS, 1)
-        assert "S1 appended entry 4" in causes
-        assert "S2 confirmed entry 4" not in causes
+        assert "S1 stored entry 4" in causes
+        assert "S2 stored entry 4" not in causes
 
     def test_an_old_vote_does_not_belong_to_the_new_term(self) -> None:
         causes = causes_in_hunt("vote_never_reset", REFUSE_VOTE_ALREADY_VOTED, 2)
-        assert "S2 had voted for S1" in causes
-        assert "S2 had voted for S1 in term" not in causes
+        assert "had already voted for S1" in causes
+        assert "voted for S1 in term" not in causes
 
 
 ONE_COMMAND, _ = Options().blank.apply(Command("x=1", client=1, serial=1))

@@ -45,7 +45,7 @@ def _answer(past: RunPast, subject: selection.Subject, checker: Checker | None) 
         return answer and _with_differences(past, answer, answer.event)
     if isinstance(subject, selection.PickedClient | selection.PickedEntry | selection.PickedServer):
         for question in topic_questions(past):
-            if is_about(question, subject):
+            if is_about(question, subject, past):
                 return _answer(past, question.subject, checker)
     number = _event_of(past, subject, checker)
     if number is None or not 0 <= number < moment.known_count:
@@ -56,7 +56,11 @@ def _answer(past: RunPast, subject: selection.Subject, checker: Checker | None) 
         return _value_answer(past, subject, number)
     if number >= moment.count:  # A selected message can end after the displayed time.
         past = RunPast(past.index, moment_after(moment, number + 1))
-    return _with_differences(past, own_answer(past, number) or event_answer(past, number), number)
+    plain = event_answer(past, number)
+    answer = own_answer(past, number) or plain
+    if answer.event == number and not answer.compared:
+        answer = attrs.evolve(answer, compared=plain.compared)
+    return _with_differences(past, answer, number)
 
 
 def _event_of(past: RunPast, subject: selection.Subject, checker: Checker | None) -> int | None:

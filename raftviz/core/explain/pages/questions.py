@@ -15,13 +15,18 @@ from raftviz.core.explain.pages.violation_answers import violation_question
 from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session import selection
-from raftviz.core.session.selection import Picked, PickedQuestion
+from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
 from raftviz.core.sim.history import Moment
 
 MOST_QUESTIONS = 6
 
 _MOST_ALIKE = 2
 """The list has at most this number of questions of one kind."""
+
+_URGENT = (
+    selection.PickedViolation, QuestionKind.NO_LEADER, QuestionKind.TWO_LEADERS, QuestionKind.WAITS,
+)  # fmt: skip
+"""Other odd things never take the place of the first question of these kinds."""
 
 _MOST_VIOLATIONS = 50
 """Only this number of the latest violations can have a question."""
@@ -52,7 +57,8 @@ def questions_at(
     questions = all_questions(causality, moment, checker)
     if selected is None:
         return _chosen([it for it in questions if it.group is not QuestionGroup.ON_REQUEST])
-    if own := [question for question in questions if is_about(question, selected)]:
+    past = RunPast(causality, moment)
+    if own := [question for question in questions if is_about(question, selected, past)]:
         return _chosen(own)
     if answer := answer_for(causality, moment, selected, checker):
         return [WhyQuestion(selected, answer.question, QuestionGroup.ON_REQUEST, answer.event)]
@@ -75,14 +81,17 @@ def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQu
 
 
 def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
-    """Choose the latest faults, then one question of each kind, and then a second one. Keep their order."""
-    seen: Counter[object] = Counter()
+    """Choose the urgent questions, then one of each sort, then a second one, and so on. Keep their order."""
+    kinds, sorts = Counter[object](), Counter[object]()
     ranks = {}
     for place, question in enumerate(questions):
-        subject = question.subject
+        subject, group = question.subject, question.group
         kind = subject.kind if isinstance(subject, PickedQuestion) else type(subject)
-        if seen[kind] < _MOST_ALIKE:
-            ranks[place] = -1 if question.group is QuestionGroup.FAULT else seen[kind]
-        seen[kind] += 1
+        sort = (group, kind) if group in (QuestionGroup.ODD, QuestionGroup.ON_REQUEST) else group
+        is_urgent = group is QuestionGroup.FAULT or (kind in _URGENT and not kinds[kind])
+        if kinds[kind] < _MOST_ALIKE:
+            ranks[place] = -1 if is_urgent else sorts[sort]
+        kinds[kind] += 1
+        sorts[sort] += 1
     best = sorted(ranks, key=ranks.__getitem__)[:MOST_QUESTIONS]
     return [questions[place] for place in sorted(best)]

@@ -13,6 +13,7 @@ from raftviz.core.explain.pages import (
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.session import selection
 from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
+from raftviz.core.sim.links.network import Link
 
 
 class WhyTopic(Protocol):
@@ -51,7 +52,7 @@ def own_answer(past: RunPast, number: int) -> WhyAnswer | None:
     return None
 
 
-def is_about(question: WhyQuestion, selected: Picked) -> bool:
+def is_about(question: WhyQuestion, selected: Picked, past: RunPast) -> bool:
     """Return whether a question belongs to a selected thing."""
     subject = question.subject
     match selected:
@@ -62,5 +63,13 @@ def is_about(question: WhyQuestion, selected: Picked) -> bool:
         case selection.PickedEntry() | selection.PickedCommit():
             return (subject.index, subject.term) == (selected.index, selected.term)
         case selection.PickedLink(source=source, target=target):
-            return subject.kind is QuestionKind.FAULT and {source, target} <= question.about
+            links = {(source, target), (target, source)}
+            return subject.kind is QuestionKind.FAULT and _acts_on(past, subject.event, links)
     return False
+
+
+def _acts_on(past: RunPast, action: int, links: set[Link]) -> bool:
+    """Return whether an action has blocked one of these links, or has changed a message on it."""
+    old, new = past.network_after(action - 1), past.network_after(action)
+    is_blocking = any(new.is_cut(*link) and not old.is_cut(*link) for link in links)
+    return is_blocking or any((it.source, it.target) in links for it in past.record(action).flights)

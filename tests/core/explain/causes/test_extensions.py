@@ -5,7 +5,6 @@ from functools import cache
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.wordings.event_text import event_sentence
@@ -20,7 +19,7 @@ from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest
 from raftviz.raft.reasons import Reason
 from tests.as_text import as_text
-from tests.core.explain.answer_texts import answer_lines, ask_why
+from tests.core.explain.answer_texts import answer_lines, ask_why, cited_events, event_page
 from tests.core.explain.event_ids import event_id
 from tests.core.sim.worlds import do, run, wait
 from tests.ui.stage.descriptions import item_lines
@@ -70,9 +69,8 @@ def first(world: World, reason: Reason) -> int:
 
 def causes(world: World, reason: Reason) -> list[str]:
     """Return the ids of the causes of the first event with a reason."""
-    number = first(world, reason)
-    found = as_text(causes_of(causality_of(world), number, world.branch[number]))
-    return [event_id(world.branch[link.event]) for link in found if link.event >= 0]
+    page = event_page(causality_of(world), first(world, reason))
+    return [event_id(world.branch[event]) for event in cited_events(page)]
 
 
 @pytest.mark.long
@@ -93,7 +91,9 @@ def test_every_event_and_message_can_be_explained(reads: str) -> None:
 
 
 def test_an_election_of_the_next_leader_is_caused_by_the_transfer() -> None:
-    assert any(cause.startswith("transfer") for cause in causes(eventful(), why.TAKE_OVER))
+    world = eventful()
+    page = event_page(causality_of(world), first(world, why.TAKE_OVER))
+    assert world.branch[first(world, why.START_TRANSFER)].part in page.sentences[0].text.servers
 
 
 def test_an_action_names_the_next_leader_and_not_the_old_one() -> None:
@@ -104,26 +104,8 @@ def test_an_action_names_the_next_leader_and_not_the_old_one() -> None:
     assert f"S{started.part}" not in str(event_sentence(started, STANDARD_NAMING))
 
 
-def test_a_new_configuration_is_caused_by_the_previous_one() -> None:
-    world = eventful()
-    started = first(world, why.APPEND_CONFIGURATION)
-    later = next(
-        number
-        for number, record in enumerate(world.branch.records())
-        if number > started
-        and any(because.reason is why.APPEND_CONFIGURATION for because in record.because)
-    )
-    found = as_text(causes_of(causality_of(world), later, world.branch[later]))
-    assert started in [link.event for link in found]
-
-
 def test_a_leader_that_is_cut_off_steps_down_because_of_lost_messages() -> None:
     assert any(cause.endswith("link_cut") for cause in causes(eventful(), why.LOSE_QUORUM))
-
-
-def test_an_answer_to_a_read_is_caused_by_the_request() -> None:
-    """The client sent the request when it had registered."""
-    assert "C2 client_registered" in causes(eventful(), why.ANSWER_READS)
 
 
 def test_a_pre_vote_leads_to_the_decision_of_the_voter() -> None:

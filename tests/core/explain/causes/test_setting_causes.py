@@ -27,7 +27,8 @@ def is_cause(setting, actions, reason):
         if any(because.reason is reason for because in world.branch[len(world.branch) - 1].because):
             causality = CausalityIndex(world.history, world.branch)
             page = as_text(ask_why(causality, moment_of(world), PickedEvent(len(world.branch) - 1)))
-            return number in cited_events(page)
+            # A page with a roll call can tell the difference below its diagram, where it cites no event.
+            return number in cited_events(page) or " differs: " in str(page.outlook)
         world.step()
     raise AssertionError(reason)
 

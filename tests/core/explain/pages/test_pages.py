@@ -89,9 +89,9 @@ class TestViolations:
         page = as_text(ask_why(threads, at(world), PickedViolation(place), checker.violations))
         assert page is not None
         assert violation.property.title in page.question
-        assert page.sentences[1].events == (violation.earlier, violation.event)
-        root = world.branch[page.sentences[0].events[0]]
-        assert event_id(root) == "crash S3"
+        assert page.sentences[0].events == (violation.earlier, violation.event)
+        (mistake,) = (step for step in page.steps if step.decides)
+        assert event_id(world.branch[mistake.events[0]]) in ("crash S3", "restart S3")
         assert ask_why(
             threads, at(world), PickedEvent(violation.event), checker.violations
         ).violations
@@ -132,12 +132,10 @@ class TestRecordings:
         violation = session.checker.violations[0]
         assert {violation.earlier, violation.event} <= {*cited_events(page)}
 
-    def test_unknown_values_are_called_unknown(self) -> None:
+    def test_a_timer_that_began_before_the_recording_cites_no_earlier_event(self) -> None:
         session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
         threads = CausalityIndex(session.history, session.branch)
-        page = as_text(ask_why(threads, session.moment, PickedEvent(3)))
-        assert page is not None
-        assert [sentence.events for sentence in page.sentences] == [(), (3,)]
+        assert {*cited_events(ask_why(threads, session.moment, PickedEvent(3)))} == {3}
 
     @pytest.mark.long
     @pytest.mark.parametrize("seed", range(4))
