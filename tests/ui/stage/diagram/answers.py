@@ -54,7 +54,14 @@ def election(servers=5, run="run 40ms"):
         flights = ((at, ended_flight(end.branch[at])) for at in range(end.count))
         events = start, *(at for at, it in flights if it and server in (it.source, it.target))
         if server == 2:
-            lines.append(RollLine(server, Fate.COUNTED, as_phrase(COUNTED), events=events))
+            lines.append(
+                RollLine(
+                    server,
+                    Fate.COUNTED if events[2:] else Fate.ON_ITS_WAY,
+                    as_phrase(COUNTED),
+                    events=events,
+                )
+            )
         else:
             texts = as_phrase(LOST), as_phrase(CAUSE)
             lines.append(RollLine(server, Fate.LOST, *texts, events, (partition,), decides=True))

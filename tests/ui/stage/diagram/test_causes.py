@@ -173,6 +173,14 @@ def test_a_click_on_a_gap_chooses_no_event(qtbot, view):
     assert view.selected.is_gap
 
 
+def test_only_the_first_of_several_heartbeats_has_a_label():
+    end = after_script("raft 1\ncluster 3 latency=10ms\ntimeout S1\nrun 300ms\n").moment
+    sent = [at for at in range(end.count) if end.branch[at].has(SEND_HEARTBEAT)][-4:-1]
+    endings = [end.branch.ending_of(end.branch[at].flights[0].id) for at in sent]
+    arrows = places_of(scope_for(end, endings)).arrows
+    assert [bool(it.notes) for it in arrows] == [True, False, False]
+
+
 def test_a_heartbeat_does_not_share_the_label_of_a_copy_for_another_server():
     end = after_script("raft 1\ncluster 3 latency=10ms\ncrash S3\ntimeout S1\nrun 300ms\n").moment
     sent = [at for at in range(end.count) if end.branch[at].has(SEND_HEARTBEAT)][-2]

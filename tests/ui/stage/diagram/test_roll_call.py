@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.causes import why_scope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.stage.diagram import answers
@@ -105,7 +106,7 @@ def test_the_lines_are_whole_and_cover_nothing(servers, width, height, font):
 
 
 def test_the_logs_give_way_before_the_roll_call():
-    wide, narrow = (sheet_of(booking(), width=width) for width in (1600, 700))
+    wide, narrow = (sheet_of(booking(), width=width) for width in (1600, 560))
     assert wide.log_columns
     assert not narrow.log_columns
     assert len(narrow.panels[0].frame.roll_call) == len(booking().cited.steps)
@@ -114,6 +115,15 @@ def test_the_logs_give_way_before_the_roll_call():
 def test_a_passenger_has_a_lane_with_each_attempt():
     (ann,) = booking().cited.clients
     assert fates_of(booking()).keys() >= {(ann, 2), (2, ann), (ann, 1), (1, ann)}
+
+
+def test_the_narrowest_diagram_keeps_each_attempt_and_the_number_of_each_step():
+    outline = draft_of(booking()).outline()
+    numbers = [at for mark in outline.marks for note in mark.notes for at in note.numbers]
+    assert numbers == [1, 2, 3, 4]
+    assert [min(it.lanes) for it in outline.arrows if not it.is_response] == [
+        *booking().cited.clients
+    ] * 4
 
 
 def test_a_step_has_its_time():

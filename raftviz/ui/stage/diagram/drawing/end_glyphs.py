@@ -55,9 +55,9 @@ class EndDrawing(PanelDrawing):
             else:
                 yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
             if state.term and (self._scope.cited or (has_rivals and state.leads)):
-                yield self._text(f"term {state.term}", box.moved(0, 1.3 * font), theme.muted)
+                yield self._text(f"term {state.term}", box.moved(0, 1.4 * font), theme.muted)
             if self._scope.cited and lane == next(at for at in self._ys if at > 0):
-                yield self._text("now", box.moved(0, -1.95 * font), theme.text, bold=True)
+                yield self._text("now", box.moved(0, -2.05 * font), theme.text, bold=True)
 
     def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
         now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
@@ -67,7 +67,7 @@ class EndDrawing(PanelDrawing):
             skips = index > columns[0] and index - 1 not in columns
             yield self._text(
                 f"{'…' * skips}#{index}",
-                cell(index, min(servers.values()) - 1.95 * font),
+                cell(index, min(servers.values()) - 2.05 * font),
                 theme.muted,
             )
         for lane, y in servers.items():

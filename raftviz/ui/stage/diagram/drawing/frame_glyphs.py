@@ -108,7 +108,8 @@ class FrameDrawing(PanelDrawing):
         for box, number in numbers.items():
             yield from symbols.pill(box, number, theme.surface, theme.text, sizes, theme.muted)
         heading = sizes.words(_TIME).moved(0, y)._replace(x=0.4 * self._font)
-        if not any(map(heading.touches, (*taken, *numbers))):
+        notes = (box for placed in self._places.marks for _, box in placed.notes)
+        if not any(map(heading.touches, (*taken, *numbers, *notes))):
             yield self._text(_TIME, heading, theme.muted, -1)
         has_clock = self.now.history.times.is_known and not self.now.network.is_whiteboard
         if has_clock and (self._scope.changes or self._scope.fork is not None):

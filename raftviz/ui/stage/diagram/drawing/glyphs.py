@@ -224,7 +224,9 @@ class _LaneDrawing(PanelDrawing):
         right = [(box.x + box.w - 3 + depth, y) for depth, y in reversed(teeth)]
         yield Figure(polygon((*left, *right)), fill=blend(theme.surface, theme.muted, 0.1))
         yield Figure(polylines(left, right), round_stroke(theme.faint, 1.0))
-        for lane, y in self._ys.items():
+        # The lanes of an answer end in their present terms.
+        is_told = self._scope.cited and events.stop == self.now.count and not self._sheet.is_narrow
+        for lane, y in () if is_told else self._ys.items():
             old, new = (lane_state(self.now, lane, at) for at in (events.start, events.stop))
             if new and new.term and not (old and old.term == new.term):
                 for words, shift in (("term", -0.5), (str(new.term), 0.5)):

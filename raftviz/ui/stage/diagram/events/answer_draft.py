@@ -20,7 +20,7 @@ from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals, witho
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_citation
 from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.faults import faults_in, status_change
+from raftviz.ui.stage.diagram.events.faults import faults_in, is_fault, status_change
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, MessageIndex, ended_flight
@@ -28,6 +28,7 @@ from raftviz.ui.stage.diagram.events.model import (
     NETWORK,
     Diagram,
     EventMark,
+    LaneNote,
     LaneSign,
     MessageArrow,
 )
@@ -53,15 +54,16 @@ class AnswerDraft(DiagramDraft):
     def _read(self) -> None:
         scope, cited = self.scope, self.scope.cited.events
         self._lanes.update(scope.cited.clients if self._lanes else ())
+        self._mere_starts = self._read_mere_starts()
         self._counts = self._read_counts()
         arrivals = {at for own in self._counts.values() for at, _ in own}
-        flights = {it.id: it for number in cited | arrivals for it in self._way_to(number)}
-        flying = self._branch.flights(scope.end.count).values()
-        flights |= {it.id: it for it in flying if it.cause in cited and self._is_shown(it)}
+        received = (cited - self._mere_starts) | arrivals
+        flights = {it.id: it for number in received for it in self._way_to(number)}
+        flights |= {it.id: it for it in self._on_their_way() if self._is_shown(it)}
         events = cited.union(arrivals, *((it.cause, self._decision(it)) for it in flights.values()))
         self.since = min(events, default=scope.end.count)
         self._messages = MessageIndex(scope, self.since, sorted(events))
-        self.arrows = [*self._arrows_of(flights)]
+        self.arrows = [*_without_repeated_labels(self._arrows_of(flights))]
         ends = {at for it in self.arrows for at in (it.origin, it.end or it.origin)}
         marks = map(self._mark, sorted({*events, *self._needed_faults(sorted(events))}))
         self._marks = {it.spot: it for it in marks if it and it.lane in (NETWORK, *self._lanes)}
@@ -83,19 +85,52 @@ class AnswerDraft(DiagramDraft):
         choices = (starts, short, bare) if self.scope.cited.outlined else (short, bare)
         return [attrs.evolve(whole, starts=it) for it in choices]
 
+    def outline(self) -> Diagram:
+        """Return the narrowest diagram. It has only its last gap, and leaves the words to the lines beside it."""
+        bare, cited = self.diagrams()[-1], self.scope.cited
+        told = {at for step in cited.steps for at in step.events} or cited.events
+        arrows = [it for it in bare.arrows if min(it.lanes) < 0 or (it.end or it.origin) in told]
+        shown = told.union(*((it.origin, it.end or it.origin) for it in arrows))
+        named = [] if cited.steps else [it.broadcast for it in arrows[:1]]
+        arrows = [it if it.broadcast in named else attrs.evolve(it, label="") for it in arrows]
+
+        def outlined(mark: EventMark) -> EventMark:
+            if mark.lane == NETWORK or mark.number in cited.blamed or not cited.steps:
+                return mark
+            numbers = (it._replace(text="", short="") for it in mark.notes if it.numbers)
+            signs = tuple(sign for sign in mark.signs if sign.form != "term")
+            return attrs.evolve(mark, signs=signs, notes=tuple(numbers))
+
+        def is_kept(mark: EventMark) -> bool:
+            if mark.covered:
+                return mark is bare.marks[-1]
+            return mark.number in shown or is_fault(self._branch[mark.number])
+
+        marks = map(outlined, filter(is_kept, bare.marks))
+        return attrs.evolve(bare, marks=tuple(marks), arrows=tuple(arrows))
+
+    def _read_mere_starts(self) -> set[int]:
+        """Return the results in which a roll call only begins, such as a win. Their own round decides nothing."""
+        cited = self.scope.cited
+        sentences = cited.answer.sentences if cited.answer else ()
+        starts = {at for line in cited.lines for at in line.events[:1] if at in cited}.difference(
+            *(it.events for it in sentences), *(line.events[1:] for line in cited.lines)
+        )
+        return {at for at in starts if (mark := self._maker.mark(at)) and mark.is_result}
+
     def _read_counts(self) -> dict[int, tuple[tuple[int, int], ...]]:
         """Return the arrivals that each cited event has counted. A count can also stay short of a result."""
         scope, counts = self.scope, {}
         for number in scope.cited.events:
-            if mark := self._maker.mark(number):
+            if (mark := self._maker.mark(number)) and number not in self._mere_starts:
                 counted = with_counted(scope, mark, max(0, number - _MOST_READ)).counted
                 counts[number] = tuple(arrival for arrival in counted if arrival[0] >= 0)
-        known = {arrival for own in counts.values() for arrival in own}
+        taken = {arrival for own in counts.values() for arrival in own}
         for line in (line for line in scope.cited.lines if line.fate is Fate.COUNTED):
             for number in scope.cited.events.intersection(line.events):
                 flight, arrival = ended_flight(self._branch[number]), (number, line.server)
                 is_response = flight and isinstance(flight.message, RESPONSES)
-                if flight and is_response and flight.source == line.server and arrival not in known:
+                if flight and is_response and flight.source == line.server and arrival not in taken:
                     counts[number] = *counts.get(number, ()), arrival
         return counts
 
@@ -113,6 +148,16 @@ class AnswerDraft(DiagramDraft):
             yield flight
             if isinstance(flight.message, RESPONSES):
                 yield from self._way_to(self._decision(flight))
+
+    def _on_their_way(self) -> Iterator[Flight]:
+        """Yield what was in flight at the time of the roll call, or else what cited events have sent and still is."""
+        cited = self.scope.cited
+        flying = self._branch.flights(self.scope.end.count).values()
+        yield from (it for it in flying if it.cause in cited and not cited.lines)
+        for line in (line for line in cited.lines if line.fate is Fate.ON_ITS_WAY):
+            for number in cited.events.intersection(line.events):
+                sent = (it for it in self._branch[number].flights if it.cause == number)
+                yield from (it for it in sent if line.server in (it.source, it.target))
 
     def _arrows_of(self, flights: dict[int, Flight]) -> Iterator[MessageArrow]:
         messages, secrecy = self._messages, self.scope.end.secrecy
@@ -158,9 +203,10 @@ class AnswerDraft(DiagramDraft):
         elif mark is None and arrows:
             mark = EventMark(number, arrows[0].flight.source, signs=())
         mark = mark or plain_mark(scope, number)
-        if any(min(it.lanes) < 0 for it in arrows):  # The arrows have the requests and tickets.
+        if any(min(it.lanes) < 0 for it in arrows):  # These arrows have the words.
             notes = (it for it in mark.notes if it.form not in ("request", "ticket"))
-            mark = attrs.evolve(mark, notes=tuple(notes))
+            signs = (sign._replace(reason="") for sign in mark.signs)
+            mark = attrs.evolve(mark, signs=tuple(signs), notes=tuple(notes))
         mark = with_citation(attrs.evolve(mark, counted=self._counts.get(number, ())), scope)
         is_lost = ended is not None and ended.fate == "lost"
         if not (mark.signs or is_lost or mark.lane == NETWORK) and (mark.notes or mark.counted):
@@ -184,7 +230,27 @@ class AnswerDraft(DiagramDraft):
             if right - left > 1 and (
                 is_long or not (is_crossed or state(left + 1) == state(right))
             ):
-                yield gap_mark(end, range(left + 1, right))
+                gap = gap_mark(end, range(left + 1, right))
+                # Without the plus, its duration would read as a time like those of the faults.
+                yield attrs.evolve(gap, notes=(LaneNote("words", f"+{gap.words}"),))
+
+
+def _without_repeated_labels(arrows: Iterator[MessageArrow]) -> Iterator[MessageArrow]:
+    """Label only the first in a row of alike broadcasts between servers, such as heartbeats."""
+    named: dict[int, MessageArrow] = {}
+    for arrow in arrows:
+        first = named.get(source := arrow.flight.source)
+        if arrow.is_response or min(arrow.lanes) < 0:
+            yield arrow
+        elif (
+            first
+            and first.broadcast < arrow.broadcast
+            and (first.label, first.term) == (arrow.label, arrow.term)
+        ):
+            yield attrs.evolve(arrow, label="")
+        else:
+            named[source] = arrow
+            yield arrow
 
 
 def _without_log(start: EventMark) -> EventMark:

@@ -102,6 +102,10 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
         if scope.filter.entry
         else [index for _, index in harm.tiles | harm.gaps]
     )
+    if scope.cited and not wanted:  # The last entry of the lanes matters more than later ones.
+        wanted = [at for it in diagrams[0].marks for sign in it.signs for at in sign.indexes[-1:]][
+            -1:
+        ]
     hosts = [host for diagram in diagrams for host in diagram.scope.end.state.hosts.values()]
     is_unknown = any("log" in host.unknown for host in hosts)
     log_ends = {(log.last_index, log.last_term) for log in map(shown_log, hosts)}

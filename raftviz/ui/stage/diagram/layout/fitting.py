@@ -32,7 +32,7 @@ _MOST_SPACING = 1 / 8
 _FILLED = 0.94
 """Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
 
-_ANSWER_GROWTH = 1.25
+_ANSWER_GROWTH = 1.35
 """The text in the diagram of an answer must not outgrow the sentences above it."""
 
 _SCARCE = 0.85
@@ -225,13 +225,14 @@ def _answer_fit(
     diagrams, short = draft.diagrams(), with_ends(ends="short")
     # The logs give way to legible arrows, unless the answer compares them.
     with_logs = _Form.CROWDED if draft.scope.cited.outlined else _Form.TIGHT
-    roles, bare = with_ends(logs=()), with_ends(ends="none")
+    roles, bare, outline = with_ends(logs=()), with_ends(ends="none"), [draft.outline()]
     for frame, form, choices in (
         (with_ends(), _Form.OPEN, diagrams[:-1]),
         (short, _Form.OPEN, diagrams[:-1]),
         (short, with_logs, diagrams[-2:]),
         (roles, _Form.CROWDED, diagrams[-2:]),
-        (bare, _Form.CROWDED, diagrams[-1:]),
+        (roles, _Form.CROWDED, outline),
+        (bare, _Form.CROWDED, outline),
     ):
         for diagram in choices:
             if fit := _Fitter(frame.panels, sizes).fit([diagram], form):

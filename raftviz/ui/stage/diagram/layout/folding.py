@@ -210,7 +210,7 @@ def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None
         if len(other.label) >= len(arrow.label):
             return
         del station.tokens[other]
-    if (token := arrow.token(since)) not in station.tokens.values():
+    if (token := arrow.token(since)).text and token not in station.tokens.values():
         station.tokens[arrow] = token
 
 

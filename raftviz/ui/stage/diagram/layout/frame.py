@@ -34,6 +34,12 @@ NARROW = 36
 _ROLL_SHARES = 0.3, 0.36, 0.42
 """A roll call takes the first of these parts of the width in which its lines need no more than the height."""
 
+_WIDEST_SHARED = 85
+"""Beyond this width, a roll call no longer grows."""
+
+_ANSWER_SPREAD = 2.2
+"""An answer has the page to itself, so its lanes can be further apart by this factor."""
+
 _WIDTH_PER_TILE = 22
 """The logs at the ends have three columns, or one for each part of the sheet with this width."""
 
@@ -112,7 +118,8 @@ def frame_of(
     gaps = max(0, len(lanes) - 1)
     all_gaps, fixed = gaps * (len(diagrams) if only is None else 1), stacked(0).height
     spare = (height - fixed - 0.01) / max(1, all_gaps)
-    frame = stacked(max(min(spare, MOST_PITCH * font), least_pitch))
+    most_pitch = MOST_PITCH * font * (_ANSWER_SPREAD if scope.cited else 1)
+    frame = stacked(max(min(spare, most_pitch), least_pitch))
     listed = max((it.box.at(0, 1)[1] for it in frame.panels[0].roll_call), default=0)
     listed += FOOT_HEIGHT * font
     roomy = max(fixed + all_gaps * max(ROOMY_PITCH * font, least_pitch), listed * (listed > height))
@@ -129,7 +136,7 @@ def _roll_column(
 ) -> tuple[RollColumn, float, float, float]:
     """Return the column after the lanes, the least distance of the lanes, and the room to add above and below."""
     font, margin = sizes.font, _MARGIN * sizes.font
-    column = RollColumn.at_right(scope, sizes, width, shares[0] * width)
+    column = RollColumn.at_right(scope, sizes, width, shares[0] * min(width, _WIDEST_SHARED * font))
     own = {line.server: column.line(line, 0).box.h / 2 for line in scope.cited.lines}
     halves = [own.get(lane, 0) for lane in lanes] or [0]
     pitch = max([LEAST_PITCH * font, *(sum(pair) + 0.3 * font for pair in pairwise(halves))])

@@ -198,9 +198,11 @@ class Placement:
             origin = self._stations[arrow.start]
             x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
         if arrow.goal is None:
+            # In an answer, later results can have their words at the receiver.
+            short = min(abs(half) / font, 2.4) if self.diagram.scope.cited else 0.9
             return (x, y), (
                 x + STUB_WIDTH * font,
-                y + half if arrow.fate == "unsent" else goal_y - 0.9 * toward,
+                y + half if arrow.fate == "unsent" else goal_y - short * toward,
             )
         goal = self._stations[arrow.goal]
         first = goal.signs[0]
@@ -210,7 +212,10 @@ class Placement:
             )
             tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
             early = tip[0], y + half
-            if arrow.is_response and self._is_among_responses(arrow) and self._is_free(early):
+            is_movable = (
+                arrow.is_response and not self.diagram.scope.cited.steps
+            )  # A step has its number there.
+            if is_movable and self._is_among_responses(arrow) and self._is_free(early):
                 return (x, y), early
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
