@@ -112,7 +112,10 @@ class SelectionView(View):
             self.page.read_methods.show_selected()
             # While the run plays, the links would change under the pointer.
             is_still = self._is_seen and not session.playback.playing
-            self.page.show_questions(self._questions.listed(picked) if is_still else [])
+            questions = self._questions.listed(picked) if is_still else []
+            self.page.show_questions(questions)
+            # The many fields of a server can push its questions out of sight.
+            self.page.why.setVisible(not questions or isinstance(picked, PickedServer))
             self.page.show_inspection(inspection, moment, has_position=has_position)
 
     def show_seen(self, *, seen: bool) -> None:
@@ -195,11 +198,10 @@ class SelectionPage(PageArea):
         self._facts.addWidget(answers)
 
     def show_questions(self, questions: list[WhyQuestion]) -> None:
-        """Show the questions about the object. They replace the link *Why?*."""
+        """Show the questions about the object."""
         if questions != [*self.questions.questions]:
             self.questions.show_questions(questions)
             self.questions.setVisible(bool(questions))
-            self.why.setVisible(not questions)
 
     def show_inspection(
         self, inspection: Inspection, moment: Moment, *, has_position: bool

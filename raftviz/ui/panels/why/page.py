@@ -130,9 +130,9 @@ class WhyPage(IndexedView[CausalityIndex]):
             None,
             *self.sentences,
             (self.diagram, 1),
-            row((self.outlook, 1), (self.ask_again, 0, Qt.AlignmentFlag.AlignLeft)),
+            self.outlook,
             self.rule,
-            FlowRow(self.steps, self.go, self.likely, spacing=12),
+            FlowRow(self.ask_again, self.steps, self.go, self.likely, spacing=12),
         )
         top = row(self.back, (self.title, 1), self.more, self.leave)
         column(self, top, (row((answer, 1), self._side), 1), margins=(18, 10, 16, 6))
@@ -324,10 +324,13 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.answer = answer
         self.title.say(str(answer.question))
         self.diagram.show_scopes([why_scope(moment, answer)])
+        is_numbered = not (answer.roll_call or answer.steps)  # Steps have their own numbers.
         for row, sentence in zip_longest(self.sentences, answer.sentences):
             events = sentence.events if sentence else ()
             cause = next((event for event in events if PickedEvent(event) != self.subject), None)
-            row.show_sentence(str(sentence.text) if sentence else "", cause)
+            row.show_sentence(
+                str(sentence.text) if sentence else "", cause, is_numbered=is_numbered
+            )
         self.outlook.setText(str(answer.outlook))
         self.outlook.setVisible(bool(answer.outlook))
         self._offer_repetition(answer.idle_client)

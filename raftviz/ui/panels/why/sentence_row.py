@@ -40,7 +40,7 @@ class SentenceRow(QWidget):
 
     def __init__(self, number: int) -> None:
         super().__init__()
-        self._theme = LIGHT
+        self._theme, self._numeral = LIGHT, str(number)
         self.cause: int | None = None
         """The event about which a click asks."""
         self.number = push_button(
@@ -55,8 +55,10 @@ class SentenceRow(QWidget):
         top = Qt.AlignmentFlag.AlignTop
         row_layout(self, (self.number, 0, top), (self.label, 1), margins=0, spacing=10)
 
-    def show_sentence(self, text: str, cause: int | None) -> None:
-        """Show a sentence. Without a text, hide the row."""
+    def show_sentence(self, text: str, cause: int | None, *, is_numbered: bool = True) -> None:
+        """Show a sentence. Without a text, hide the row. It needs a number only if the diagram has it, too."""
+        sign = "•" if cause is None else "?"
+        self.number.setText(self._numeral if is_numbered else sign)
         self.cause = cause
         self.label.say(text)
         self.number.setAccessibleName(f"Why? {text}")
