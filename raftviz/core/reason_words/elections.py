@@ -27,7 +27,6 @@ ROWS: Rows = {
         retry="{me} started an <election>[ in <term> {term}], <because> it knew of no winner of its previous "
         "election. When its election <timeout> expired again, it stayed a candidate and voted for itself.",
         result="candidate in term {term}",
-        cases={"check": "Its election <timeout> was {waited}."},
     ),
     why.STAY_LEADER: ReasonWords(
         "{me} stayed the <leader>, although it moved to the higher <term> {term} of {other}. Raft does not allow "

@@ -50,10 +50,6 @@ ROWS: Rows = {
         "logs.",
         cause="the log of {other} was different",
         result="accepts",
-        cases={
-            "check": "{fact}[, <because> its {index:entry} was from <term> {old}, but that of {other} from term "
-            "{new}]."
-        },
     ),
     why.DELETE_ENTRIES: ReasonWords(
         "{me} deleted {index:entry} and all later entries, although the message from {leader} contained no "

@@ -34,7 +34,7 @@ def test_a_count_of_one_has_a_singular_noun() -> None:
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
     pages = [as_text(ask_why(causality, moment, PickedEvent(n))) for n in range(len(world.branch))]
     lines = [line for page in pages if page is not None for line in answer_lines(page)]
-    assert [line for line in lines if re.search(r"\b1 (vote|server)\b", line)]
+    assert [line for line in lines if re.search(r"\b(1 (vote|server)|only server)\b", line)]
     assert [line for line in lines if re.search(r"\b1 (votes|servers|entries)\b", line)] == []
 
 

@@ -244,6 +244,7 @@ class TestExplanationsDuringAHunt:
         causes = causes_in_hunt("match_is_current_len", LEADER_COMMITS, 1)
         assert "S1 stored entry 4" in causes
         assert "S2 stored entry 4" not in causes
+        assert "wrongly" not in causes
 
     def test_an_old_vote_does_not_belong_to_the_new_term(self) -> None:
         causes = causes_in_hunt("vote_never_reset", REFUSE_VOTE_ALREADY_VOTED, 2)

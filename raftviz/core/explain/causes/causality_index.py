@@ -267,23 +267,16 @@ def _note_role(facts: FactIndex, number: int, old: Server, new: Server) -> None:
         facts.note(("role", new.id), number, _ROLES.index(type(role)))
         if isinstance(role, Candidate | Leader):
             facts.note((type(role).__name__, new.current_term), number, new.id)
-        if isinstance(old.role, Leader):
-            facts.note(("led", new.id, old.current_term), number, new.current_term)
     if isinstance(role, Leader):
         _note_progress(facts, number, old, new.id, role)
     elif isinstance(role, Candidate | PreCandidate):
         _note_votes(facts, number, old, new, role)
-    else:
-        _note_following(facts, number, old, new.id, role)
+    elif role.leader_id and role.leader_id != old.leader_id:
+        facts.note(("follows", new.id), number, role.leader_id)
 
 
 def _note_progress(facts: FactIndex, number: int, old: Server, me: int, role: Leader) -> None:
     tasks = old.role.tasks if isinstance(old.role, Leader) else NO_TASKS
-    transfer = role.tasks.transfer
-    if transfer is not None and (
-        tasks.transfer is None or tasks.transfer.target != transfer.target
-    ):
-        facts.note(("transfer", me), number, transfer.target)
     if tasks.heard and not role.tasks.heard:
         facts.note(("checked quorum", me), number, role.tasks.beats)
     known = old.role.match_index if isinstance(old.role, Leader) else {}
@@ -311,14 +304,6 @@ def _note_votes(
         facts.note((f"{prefix}granted", new.id, voter), number, new.current_term)
     for voter in role.refused - known.refused:
         facts.note((f"{prefix}refused", new.id, voter), number, new.current_term)
-
-
-def _note_following(facts: FactIndex, number: int, old: Server, me: int, role: Follower) -> None:
-    if role.leader_id and role.leader_id != old.leader_id:
-        facts.note(("follows", me), number, role.leader_id)
-    was = old.role.incoming if isinstance(old.role, Follower) else None
-    if role.incoming is not None and role.incoming is not was:
-        facts.note(("chunk", me), number, role.incoming.last_included_index)
 
 
 def _note_log(facts: FactIndex, number: int, me: int, old: Log, new: Log, where: str) -> None:

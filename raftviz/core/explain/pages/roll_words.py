@@ -69,6 +69,7 @@ class RollSummary:
 _WORDS = {
     "counted": ("{server} {agreed}", "{servers} {agreed}"),
     "miscounted": ("{server} was counted wrongly", "{servers} {was} counted wrongly"),
+    "counted somehow": ("{server} was counted", "{servers} {was} counted"),
     "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted the {messages} in the wrong <term>"),
     "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
     "arrived": ("{server} received the {request}{when}", "{servers} received the {request}{s}"),
@@ -240,12 +241,13 @@ def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> s
     request = exchange.request
     if request is None or request.unknown:
         return "counted"
+    wrongly = "counted somehow" if past.moment.hides_bug else "miscounted"
     if topic.index:
         host = past.as_of(exchange.arrived).host(exchange.receiver)
         is_stored = host.server.log.last_index >= topic.index or "log" in host.unknown
-        return "counted" if is_stored else "miscounted"
+        return "counted" if is_stored else wrongly
     if topic.term and exchange.agrees is False:
-        return "miscounted"
+        return wrongly
     return "old vote" if term_of(request.message) < topic.term else "counted"
 
 

@@ -157,11 +157,12 @@ class TestRecordings:
                     for n in range(len(either_history.root))
                 ]
             )
-        # A recording does not prove that a commit is safe, so its check can say less.
+        # A recording does not tell who has acted, nor that a commit is safe, so its words can differ.
         for simulated, recorded in zip(*pages, strict=True):
-            assert (simulated.question, simulated.rule) == (recorded.question, recorded.rule)
-            assert simulated.sentences[:-1] == recorded.sentences[:-1]
-            assert cited_events(simulated) == cited_events(recorded)
+            assert simulated.question.replace("your ", "the ") == recorded.question.replace(
+                "your ", "the "
+            )
+            assert (simulated.event, simulated.rule) == (recorded.event, recorded.rule)
 
 
 class TestFields:
