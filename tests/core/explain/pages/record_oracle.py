@@ -11,6 +11,10 @@ from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
+_NAMED_FAULT = re.compile(
+    r"[Yy]our (crash|pause|cut|partition|drop|hold|delay)e?s?(?: of S\d| S\d . S\d)? (?:at|from) ([\d,]+)"
+)
+
 
 class RecordOracle:
     """``faults_of`` returns what is false or too long on a page about the ``moment``."""
@@ -44,10 +48,11 @@ class RecordOracle:
         }
         if any(not 0 <= event < len(self.records) for event in (*named, *answer.blamed)):
             return ["it cites an event that has not happened"]
-        faults = list(self.length_faults(answer))
+        faults = [*self.length_faults(answer), *self.text_faults(answer, subject_event)]
         if answer.roll_call:
             faults += self.roll_call_faults(answer.roll_call)
         concerned = {line.server for line in lines if line.decides} or {*self.moment.servers}
+        concerned |= answer.question.servers
         blamed = {*answer.blamed, *(action for line in lines for action in line.blamed)}
         for action in filter(self.is_fault, {*answer.blamed} - {subject_event}):
             # A server's own crash also explains what it has forgotten.
@@ -63,6 +68,20 @@ class RecordOracle:
             yield "it needs one to three sentences"
         if len(text.split()) > 45:
             yield f"it has {len(text.split())} words"
+
+    def text_faults(self, answer, subject_event):
+        """The sentences name only faults that are listed as blamed, and only the numbers of the tally."""
+        text = " ".join(str(sentence.text) for sentence in answer.sentences)
+        listed = [at for at in {*answer.blamed, subject_event} if at >= 0 and self.act(at)]
+        times = [(self.act(at).word, self.records[at].time_us / 1000) for at in listed]
+        for word, number in _NAMED_FAULT.findall(text):
+            named_ms = int(number.replace(",", ""))
+            if not any(word == done and abs(named_ms - at_ms) <= 1 for done, at_ms in times):
+                yield f"the {word} at {number} ms is not among the blamed actions"
+        count = answer.roll_call and answer.roll_call.count
+        for has, needs in re.findall(r"(\d+) of the (\d+) needed", text) if count else ():
+            if (int(has), int(needs)) not in [(len(it.agreed), it.needed) for it in count.groups]:
+                yield f"the tally is not {has} of {needs}"
 
     def roll_call_faults(self, roll_call):
         faults = list(self.tally_faults(roll_call)) if roll_call.count else []
