@@ -18,6 +18,7 @@ from raftviz.core.session.selection import (
     Subject,
 )
 from raftviz.core.session.session import Session
+from raftviz.core.sim.clients.client import RETRY
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World, new_history
 from raftviz.files.trace_files import open_recording
@@ -162,7 +163,9 @@ class TestRecordings:
             assert simulated.question.replace("your ", "the ") == recorded.question.replace(
                 "your ", "the "
             )
-            assert (simulated.event, simulated.rule) == (recorded.event, recorded.rule)
+            assert simulated.event == recorded.event
+            # A recording does not always tell what a client waits for.
+            assert recorded.rule in (simulated.rule, RETRY.rule)
 
 
 class TestFields:
