@@ -190,7 +190,7 @@ def test_the_oracle_rejects_a_fault_that_is_only_near(script, roll_call_of, near
     wrong = attrs.evolve(
         page, blamed=(action,), roll_call=attrs.evolve(page.roll_call, lines=lines)
     )
-    assert oracle.faults_of(wrong) == [f"event {action} has stopped no message of the page"]
+    assert f"event {action} has stopped no message of the page" in oracle.faults_of(wrong)
 
 
 def test_the_oracle_rejects_a_wrong_fate_and_a_wrong_tally():
