@@ -119,7 +119,7 @@ def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
     ):
         own = _count(past, waiting_leader(past.moment, host) or server, Counted.COPIES, index)
         # If the commit has let the leader change the members, the earlier members have counted.
-        count = own if count is None or (own and own.members == count.members) else count
+        count = own if count is None or own.members == count.members else count
     if count is None:
         return None
     index = count.number
