@@ -154,7 +154,8 @@ LABELS = {
 }
 """The words beside the mark of a change in a diagram."""
 
-IGNORED_LABEL, INTERRUPTED_LABEL = "ignored: older than the read", "crashes mid-write"
+IGNORED_LABELS = "ignored: older than the read", "ignored: too old"
+INTERRUPTED_LABEL = "crashes mid-write"
 
 LABELS_WITH_TERMS = {
     **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),

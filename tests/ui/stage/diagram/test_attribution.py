@@ -67,8 +67,8 @@ def test_a_counted_response_that_runs_along_its_lane_has_a_dot_at_its_own_sign()
 def test_a_commit_names_each_of_its_entries_in_both_forms():
     session = board(f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3")
     (commit,) = (it for it in DiagramDraft(scope_of(session)).marks if it.kind is Kind.COMMIT)
-    assert commit.words == "commits x=A+x=B: S1, S2, S3"
-    assert commit.notes[0].short == "commits x=A+x=B"
+    assert commit.words == "commits x=A & x=B: S1, S2, S3"
+    assert commit.notes[0].short == "commits x=A & x=B"
 
 
 def test_a_short_commit_names_the_entry_of_an_earlier_term():

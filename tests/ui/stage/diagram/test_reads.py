@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.change_words import IGNORED_LABEL
+from raftviz.core.explain.wordings.change_words import IGNORED_LABELS
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from tests.core.session.stepped_runs import led
@@ -22,7 +22,7 @@ def test_only_the_response_to_a_heartbeat_from_before_the_read_is_ignored(moves,
     start = "elect S1 with S2 S3", "copy S1 -> S2 S3"
     session = board("; ".join((*start, *moves, "release message S2 -> S1")), "5 reads=index")
     labels = [label.text for label in labels_of(sheet_of(scope_of(session)))]
-    assert (IGNORED_LABEL in labels) is is_ignored
+    assert (IGNORED_LABELS[0] in labels) is is_ignored
 
 
 @pytest.mark.parametrize(("read", "followers"), [(READ, {2, 3}), ("", set())])

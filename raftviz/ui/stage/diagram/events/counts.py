@@ -64,13 +64,15 @@ def result_labels(
                 # The label at the focus has no short form, so it takes the narrower one.
                 span = f"#{change.entries[0].index}–{change.entries[-1].index}"
                 is_span = others.startswith("#") or change.number == scope.focus
-                words = short = f"commits {span}" if is_span else f"commits {others}+{last}"
+                words = short = f"commits {span}" if is_span else f"commits {others} & {last}"
             elif others:  # The count does not apply to entries of earlier terms.
                 earlier, short = f" ({others} with it)", f"commits {others} with {last}"
             number = "" if count and _is_evident(count, scope) else number
+    names = _counted_names(count, scope)
+    is_wordy = len(number) > len(names) and count and any(map(scope.filter.excludes, count.agreed))
     return (
-        ": ".join(filter(None, (words, _counted_names(count, scope)))) + earlier,
-        ": ".join(filter(None, (short, number))),
+        ": ".join(filter(None, (words, names))) + earlier,
+        ": ".join(filter(None, (short, names if is_wordy else number))),
     )
 
 

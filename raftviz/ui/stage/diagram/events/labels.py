@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.wordings.change_words import (
-    IGNORED_LABEL,
+    IGNORED_LABELS,
     INTERRUPTED_LABEL,
     LABELS,
     LABELS_WITH_TERMS,
@@ -78,7 +78,7 @@ def word_notes(
     record, has_result = scope.end.branch[number], any(map(is_result, changes))
     labels = {it.kind: _labels(it, scope, shown) for it in changes if _has_words(it, scope)}
     if Kind.DECISION in shown and _is_too_old_for_reads(record):
-        labels[Kind.DECISION] = IGNORED_LABEL, IGNORED_LABEL
+        labels[Kind.DECISION] = IGNORED_LABELS
     if record.has(DAMAGE):  # The damage need not change anything yet.
         labels[Kind.DISK_REPLACED] = (words_for(DAMAGE).label or "",) * 2
     usual = {kind: label for kind, (label, _) in labels.items()}

@@ -43,6 +43,8 @@ class DiagramFilter:
     """An entry to follow. Only it, its rivals and the ``deciding_entries`` get tiles."""
     has_combs: bool = False
     """Whether broadcasts fold even if there is room for their arrows."""
+    is_strict: bool = False
+    """Whether the entries that decide about the followed one have no tiles either."""
 
     def excludes(self, server: int) -> bool:
         """Return whether an author has left out the lane of a server."""
@@ -174,7 +176,7 @@ class DiagramScope:
     def deciding_entries(self) -> set[Entry]:
         """The entries with which the followed ``entry`` is committed, or with which a server wins without it."""
         entry, found = self.filter.entry, list[Entry]()
-        if entry is None:
+        if entry is None or self.filter.is_strict:
             return set()
         for record in self.end.branch.records(self.first, self.end.count):
             for change in changes_of(record):

@@ -217,6 +217,8 @@ class Placement:
             )  # A step has its number there.
             if is_movable and self._is_among_responses(arrow) and self._is_free(early):
                 return (x, y), early
+            if not self._is_free(tip) and self._is_free(farther := (tip[0], goal_y - half)):
+                tip = farther
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
         else:

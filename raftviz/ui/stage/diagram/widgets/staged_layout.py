@@ -7,6 +7,7 @@ from bisect import bisect_left
 from collections.abc import Iterable
 from functools import lru_cache
 
+import attrs
 from PySide6.QtGui import QPainter
 
 from raftviz.core.properties.properties import Violation
@@ -65,6 +66,11 @@ class GrowingDiagram:
         scope = DiagramScope(end, diagram.first, stop.violations, shows_disks=disks, filter=chosen)
         drafts, height = [DiagramDraft(scope)], self._size[1]
         sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
+        if sheet.is_cut and scope.deciding_entries:  # The author's own events come first.
+            drafts = [
+                DiagramDraft(attrs.evolve(scope, filter=attrs.evolve(chosen, is_strict=True)))
+            ]
+            sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
         if sheet.is_cut and self._font_px > SLIDE_FONT_PX:  # A large screen has enlarged the text.
             whole = lay_out(drafts, *self._size, DiagramSizes(self._typeface, SLIDE_FONT_PX))
             sheet = sheet if whole.is_cut else whole
