@@ -18,7 +18,7 @@ from raftviz.raft.cluster import Options
 from raftviz.raft.messages import message_name
 from raftviz.raft.sentences import say
 from tests.core.explain.pages.record_oracle import RecordOracle
-from tests.core.explain.pages.test_roll_calls import last_action, past_of
+from tests.core.explain.pages.scripted_pasts import last_action, past_of
 from tests.core.sim.worlds import a_world, do, run
 
 BUGS = (

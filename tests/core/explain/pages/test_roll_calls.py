@@ -1,37 +1,20 @@
 """Roll calls follow each request to its fate, and blame only the actions that stopped a message."""
 
-import re
-
 import attrs
 import pytest
 
 from raftviz.core.explain.causes.blames import action_words, end_of, losses_by
-from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.fates import exchange_at, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import Fate
-from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.session import Session
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.messages import ClientRequest, RequestVoteRequest
+from tests.core.explain.pages.scripted_pasts import last_action, past_of
 
 THREE = "cluster 3 seed=1 disk=0ms latency=10ms"
 VOTE = "RequestVoteResponse S2 -> S1"
 LED = f"{THREE}; timeout S1; run 100ms"
-
-
-def past_of(script):
-    session = Session.of_scenario(parse_scenario("raft 1\n" + script.replace("; ", "\n") + "\n"))
-    session.seek_event(len(session.branch))
-    ran_us = 1000 * sum(map(int, re.findall(r"run (\d+)ms", script)))
-    moment = attrs.evolve(session.moment, time_us=max(ran_us, session.moment.time_us))
-    return RunPast(causality_indexes(moment.history).of(moment.branch), moment)
-
-
-def last_action(past, word):
-    actions = past.moment.branch.act_numbers(0, past.moment.count)
-    return next(number for number in actions if past.record(number).event.act.word == word)
 
 
 def summary(past, roll_call, **limits):
