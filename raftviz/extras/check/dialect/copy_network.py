@@ -9,7 +9,7 @@ from raftviz.extras.check.dialect.copies import ProgramCopy
 from raftviz.extras.check.dialect.dialect import Meaning
 from raftviz.extras.check.dialect.json_values import leaves, with_value
 from raftviz.extras.check.dialect.names import is_named, is_named_error
-from raftviz.extras.check.dialect.observation import SIZE, Exchange, ObservedMessages
+from raftviz.extras.check.dialect.observation import SIZE, ObservedExchange, ObservedMessages
 from raftviz.extras.check.program import Ability, Envelope, Program, ProgramError
 
 _MOST_EXCHANGES = 3_000
@@ -37,7 +37,7 @@ class CopyNetwork:
         self,
         sender: ProgramCopy,
         receivers: Mapping[int, ProgramCopy],
-        sent: list[Exchange],
+        sent: list[ObservedExchange],
         seconds: float,
         until: Callable[[], object] = bool,
     ) -> None:
@@ -59,7 +59,7 @@ class CopyNetwork:
                 is_latest = self._is_exact or latest[request.receiver, request.type] is request
                 if receiver is not None and is_latest:
                     response = self._forward(receiver, request, group.time_s)
-                sent.append(Exchange(request, response, self.term))
+                sent.append(ObservedExchange(request, response, self.term))
                 if response is None:
                     group.lose(request)
                 else:
@@ -111,9 +111,9 @@ class CopyNetwork:
         votes = filter(self._seen.vote.matches, follower.unread)
         return any(self._seen.term_of(envelope) > self.term for envelope in votes)
 
-    def exchange(self, receiver: ProgramCopy, request: Envelope) -> Exchange:
+    def exchange(self, receiver: ProgramCopy, request: Envelope) -> ObservedExchange:
         """Deliver a request, and return it with its response."""
-        return Exchange(request, self.ask(receiver, request))
+        return ObservedExchange(request, self.ask(receiver, request))
 
     def ask(self, receiver: ProgramCopy, request: Envelope) -> Envelope | None:
         """Deliver a request, and return its response. The run continues if the receiver fails."""

@@ -12,7 +12,7 @@ from raftviz.extras.check.dialect.draft import ABOUT_ENTRIES, IDS, Draft, ids_of
 from raftviz.extras.check.dialect.fitting import Fitting, Sample, most_common
 from raftviz.extras.check.dialect.json_values import commands_in, leaves, value_at
 from raftviz.extras.check.dialect.names import is_named
-from raftviz.extras.check.dialect.observation import Exchange
+from raftviz.extras.check.dialect.observation import ObservedExchange
 from raftviz.extras.check.dialect.response_inference import (
     learn_append_response,
     learn_vote_response,
@@ -127,7 +127,7 @@ class _Requests:
                 raise UnreadableDialectError(sentence)
             self._draft.problems.insert(0, sentence)
 
-    def _learn_entries(self, carrier: Envelope, sent: Sequence[Exchange]) -> None:
+    def _learn_entries(self, carrier: Envelope, sent: Sequence[ObservedExchange]) -> None:
         """A new leader sends its entries in order. An entry without its term is a placeholder."""
         lists = (
             path

@@ -11,7 +11,7 @@ LONGEST_TIMEOUT_S = 15.0
 
 
 @attrs.frozen
-class Exchange:
+class ObservedExchange:
     """A request, and the response if it has got one."""
 
     request: Envelope
@@ -31,17 +31,17 @@ class ObservedMessages:
     first_types: set[str] = attrs.Factory(set)
     """The types of the requests with which a server begins to campaign."""
     heartbeat_type: str = ""
-    elections: list[list[Exchange]] = attrs.Factory(list)
+    elections: list[list[ObservedExchange]] = attrs.Factory(list)
     """The last vote requests of each candidate with an empty log."""
-    leaderships: list[list[Exchange]] = attrs.Factory(list)
+    leaderships: list[list[ObservedExchange]] = attrs.Factory(list)
     """The later requests of each of these candidates."""
     late_votes: list[Envelope] = attrs.Factory(list)
     """The vote requests of S1 after it has received the commands."""
-    stale_votes: list[Exchange] = attrs.Factory(list)
-    stale_appends: list[Exchange] = attrs.Factory(list)
-    gaps: list[Exchange] = attrs.Factory(list)
+    stale_votes: list[ObservedExchange] = attrs.Factory(list)
+    stale_appends: list[ObservedExchange] = attrs.Factory(list)
+    gaps: list[ObservedExchange] = attrs.Factory(list)
     """Late entries, sent to a server with an empty log."""
-    repeats: list[Exchange] = attrs.Factory(list)
+    repeats: list[ObservedExchange] = attrs.Factory(list)
     """The first entry, sent again to a server that has all entries."""
     errors: list[ProgramError] = attrs.Factory(list)
     failure: ProgramError | None = None

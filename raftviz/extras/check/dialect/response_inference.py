@@ -8,7 +8,7 @@ from raftviz.extras.check.dialect.dialect import Meaning, MessageFormat, Message
 from raftviz.extras.check.dialect.draft import ABOUT_ENTRIES, IDS, Draft, ids_of
 from raftviz.extras.check.dialect.fitting import Fitting, Sample
 from raftviz.extras.check.dialect.json_values import leaves, value_at
-from raftviz.extras.check.dialect.observation import Exchange
+from raftviz.extras.check.dialect.observation import ObservedExchange
 from raftviz.extras.check.dialect.reading import read_message
 from raftviz.extras.check.dialect.translator import request_values
 from raftviz.extras.check.program import Envelope, ProgramError, Trouble
@@ -194,7 +194,7 @@ def _finish_response(
     return True
 
 
-def _answered(exchanges: Sequence[Exchange]) -> list[tuple[Envelope, Envelope]]:
+def _answered(exchanges: Sequence[ObservedExchange]) -> list[tuple[Envelope, Envelope]]:
     return [
         (exchange.request, exchange.response)
         for exchange in exchanges

@@ -21,7 +21,7 @@ from raftviz.extras.check.dialect.names import is_named
 from raftviz.extras.check.dialect.observation import (
     LONGEST_TIMEOUT_S,
     SIZE,
-    Exchange,
+    ObservedExchange,
     ObservedMessages,
 )
 from raftviz.extras.check.program import Ability, Envelope, Program, ProgramError, Trouble
@@ -94,7 +94,7 @@ class _Run:
             self._late_campaign(followers[1])
 
     def _first_election(self) -> None:
-        seen, sent = self.seen, list[Exchange]()
+        seen, sent = self.seen, list[ObservedExchange]()
         candidate = self._network.copy(2)
         voters = {server: self._network.copy(server) for server in (1, 3)}
         self._network.connect(candidate, voters, sent, LONGEST_TIMEOUT_S, lambda: sent)
@@ -138,7 +138,7 @@ class _Run:
         for copy in (candidate, *voters.values()):
             copy.close()
 
-    def _recognize_votes(self, sent: list[Exchange]) -> None:
+    def _recognize_votes(self, sent: list[ObservedExchange]) -> None:
         """The vote request is the last request before a heartbeat. A PreVote request comes earlier."""
         requests = [exchange.request for exchange in sent]
         types = [envelope.type for envelope in requests]
@@ -162,7 +162,7 @@ class _Run:
             )
             raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence)
 
-    def _note_election(self, sent: list[Exchange]) -> list[Exchange]:
+    def _note_election(self, sent: list[ObservedExchange]) -> list[ObservedExchange]:
         """Store the last vote requests before the first heartbeat, and return the leader's requests."""
         led = [exchange for exchange in sent if not self.seen.is_campaign(exchange.request)]
         campaigns = takewhile(lambda exchange: self.seen.is_campaign(exchange.request), sent)
@@ -215,8 +215,8 @@ class _Run:
 
     def _second_election(
         self, leader: ProgramCopy, voters: Mapping[int, ProgramCopy]
-    ) -> list[Exchange]:
-        seen, sent = self.seen, list[Exchange]()
+    ) -> list[ObservedExchange]:
+        seen, sent = self.seen, list[ObservedExchange]()
         self._network.term = 0
         for stale in leader.messages(0):
             leader.group.lose(stale)
@@ -241,7 +241,10 @@ class _Run:
         return self._note_election(sent)
 
     def _replicate(
-        self, leader: ProgramCopy, followers: Mapping[int, ProgramCopy], sent: list[Exchange]
+        self,
+        leader: ProgramCopy,
+        followers: Mapping[int, ProgramCopy],
+        sent: list[ObservedExchange],
     ) -> None:
         for numbers, reached in (([1], [1, 2]), ([2], [1]), ([3], [1]), ([4, 5], [1, 2])):
             connected = {server: followers[server] for server in reached}
@@ -256,7 +259,7 @@ class _Run:
         self,
         leader: ProgramCopy,
         followers: Mapping[int, ProgramCopy],
-        sent: list[Exchange],
+        sent: list[ObservedExchange],
         new: list[Command],
     ) -> None:
         """If the leader has stepped down, write the commands again after its next election."""
@@ -283,7 +286,7 @@ class _Run:
                 return
             self._network.connect(leader, followers, sent, _ELECTION_S, leads)
 
-    def _provoke_refusals(self, follower: ProgramCopy, sent: list[Exchange]) -> None:
+    def _provoke_refusals(self, follower: ProgramCopy, sent: list[ObservedExchange]) -> None:
         """The old requests of S2 go to S1, so a new S1 gets them. The gap is last, as it may crash S1."""
         seen, first = self.seen, Command("x=1")
         for request in _to(
@@ -300,7 +303,7 @@ class _Run:
             if _commands(exchange) and first not in _commands(exchange)
         )
         heartbeats = (exchange for exchange in sent[:4] if not _commands(exchange))
-        old_vote, new_vote = (Exchange(_vote_to(1, votes)) for votes in seen.elections)
+        old_vote, new_vote = (ObservedExchange(_vote_to(1, votes)) for votes in seen.elections)
         with closing(self._network.copy(1)) as copy:
             for new, old, refusals in (
                 ([new_vote], [old_vote], seen.stale_votes),
@@ -314,7 +317,7 @@ class _Run:
                 )
 
     def _late_campaign(self, candidate: ProgramCopy) -> None:
-        seen, sent = self.seen, list[Exchange]()
+        seen, sent = self.seen, list[ObservedExchange]()
         term = self._network.term
         has_pre_vote = bool(seen.vote.when) or len(seen.first_types) > 1
         voters = {2: self._network.copy(2), 3: self._network.copy(3)} if has_pre_vote else {}
@@ -327,14 +330,14 @@ class _Run:
         self._network.connect(candidate, voters, sent, LONGEST_TIMEOUT_S, note_votes)
 
 
-def _to(server: int, exchanges: Iterable[Exchange]) -> list[Envelope]:
+def _to(server: int, exchanges: Iterable[ObservedExchange]) -> list[Envelope]:
     return [exchange.request for exchange in exchanges if exchange.request.receiver == server]
 
 
-def _vote_to(server: int, election: list[Exchange]) -> Envelope:
+def _vote_to(server: int, election: list[ObservedExchange]) -> Envelope:
     """A candidate that asks one server after the other can win before it has asked this one."""
     return next(iter(_to(server, election)), attrs.evolve(election[0].request, receiver=server))
 
 
-def _commands(exchange: Exchange) -> set[Command]:
+def _commands(exchange: ObservedExchange) -> set[Command]:
     return set(commands_in(exchange.request.body))

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 
 from raftviz.extras.check.dialect.copies import ProgramCopy
 from raftviz.extras.check.dialect.json_values import leaves
-from raftviz.extras.check.dialect.observation import Exchange
+from raftviz.extras.check.dialect.observation import ObservedExchange
 from raftviz.extras.check.program import ProgramError, Trouble
 
 _STEADY_REQUESTS = 6
@@ -20,7 +20,9 @@ class UnreadableDialectError(ProgramError):
         super().__init__(Trouble.NOT_UNDERSTOOD, sentence)
 
 
-def refuse_hidden_commands(before: Sequence[Exchange], after: Sequence[Exchange]) -> None:
+def refuse_hidden_commands(
+    before: Sequence[ObservedExchange], after: Sequence[ObservedExchange]
+) -> None:
     """Fail if a command has changed a leader's requests, although raftviz finds no command in them.
 
     Numbers and new texts prove nothing, because ids and timestamps change, too.
@@ -38,7 +40,7 @@ def refuse_hidden_commands(before: Sequence[Exchange], after: Sequence[Exchange]
                 )
 
 
-def refuse_one_request_type(sent: Sequence[Exchange]) -> None:
+def refuse_one_request_type(sent: Sequence[ObservedExchange]) -> None:
     """Fail if a candidate that seems never to lead has changed to other requests of the same type."""
     first = sent[0].request
     bodies = [
@@ -55,7 +57,9 @@ def refuse_one_request_type(sent: Sequence[Exchange]) -> None:
             raise _one_type(first.type, "vote requests and for heartbeats")
 
 
-def refuse_one_message_type(sent: Sequence[Exchange], voters: Iterable[ProgramCopy]) -> None:
+def refuse_one_message_type(
+    sent: Sequence[ObservedExchange], voters: Iterable[ProgramCopy]
+) -> None:
     """Fail if voters that seem mute have responded with the type of the request.
 
     Their own vote requests have this type, too, but those go to all servers.
