@@ -38,14 +38,14 @@ from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST, RuleLabel, rule_ht
 from raftviz.ui.panels.why.question_list import QuestionList
 from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.panels.why.sentence_row import SentenceRow
-from raftviz.ui.panels.why.subjects import caption_subject
+from raftviz.ui.panels.why.subjects import caption_subject, first_subject
 from raftviz.ui.stage.diagram.events.causes import why_scope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stage.offer_menu import take_or_choose
 
 NO_EVENT = "No event explains this yet. Step forward, or ask about something else."
 
-_MOST_SENTENCES = 3
+_MOST_SENTENCES, _MOST_CAUSES = 3, 2
 _LEAST_DIAGRAM_HEIGHT = 160
 
 _LIST_WIDTH, _WIDTH_WITH_LIST = 17, 68
@@ -270,14 +270,14 @@ class WhyPage(IndexedView[CausalityIndex]):
         questions = (listed(selected) or listed(None)) if moment.count else []
         if isinstance(subject, Picked):
             own = listed(subject)
-            subject = own[0].subject if own else subject_at(moment, subject)
+            subject = first_subject(own) if own else subject_at(moment, subject)
         if isinstance(subject, PickedEvent) and moment.count <= subject.number < len(moment.branch):
             moment = moment_after(moment, subject.number + 1)
         answer = None if subject is None else answer_for(causality, moment, subject, checker)
         if answer is None:
             self._show_notice(NO_EVENT)
         else:
-            self._show_answer(answer, moment)
+            self._show_answer(answer, moment, causality)
         title = self.title.words
         alike = (it for it in questions if it.subject == subject or str(it.title) == title)
         self._show_list(questions, next(alike, None))
@@ -318,7 +318,13 @@ class WhyPage(IndexedView[CausalityIndex]):
             self._announcement.start()
         self._show_progress(text)
 
-    def _show_answer(self, answer: WhyAnswer, moment: Moment) -> None:
+    def _show_answer(self, answer: WhyAnswer, moment: Moment, causality: CausalityIndex) -> None:
+        def leads_on(event: int) -> bool:
+            """Several events can have the same question, such as the copies of an entry."""
+            checker = self._controller.session.checker
+            other = answer_for(causality, moment, PickedEvent(event), checker)
+            return other is not None and other.question != answer.question
+
         if answer != self.answer:
             self._announcement.start()
         self.answer = answer
@@ -327,7 +333,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         is_numbered = not (answer.roll_call or answer.steps)  # Steps have their own numbers.
         for row, sentence in zip_longest(self.sentences, answer.sentences):
             events = sentence.events if sentence else ()
-            cause = next((event for event in events if PickedEvent(event) != self.subject), None)
+            cause = next(filter(leads_on, events[:_MOST_CAUSES]), None)
             row.show_sentence(
                 str(sentence.text) if sentence else "", cause, is_numbered=is_numbered
             )

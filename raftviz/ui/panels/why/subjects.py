@@ -1,11 +1,19 @@
-"""Choose what *Why?* explains if the user has selected nothing."""
+"""Choose what *Why?* explains when it opens."""
 
+from raftviz.core.explain.pages.answer import WhyQuestion
 from raftviz.core.explain.wordings.waiting_clients import (
     RESPONSE_LOST,
     waiting_reasons,
     why_waiting,
 )
-from raftviz.core.session.selection import PickedClient, PickedEvent, PickedViolation, Subject
+from raftviz.core.session.selection import (
+    PickedClient,
+    PickedEvent,
+    PickedQuestion,
+    PickedViolation,
+    QuestionKind,
+    Subject,
+)
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.session.controller import SessionController
 
@@ -20,6 +28,15 @@ def caption_subject(controller: SessionController) -> Subject | None:
             return _waiting_client(controller.session.moment)
         event = controller.explained_moment.count - 1
     return PickedEvent(event) if event >= 0 else None
+
+
+def first_subject(questions: list[WhyQuestion]) -> Subject:
+    """Return the question with which the page about a selected thing opens. A leader is asked why it leads."""
+    subjects = [question.subject for question in questions]
+    leads = (
+        it for it in subjects if isinstance(it, PickedQuestion) and it.kind is QuestionKind.LEADS
+    )
+    return next(leads, subjects[0])
 
 
 def _waiting_client(moment: Moment) -> PickedClient:

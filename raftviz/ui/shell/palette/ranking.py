@@ -85,8 +85,8 @@ def ranked_results(
     asked = [
         it for it in of_moment if words and all(_is_found(word, _words(it.title)) for word in words)
     ]
-    # A single word is probably a topic, and “crash S1” is a command.
-    if words[1:] and not (matching or asks_for_action(typed)):
+    # A single word is probably a topic. A command with this name stays the first result.
+    if words[1:] and not asks_for_action(typed):
         first += asked
 
     last = [*map(command_article, matching)]

@@ -18,6 +18,7 @@ from raftviz.core.session.selection import (
     PickedServer,
     PickedViolation,
     PickedVote,
+    QuestionKind,
 )
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
@@ -28,6 +29,7 @@ from raftviz.raft.server import Candidate
 from raftviz.ui.panels.selection.tables import ValueLabel
 from raftviz.ui.panels.why import page as page_module
 from raftviz.ui.panels.why.page import NO_EVENT, WhyPage
+from raftviz.ui.panels.why.question_source import QuestionSource
 from raftviz.ui.stage.timeline.click_target import ClickTarget
 from tests.core.explain.event_ids import event_id
 from tests.ui.panels.why.opened import is_why_open, why_page
@@ -68,6 +70,11 @@ def shown_record(person: Person) -> Record:
     return person.session.branch[why_page(person).answer.event]
 
 
+def marked_question(page: WhyPage):
+    row = [link.isChecked() for link in page.list.links].index(True)
+    return page.list.questions[row].subject
+
+
 @pytest.fixture
 def page(person: Person) -> WhyPage:
     """The page about a commit."""
@@ -80,12 +87,16 @@ def page(person: Person) -> WhyPage:
 @pytest.mark.slow
 class TestAskingOn:
     def test_a_click_on_a_sentence_asks_about_its_event(self, page) -> None:
-        cause = page.answer.sentences[0].events[0]
-        click(page.sentences[0].label)
+        row = next(row for row in page.sentences if row.cause is not None)
+        cause, before = row.cause, page.answer
+        assert cause in before.sentences[page.sentences.index(row)].events
+        click(row.label)
         assert page.subject == PickedEvent(cause)
+        assert page.answer.question != before.question
 
     def test_enter_on_a_number_asks_about_its_sentence(self, page) -> None:
-        cause, number = page.answer.sentences[0].events[0], page.sentences[0].number
+        row = next(row for row in page.sentences if row.cause is not None)
+        cause, number = row.cause, row.number
         number.setFocus()
         QTest.keyClick(number, Qt.Key.Key_Return)
         assert page.subject == PickedEvent(cause)
@@ -133,7 +144,7 @@ class TestAskingOn:
         person.press("Alt+Up")
         qtbot.waitUntil(lambda: bool(spoken))
         texts = page.answer.question, *(sentence.text for sentence in page.answer.sentences)
-        assert spoken == [" ".join(map(str, texts))]
+        assert spoken == [" ".join(map(str, (*texts, page.answer.outlook))).strip()]
 
 
 @pytest.mark.slow
@@ -190,33 +201,15 @@ class TestAfterAPause:
         assert why_page(person).subject == PickedEvent(session.count - 1)
 
     @pytest.mark.slow
-    def test_why_explains_the_last_election_commit_or_action_of_the_selected_leader(
-        self, person: Person
-    ) -> None:
+    def test_a_selected_leader_is_asked_why_it_leads(self, person: Person) -> None:
         person.press("Space")
         play_past_the_win(person)
         leader = person.leader().id
         person.window.controller.select(PickedServer(leader))
         person.press("Q")
-        session = person.session
-        last = max(
-            number
-            for number, record in enumerate(session.branch.records(0, session.count))
-            if record.part == leader and notability(record) >= Notability.COMMIT
-        )
-        assert last < (session.branch.last_change(leader, session.count) or 0)
-        assert why_page(person).subject == PickedEvent(last)
-
-    @pytest.mark.slow
-    def test_a_pause_keeps_explaining_the_selected_server(self, person: Person) -> None:
-        person.window.controller.select(PickedServer(3))
-        person.press("Space")
-        person.wait(5.0, frames=50)
-        person.press("Space")
-        person.press("Q")
-        last = person.session.branch.last_change(3, person.session.count)
-        assert last is not None
-        assert why_page(person).subject == PickedEvent(last)
+        page = why_page(person)
+        assert not person.session.playback.playing
+        assert marked_question(page).kind is QuestionKind.LEADS
 
 
 class TestWaysToOpen:
@@ -281,7 +274,8 @@ class TestWaysToOpen:
         assert person.selected_server() is None
         assert person.window.controller.selected_server == 1
         person.choose("why")
-        assert (shown_record(person).part, len(shown_record(person).after.server.log)) == (1, 2)
+        asked = marked_question(why_page(person))
+        assert (asked.index, asked.term) == (2, 1)
 
     @pytest.mark.slow
     def test_a_right_click_on_an_entry_opens_its_menu(self, person: Person, qtbot: QtBot) -> None:
@@ -309,7 +303,7 @@ class TestWaysToOpen:
         assert person.window.controller.selected == PickedEntry(4, 1, 1)
         person.press("Shift+L")
         person.press("Q")
-        assert event_id(shown_record(person)).startswith("S4 entries_appended")
+        assert marked_question(why_page(person)).index == 2
 
     @pytest.mark.slow
     def test_a_selected_vote_can_be_explained(self, person: Person) -> None:
@@ -405,7 +399,8 @@ def test_before_the_first_event_there_is_nothing_to_explain(person: Person) -> N
 
 @pytest.mark.slow
 def test_the_first_reading_shows_its_progress(person, qtbot, monkeypatch) -> None:
-    monkeypatch.setattr(WhyPage, "SLICE", 10)
+    for reader in (WhyPage, QuestionSource):
+        monkeypatch.setattr(reader, "SLICE", 10)
     person.press("End")
     page = person.window.context.open_panel("why")
     assert f"{len(person.session.branch):,}" in page.title.words
@@ -415,7 +410,8 @@ def test_the_first_reading_shows_its_progress(person, qtbot, monkeypatch) -> Non
 
 @pytest.mark.slow
 def test_playing_stops_the_reading(person, monkeypatch) -> None:
-    monkeypatch.setattr(WhyPage, "SLICE", 10)
+    for reader in (WhyPage, QuestionSource):
+        monkeypatch.setattr(reader, "SLICE", 10)
     person.press("End")
     person.window.context.show_panel("why")
     person.window.controller.play()

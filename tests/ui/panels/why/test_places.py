@@ -102,6 +102,13 @@ def test_a_value_leads_to_the_entry_that_has_set_it(shared_window):
     assert why_page(person).answer.compared == {(1, 3)}
 
 
+def test_a_state_machine_leads_to_the_event_that_applied_its_last_entry(shared_window):
+    person = shared_window.open(played(ELECTED + "request a=1 to S1\nrun 200ms"))
+    person.window.controller.select(PickedMachine(2))
+    person.press("Q")
+    assert person.session.branch[why_page(person).answer.event].part in (1, 2)
+
+
 def test_a_waiting_passenger_has_no_steps_of_an_unrelated_event(shared_window):
     person = shared_window.open(played(WAITING))
     person.window.controller.go_on_until(lambda record: record.part == 2)

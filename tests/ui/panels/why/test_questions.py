@@ -1,0 +1,201 @@
+"""The questions of the moment: beside the page *Why?*, in *Selection* and in the search."""
+
+from functools import partial
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QMenu
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.pages import questions as questions_module
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.selection import PickedClient, PickedQuestion, PickedServer, QuestionKind
+from raftviz.ui.base.qt.svg_file import painted_text
+from raftviz.ui.panels.why import page as page_module
+from raftviz.ui.panels.why.question_source import QuestionSource, question_source
+from raftviz.ui.shell.palette.dialog import CommandPalette
+from raftviz.ui.teaching.share import saving
+from tests.core.session.sample_runs import ELECTED, played
+from tests.ui.panels.why.opened import is_why_open, why_page
+from tests.work_counter import work_of
+
+pytestmark = pytest.mark.slow
+
+NO_LEADER = ELECTED + "crash S1\ncrash S2\ncrash S3\nrequest x=1 to S1 wait\nrun 900ms"
+REPLACED = ELECTED + "partition S1 | S2 S3 S4 S5\nrun 900ms"
+
+
+@pytest.fixture
+def person(shared_window):
+    return shared_window.open(played(NO_LEADER))
+
+
+@pytest.fixture
+def page(person):
+    person.press("Q")
+    QApplication.processEvents()
+    return why_page(person)
+
+
+def shown_links(questions):
+    return [link for link in questions.links if link.isVisible()]
+
+
+def kinds(questions):
+    return [question.subject.kind for question in questions.questions]
+
+
+def searched(person, typed):
+    person.window.context.actions["palette"].trigger()
+    palette = person.window.findChildren(CommandPalette)[-1]
+    palette.restore(typed, None)
+    return palette
+
+
+class TestBesideThePage:
+    def test_a_chosen_question_is_answered_and_marked(self, page):
+        for link in shown_links(page.list):
+            link.click()
+            assert page.title.words == link.text()
+            assert [other for other in page.list.links if other.isChecked()] == [link]
+        assert len(shown_links(page.list)) > 2
+
+    def test_back_returns_to_the_question_of_the_caption(self, page):
+        first = page.answer
+        next(link for link in page.list.links if not link.isChecked()).click()
+        page.back.click()
+        assert page.answer == first
+
+    def test_keys_move_through_the_list_and_ask(self, page):
+        first, second, *_ = page.list.links
+        first.setFocus()
+        QTest.keyClick(first, Qt.Key.Key_Down)
+        QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return)
+        assert page.title.words == second.accessibleName()
+        assert second.hasFocus()
+
+    def test_a_narrow_page_has_the_questions_in_a_menu(self, page, monkeypatch):
+        monkeypatch.setattr(page_module, "_WIDTH_WITH_LIST", page.width())
+        page.list.links[0].click()
+        assert (page.list.isVisible(), page.more.isVisible()) == (False, True)
+        page.more.click()
+        menu = page.findChildren(QMenu)[-1]
+        menu.actions()[1].trigger()
+        menu.close()
+        assert page.subject == page.list.questions[1].subject
+
+    def test_a_replaced_leader_is_asked_why_it_still_leads(self, shared_window):
+        person = shared_window.open(played(REPLACED))
+        person.window.controller.select(PickedServer(1))
+        person.press("Q")
+        page = why_page(person)
+        assert page.list.links[kinds(page.list).index(QuestionKind.LEADS)].isChecked()
+
+    def test_a_copy_has_the_question_and_the_answer(self, person, page, monkeypatch):
+        painted = []
+        monkeypatch.setattr(
+            saving, "copy_picture", lambda _, sheet, painter, __: painted.append((sheet, painter))
+        )
+        person.window.context.actions["copy-diagram"].trigger()
+        [(sheet, painter)] = painted
+        text = painted_text(
+            painter.whole(sheet).size(),
+            partial(painter.paint, page=sheet, area=painter.whole(sheet)),
+        )
+        told = page.answer.question, *(sentence.text for sentence in page.answer.sentences)
+        assert all(word in text for phrase in told for word in str(phrase).split())
+
+
+class TestAskingAgain:
+    def test_the_page_of_an_idle_passenger_lets_her_ask_again(self, shared_window):
+        waiting = ELECTED + "crash S5\nrequest x=1 to S5 wait\nrun 900ms"
+        person = shared_window.open(played(waiting))
+        person.window.context.show_in_panel(PanelId.WHY, PickedClient(-1))
+        assert why_page(person).ask_again.isVisible()
+        why_page(person).ask_again.click()
+        asked = [flight for flight in person.state.flights.values() if flight.source == -1]
+        assert [flight.target for flight in asked] == [person.leader().id]
+        assert not is_why_open(person)
+
+    def test_other_pages_do_not_offer_it(self, person, page):
+        person.window.context.show_in_panel(PanelId.WHY, PickedQuestion(QuestionKind.NO_LEADER))
+        assert not page.ask_again.isVisible()
+
+
+class TestSelection:
+    def test_a_question_about_the_cluster_opens_its_page(self, person):
+        questions = person.inspector.questions
+        link = questions.links[kinds(questions).index(QuestionKind.NO_LEADER)]
+        link.click()
+        assert why_page(person).title.words == link.text()
+
+    def test_the_questions_of_a_passenger_replace_the_link(self, person):
+        person.window.controller.select(PickedClient(-1))
+        assert kinds(person.inspector.questions) == [QuestionKind.WAITS]
+        assert not person.inspector.why.isVisible()
+
+    def test_playing_computes_no_list(self, person, monkeypatch):
+        inspector, computed = person.inspector, []
+        monkeypatch.setattr(questions_module, "questions_at", lambda *_: computed.append(1) or [])
+        count = person.session.count
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        assert person.session.count > count
+        assert (computed, inspector.why.isVisible()) == ([], True)
+        person.press("Space")
+        assert computed == [1]
+
+    def test_the_questions_follow_the_reading(self, shared_window, qtbot, monkeypatch):
+        monkeypatch.setattr(QuestionSource, "SLICE", 5)
+        person = shared_window.open(played(NO_LEADER))
+        assert not person.inspector.questions.questions
+        qtbot.waitUntil(lambda: bool(person.inspector.questions.questions))
+
+
+class TestSearch:
+    @pytest.mark.parametrize(
+        ("typed", "kind"),
+        [
+            ("no leader", QuestionKind.NO_LEADER),
+            ("Why is there no leader?", QuestionKind.NO_LEADER),
+            ("c1 waiting", QuestionKind.WAITS),
+        ],
+    )
+    def test_enter_opens_the_question_with_these_words(self, person, typed, kind):
+        QTest.keyClick(searched(person, typed).line, Qt.Key.Key_Return)
+        assert why_page(person).subject.kind is kind
+
+    @pytest.mark.parametrize("typed", ["leader", "what is a leader", "crash"])
+    def test_a_topic_or_a_command_stays_the_first_result(self, person, typed):
+        palette = searched(person, typed)
+        palette.reject()
+        assert "Why" in [result.kind for result in palette.results[1:]]
+        assert palette.results[0].kind != "Why"
+
+
+def test_selection_the_search_and_the_page_read_the_events_once(person, monkeypatch):
+    assert person.inspector.questions.questions
+    monkeypatch.setattr(CausalityIndex, "_note", lambda *_: pytest.fail("An event is read again."))
+    QTest.keyClick(searched(person, "no leader").line, Qt.Key.Key_Return)
+    assert why_page(person).answer
+
+
+@pytest.mark.long
+def test_the_work_for_the_list_and_its_pages_does_not_grow_with_the_run(shared_window):
+    def work_after(seconds):
+        script = (
+            f"{ELECTED}crash S5\nrequest x=1 to S1\nrun {seconds}s\npartition S1 | S2 S3 S4\nrun 1s"
+        )
+        person = shared_window.open(played(script))
+        context, moment = person.window.context, person.session.moment
+        question_source(context).indexes(moment.history).of(moment.branch)
+
+        def open_all():
+            for question in question_source(context).listed(None):
+                context.show_in_panel(PanelId.WHY, question.subject)
+                assert why_page(person).diagram.sheet
+
+        return work_of(open_all)
+
+    assert 0 < work_after(20) < 1.5 * work_after(2)
