@@ -6,18 +6,20 @@ import attrs
 import pytest
 from PySide6.QtCore import QPointF, Qt
 
-from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.sentences import as_phrase
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.causes import why_scope
+from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.stage.diagram import answers
 from tests.ui.stage.diagram.answers import booking, election
-from tests.ui.stage.diagram.sheets import labels_of, sheet_of
+from tests.ui.stage.diagram.sheets import after_script, labels_of, sheet_of
 
 
 def lines_of(scope):
@@ -47,6 +49,24 @@ def test_a_counted_response_is_thick_without_a_result():
     places = sheet_of(election()).panels[0].places
     (response,) = (it.arrow for it in places.arrows if it.arrow.is_response)
     assert [arrival for it in places.marks for arrival in it.mark.counted] == [response.arrival]
+
+
+def test_a_refusal_is_not_thick_even_if_its_server_is_counted_later():
+    end = after_script("raft 1\ncluster 3 latency=10ms\ntimeout S1\ntimeout S2\nrun 40ms\n").moment
+    events = tuple(
+        at
+        for at in range(end.count)
+        if (it := ended_flight(end.branch[at])) and 3 not in (it.source, it.target)
+    )
+    call = RollCall((RollLine(2, Fate.COUNTED, as_phrase("S2 was counted"), events=events),))
+    places = sheet_of(answers.scope_for(end, events[:1], roll_call=call)).panels[0].places
+    refusals = {
+        it.arrow.arrival
+        for it in places.arrows
+        if it.arrow.is_response and it.arrow.lanes == (2, 1)
+    }
+    assert refusals
+    assert refusals.isdisjoint(arrival for it in places.marks for arrival in it.mark.counted)
 
 
 def test_a_fault_that_is_only_near_is_not_drawn():

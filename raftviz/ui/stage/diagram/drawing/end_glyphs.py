@@ -44,6 +44,10 @@ class EndDrawing(PanelDrawing):
             if (state := states[lane]) is None:
                 continue
             box = Box(left + 0.4 * font, y - 0.8 * font, right - left - 0.6 * font, 1.6 * font)
+            if self._scope.cited and lane == next(at for at in self._ys if at > 0):
+                yield self._text("now", box.moved(0, -2.05 * font), theme.text, bold=True)
+            if self._scope.cited and state.term:  # The role and the term share the lane.
+                box = box.moved(0, -0.55 * font)
             if state.leads:
                 colors = theme.term(state.term)
                 fill, ink, line = (
@@ -56,8 +60,6 @@ class EndDrawing(PanelDrawing):
                 yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
             if state.term and (self._scope.cited or (has_rivals and state.leads)):
                 yield self._text(f"term {state.term}", box.moved(0, 1.4 * font), theme.muted)
-            if self._scope.cited and lane == next(at for at in self._ys if at > 0):
-                yield self._text("now", box.moved(0, -2.05 * font), theme.text, bold=True)
 
     def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
         now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns

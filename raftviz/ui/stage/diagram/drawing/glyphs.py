@@ -118,16 +118,17 @@ class _LaneDrawing(PanelDrawing):
     ) -> Iterator[tuple[float, float, _State]]:
         """Yield where each state of a lane holds. It changes at the marks of this lane, and in gaps.
 
-        An answer omits events, so its lanes can change at any mark.
+        An answer omits events, so its lanes can change at any drawn event.
         """
         marks = (
             it
             for it in self._places.marks
-            if (it.mark.lane == lane or it.mark.covered or self._scope.cited)
-            and it.mark.number < self.now.count
+            if (it.mark.lane == lane or it.mark.covered) and it.mark.number < self.now.count
         )
         changes = [(self._area.x, min(self._places.diagram.since, self.now.count))]
         changes += ((it.box.x + min(it.box.w, it.box.h) / 2, it.mark.number + 1) for it in marks)
+        if self._scope.cited:
+            changes[1:] = ((x, number + 1) for number, x in self._past)
         begins = [
             (next(group)[0], state)
             for state, group in groupby(changes, lambda pair: state_at(pair[1]))

@@ -16,6 +16,7 @@ from raftviz.core.sim.actions.network import Heal, Restore
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
+from raftviz.raft.messages import agreement_of
 from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals, without_implied_terms
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_citation
 from raftviz.ui.stage.diagram.events.counts import with_counted
@@ -88,14 +89,18 @@ class AnswerDraft(DiagramDraft):
     def outline(self) -> Diagram:
         """Return the narrowest diagram. It has only its last gap, and leaves the words to the lines beside it."""
         bare, cited = self.diagrams()[-1], self.scope.cited
-        told = {at for step in cited.steps for at in step.events} or cited.events
-        arrows = [it for it in bare.arrows if min(it.lanes) < 0 or (it.end or it.origin) in told]
-        shown = told.union(*((it.origin, it.end or it.origin) for it in arrows))
-        named = [] if cited.steps else [it.broadcast for it in arrows[:1]]
+        told = {at for step in cited.steps for at in step.events}
+        arrows = [
+            it
+            for it in bare.arrows
+            if not told or min(it.lanes) < 0 or (it.end or it.origin) in told
+        ]
+        shown = (told or cited.events).union(*((it.origin, it.end or it.origin) for it in arrows))
+        named = [] if told else [it.broadcast for it in (*arrows[:1], *arrows[-1:])]
         arrows = [it if it.broadcast in named else attrs.evolve(it, label="") for it in arrows]
 
         def outlined(mark: EventMark) -> EventMark:
-            if mark.lane == NETWORK or mark.number in cited.blamed or not cited.steps:
+            if mark.lane == NETWORK or mark.number in cited.blamed or not told:
                 return mark
             numbers = (it._replace(text="", short="") for it in mark.notes if it.numbers)
             signs = tuple(sign for sign in mark.signs if sign.form != "term")
@@ -129,8 +134,12 @@ class AnswerDraft(DiagramDraft):
         for line in (line for line in scope.cited.lines if line.fate is Fate.COUNTED):
             for number in scope.cited.events.intersection(line.events):
                 flight, arrival = ended_flight(self._branch[number]), (number, line.server)
-                is_response = flight and isinstance(flight.message, RESPONSES)
-                if flight and is_response and flight.source == line.server and arrival not in taken:
+                if (
+                    flight
+                    and flight.source == line.server
+                    and _agrees(flight)
+                    and arrival not in taken
+                ):
                     counts[number] = *counts.get(number, ()), arrival
         return counts
 
@@ -233,6 +242,10 @@ class AnswerDraft(DiagramDraft):
                 gap = gap_mark(end, range(left + 1, right))
                 # Without the plus, its duration would read as a time like those of the faults.
                 yield attrs.evolve(gap, notes=(LaneNote("words", f"+{gap.words}"),))
+
+
+def _agrees(flight: Flight) -> bool:
+    return isinstance(flight.message, RESPONSES) and agreement_of(flight.message) is not False
 
 
 def _without_repeated_labels(arrows: Iterator[MessageArrow]) -> Iterator[MessageArrow]:
