@@ -38,10 +38,9 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         yield from (
             ("why", number, reason_phrase(because)) for because in titled_reasons(moment.last)
         )
-        # Only these sentences are about the event itself.
-        yield from (
-            ("why", number, part.text) for part in page.sentences if part.events[:1] == (number,)
-        )
+        # The sentences of a roll call tell the decisions of other servers, which have events of their own.
+        told = () if page.roll_call else page.sentences
+        yield from (("why", number, part.text) for part in told if part.events[:1] == (number,))
         for flight in moment.last.flights:
             if words := message_words(moment, flight):
                 yield "message", decision_of(moment, flight), words.text

@@ -13,6 +13,7 @@ from raftviz.core.explain.pages import (
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.session import selection
 from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
+from raftviz.core.sim.clients.client import OLD_ANSWER
 from raftviz.core.sim.links.network import Link
 
 
@@ -46,6 +47,8 @@ def topic_answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
 
 def own_answer(past: RunPast, number: int) -> WhyAnswer | None:
     """Answer the question of an event, if it has one of its own."""
+    if past.record(number).has(OLD_ANSWER):
+        return None  # A response that the client ignores has no part in the course of its request.
     for topic in TOPICS:
         if (picked := topic.about_event(past, number)) and (answer := topic.answer(past, picked)):
             return answer
