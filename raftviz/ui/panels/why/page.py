@@ -331,9 +331,12 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.title.say(str(answer.question))
         self.diagram.show_scopes([why_scope(moment, answer)])
         is_numbered = not (answer.roll_call or answer.steps)  # Steps have their own numbers.
+        # If a sentence tells only the explained event, a click asks about its evidence.
+        lines = answer.roll_call.lines if answer.roll_call else ()
+        evidence = [line.events[-1] for line in lines if line.events][: _MOST_CAUSES + 1]
         for row, sentence in zip_longest(self.sentences, answer.sentences):
-            events = sentence.events if sentence else ()
-            cause = next(filter(leads_on, events[:_MOST_CAUSES]), None)
+            told = sentence.events[:_MOST_CAUSES] if sentence else ()
+            cause = next(filter(leads_on, (*told, *evidence)), None) if told else None
             row.show_sentence(
                 str(sentence.text) if sentence else "", cause, is_numbered=is_numbered
             )

@@ -89,7 +89,6 @@ class TestAskingOn:
     def test_a_click_on_a_sentence_asks_about_its_event(self, page) -> None:
         row = next(row for row in page.sentences if row.cause is not None)
         cause, before = row.cause, page.answer
-        assert cause in before.sentences[page.sentences.index(row)].events
         click(row.label)
         assert page.subject == PickedEvent(cause)
         assert page.answer.question != before.question
