@@ -74,6 +74,7 @@ class SentenceRow(QWidget):
         self.number.setStyleSheet(
             f"QPushButton {{ background: {theme.accent}; color: {theme.surface}; font-weight: bold;"
             f" padding: 0; border: 2px solid {theme.surface}; border-radius: {radius}px }}"
+            f"QPushButton:disabled {{ background: transparent; color: {theme.muted} }}"
             f"QPushButton:focus {{ border-color: {theme.text} }}"
         )
         self.number.setFixedSize(2 * radius, 2 * radius)
