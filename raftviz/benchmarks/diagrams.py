@@ -111,8 +111,9 @@ def _measure_why(events: int) -> Figures:
         context.hide_panel(PanelId.WHY)
         QApplication.processEvents()
         took_ms = _time_ms(partial(ask, number))
-        root = context.panels[PanelId.WHY].view.answer.sentences[0]
-        return number - min(root.events, default=number), took_ms
+        answer = context.panels[PanelId.WHY].view.answer
+        cited = [event for sentence in answer.sentences for event in sentence.events]
+        return number - min((*cited, *answer.blamed), default=number), took_ms
 
     _, reading_ms = opening(0)
     openings = [
