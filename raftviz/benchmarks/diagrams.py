@@ -12,7 +12,7 @@ from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedEvent
+from raftviz.core.session.selection import PickedEvent, Subject
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Restart, Timeout
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
@@ -22,6 +22,7 @@ from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.qapplication import application
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
@@ -92,35 +93,36 @@ def _run_with_old_crash(events: int) -> Session:
 
 
 def _measure_why(events: int) -> Figures:
-    """Open the page for the last events of some kinds. Before its first answer, it reads all events once."""
+    """Open the page for some last events, and for the listed questions. It first reads all events once."""
     session = _run_with_old_crash(events)
     window = MainWindow(SessionController(session))
     window.resize(*_WINDOW_SIZE)
     window.show()
     context = window.context
 
-    def ask(number: int) -> None:
-        context.show_in_panel(PanelId.WHY, PickedEvent(number))
+    def ask(subject: Subject) -> None:
+        context.show_in_panel(PanelId.WHY, subject)
         page = context.panels[PanelId.WHY].view
         while page.answer is None:
             QApplication.processEvents()
         QApplication.processEvents()
 
-    def opening(number: int) -> tuple[int, float]:
+    def opening(subject: Subject) -> tuple[int, float]:
         """Return the number of events since the root of an answer, and the time to show it."""
         context.hide_panel(PanelId.WHY)
         QApplication.processEvents()
-        took_ms = _time_ms(partial(ask, number))
+        took_ms = _time_ms(partial(ask, subject))
         answer = context.panels[PanelId.WHY].view.answer
         cited = [event for sentence in answer.sentences for event in sentence.events]
-        return number - min((*cited, *answer.blamed), default=number), took_ms
+        return session.count - min((answer.event, *cited, *answer.blamed)), took_ms
 
-    _, reading_ms = opening(0)
+    _, reading_ms = opening(PickedEvent(0))
     openings = [
-        opening(number)
+        opening(PickedEvent(number))
         for number in range(session.count)[-_SEARCHED_EVENTS:]
         if any(change.kind in _ASKED for change in changes_of(session.branch[number]))
     ]
+    openings += (opening(it.subject) for it in question_source(context).listed(None))
     window.close()
     window.deleteLater()
     root_age, old_root_ms = max(openings)
