@@ -20,9 +20,9 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.qapplication import application
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing

@@ -7,7 +7,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import State
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Command, Log
-from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.outcome import FollowedFate
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
 
 Followed = FollowedEntry | FollowedCommand
@@ -28,7 +28,7 @@ def new_entries(old: Log, new: Log, followed: FollowedCommand) -> Iterator[Follo
             yield FollowedEntry(entry.index, entry.term)
 
 
-def fate_of(world: World, followed: Followed, entries: set[FollowedEntry]) -> Fate:
+def fate_of(world: World, followed: Followed, entries: set[FollowedEntry]) -> FollowedFate:
     """Return the present fate of an entry or a command. ``entries`` are all entries that have contained it."""
     fates = {_fate_of_entry(world, entry) for entry in entries}
     if isinstance(followed, FollowedCommand):
@@ -37,10 +37,10 @@ def fate_of(world: World, followed: Followed, entries: set[FollowedEntry]) -> Fa
             operation is not None and _is_followed(operation.command, followed)
             for operation in operations
         ):
-            fates.add(Fate.UNDECIDED)  # the client repeats its request
+            fates.add(FollowedFate.UNDECIDED)  # the client repeats its request
         elif not entries and world.branch.committed(len(world.branch)).has_command(followed.text):
-            fates.add(Fate.COMMITTED)  # a snapshot has replaced the entry
-    return next((fate for fate in Fate if fate in fates), Fate.LOST)
+            fates.add(FollowedFate.COMMITTED)  # a snapshot has replaced the entry
+    return next((fate for fate in FollowedFate if fate in fates), FollowedFate.LOST)
 
 
 def _is_followed(command: Command, followed: FollowedCommand) -> bool:
@@ -49,17 +49,19 @@ def _is_followed(command: Command, followed: FollowedCommand) -> bool:
     return command.text == followed.text
 
 
-def _fate_of_entry(world: World, entry: FollowedEntry) -> Fate:
+def _fate_of_entry(world: World, entry: FollowedEntry) -> FollowedFate:
     index, term = entry.index, entry.term
     hosts = world.hosts.values()
     logs = (log for host in hosts for log in (host.server.log, host.disk.durable.log))
     if not any(log_holds(log, index, term) for log in logs):
-        return Fate.LOST
+        return FollowedFate.LOST
     committed = world.branch.committed(len(world.branch))
     if committed.event_of(index, term) is None:
-        return Fate.LOST if committed.last_index >= index else Fate.UNDECIDED
+        return FollowedFate.LOST if committed.last_index >= index else FollowedFate.UNDECIDED
     # After a bug or the loss of a disk, the newest leader can lack a committed entry.
     leader = leader_of(world.hosts)
     if leader is None or any(h.server.current_term > leader.server.current_term for h in hosts):
-        return Fate.COMMITTED
-    return Fate.COMMITTED if log_holds(leader.server.log, index, term) else Fate.LOST
+        return FollowedFate.COMMITTED
+    return (
+        FollowedFate.COMMITTED if log_holds(leader.server.log, index, term) else FollowedFate.LOST
+    )

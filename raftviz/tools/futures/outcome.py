@@ -5,7 +5,7 @@ from enum import Enum
 import msgspec
 
 
-class Fate(Enum):
+class FollowedFate(Enum):
     """What has become of a followed entry or command at the end of a future."""
 
     COMMITTED = "committed"
@@ -32,7 +32,7 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     terms: int
     without_leader_us: int
     loses_leader: bool
-    fate: Fate | None
+    fate: FollowedFate | None
     violations: tuple[str, ...]
     condition_ever: bool
     condition_at_end: bool

@@ -13,7 +13,7 @@ from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.units import US_PER_MS, in_ms
 from raftviz.raft.addresses import Naming
-from raftviz.tools.futures.outcome import Fate, Outcome
+from raftviz.tools.futures.outcome import FollowedFate, Outcome
 from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.start import FutureStart
@@ -66,7 +66,7 @@ class Summary:
     outcomes: tuple[Outcome, ...]
     old_leader: int | None
     loses_leader: FutureGroup | None
-    fates: Mapping[Fate, FutureGroup]
+    fates: Mapping[FollowedFate, FutureGroup]
     violations: Mapping[str, FutureGroup]
     is_condition_true: bool
     condition_ever: FutureGroup | None
@@ -198,7 +198,7 @@ class OutcomeCollector:
             outcomes=tuple([self.outcomes[number] for _, number in self._all]),
             old_leader=self._old_leader,
             loses_leader=self._group("loses leader") if self._old_leader else None,
-            fates={fate: self._group("fate", fate) for fate in Fate if question.followed},
+            fates={fate: self._group("fate", fate) for fate in FollowedFate if question.followed},
             violations=self._table("violation"),
             is_condition_true=self._start.is_condition_true,
             condition_ever=self._group("ever") if has_condition else None,

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.futures_goals import OTHER_MOMENT, obstacles
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.tools.futures.computation import Futures
-from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.outcome import FollowedFate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
 from tests.teaching.lessons.lesson_steps import holds, step_of
 from tests.teaching.lessons.sample_lessons import lesson
@@ -76,8 +76,10 @@ def test_with_fresh_timers_three_servers_win_about_equally_often():
 @pytest.mark.long
 def test_only_the_committed_entry_survives_in_all_futures():
     text, committed, uncommitted = futures_in("which-entries-survive")
-    assert committed.fates[Fate.COMMITTED].share.count == 100
-    survivors = [outcome for outcome in uncommitted.outcomes if outcome.fate is Fate.COMMITTED]
+    assert committed.fates[FollowedFate.COMMITTED].share.count == 100
+    survivors = [
+        outcome for outcome in uncommitted.outcomes if outcome.fate is FollowedFate.COMMITTED
+    ]
     assert f" {len(survivors)} " in text
     assert (len(survivors), sum(survivor.leader == 2 for survivor in survivors)) == (38, 36)
 

@@ -5,7 +5,7 @@ import pytest
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.tools.futures.fate import fate_of, new_entries
 from raftviz.tools.futures.observer import FutureObserver
-from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.outcome import FollowedFate
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 
@@ -66,7 +66,7 @@ def test_the_command_of_a_client_is_followed_by_its_serial_number():
 
 
 @pytest.mark.parametrize(
-    ("line", "fate"), [("crash S3", Fate.UNDECIDED), ("timeout S2", Fate.LOST)]
+    ("line", "fate"), [("crash S3", FollowedFate.UNDECIDED), ("timeout S2", FollowedFate.LOST)]
 )
 def test_an_entry_is_lost_as_soon_as_another_one_is_committed_at_its_index(line, fate):
     world, entry = led_by(1, 3), FollowedEntry(2, 1)
@@ -78,4 +78,4 @@ def test_an_entry_is_lost_as_soon_as_another_one_is_committed_at_its_index(line,
 def test_a_committed_entry_stays_committed_without_a_leader():
     world, entry = led_by(1, 3), FollowedEntry(1, 1)
     do(world, "crash S1")
-    assert fate_of(world, entry, {entry}) is Fate.COMMITTED
+    assert fate_of(world, entry, {entry}) is FollowedFate.COMMITTED

@@ -9,7 +9,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
 from raftviz.tools.futures import start as starting
 from raftviz.tools.futures.opening import open_future
-from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.outcome import FollowedFate
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry, FuturesError
 from raftviz.tools.futures.share import Share
 from tests.tools.futures.moments import BUSY, CRASH, FORGETFUL, session_at_end, start_of, summary_of
@@ -86,13 +86,14 @@ def test_an_entry_of_the_past_is_lost_exactly_if_the_server_without_it_wins(foll
         (outcome.leader, outcome.fate, "leader_completeness" in outcome.violations)
         for outcome in outcomes
     } == {
-        (2, Fate.COMMITTED, False),
-        (3, Fate.LOST, True),
+        (2, FollowedFate.COMMITTED, False),
+        (3, FollowedFate.LOST, True),
     }
 
 
 @pytest.mark.parametrize(
-    ("lines", "fate"), [("", Fate.COMMITTED), ("crash S2\ncrash S3", Fate.UNDECIDED)]
+    ("lines", "fate"),
+    [("", FollowedFate.COMMITTED), ("crash S2\ncrash S3", FollowedFate.UNDECIDED)],
 )
 def test_a_command_that_is_still_in_flight_is_followed(lines, fate):
     text = f"cluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\n{lines}"
@@ -104,7 +105,9 @@ def test_a_disk_that_was_wiped_before_the_moment_can_lose_a_committed_command():
     text = FORGETFUL.replace("variant-on no_log_check", "crash S2\nwipe S2\nrestart S2")
     summary = summary_of(text, 3, duration_us=900_000, followed=FollowedCommand("x=1"))
     assert (
-        counts(summary.fates)[Fate.LOST] == counts(summary.violations)["leader_completeness"] == 3
+        counts(summary.fates)[FollowedFate.LOST]
+        == counts(summary.violations)["leader_completeness"]
+        == 3
     )
 
 

@@ -12,9 +12,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Record, Recording
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
+from raftviz.ui.base.session.question_source import QuestionSource
 from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.panels.why.page import WhyPage
-from raftviz.ui.panels.why.question_source import QuestionSource
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow

@@ -19,19 +19,19 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, link_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
+from raftviz.ui.base.widgets.question_list import QuestionList
 from raftviz.ui.panels.selection.action_row import ActionRow
 from raftviz.ui.panels.selection.inspection import Inspection, shown_inspection
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.selection.read_methods import ReadMethods
 from raftviz.ui.panels.selection.tables import FollowerTable, ValueTable
-from raftviz.ui.panels.why.question_list import QuestionList
-from raftviz.ui.panels.why.question_source import question_source
 
 if TYPE_CHECKING:
     from raftviz.ui.panels.selection.answers import Answers

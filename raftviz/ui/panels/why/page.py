@@ -25,6 +25,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
@@ -34,9 +35,8 @@ from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.base.widgets.question_list import QuestionList
 from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST, RuleLabel, rule_html, rule_link
-from raftviz.ui.panels.why.question_list import QuestionList
-from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.panels.why.sentence_row import SentenceRow
 from raftviz.ui.panels.why.subjects import caption_subject, first_subject
 from raftviz.ui.stage.diagram.events.causes import why_scope

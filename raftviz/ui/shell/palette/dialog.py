@@ -20,6 +20,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import report_new_rows, without_reader_events
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
+from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.dialog import Dialog
@@ -27,7 +28,6 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageBrowser
-from raftviz.ui.panels.why.question_source import question_source
 from raftviz.ui.shell.command_search import find_commands, is_named
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.palette import contents

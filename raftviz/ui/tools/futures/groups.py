@@ -13,7 +13,7 @@ from raftviz.core.sim.proven_rules import proof_at
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft.sentences import say
 from raftviz.system.plurals import counted
-from raftviz.tools.futures.outcome import Fate, Outcome
+from raftviz.tools.futures.outcome import FollowedFate, Outcome
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.summary import FutureGroup, HistogramBin, Summary
@@ -28,7 +28,11 @@ _TERMS = 4
 _BINS = 24
 """The highest number of bars that a branch has in the histogram."""
 
-_FATES = {Fate.COMMITTED: "Committed", Fate.UNDECIDED: "Undecided", Fate.LOST: "Lost"}
+_FATES = {
+    FollowedFate.COMMITTED: "Committed",
+    FollowedFate.UNDECIDED: "Undecided",
+    FollowedFate.LOST: "Lost",
+}
 
 
 class SectionKind(Enum):

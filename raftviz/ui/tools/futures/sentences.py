@@ -7,7 +7,7 @@ from raftviz.core.sim.actions.types import SetOption
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import ms_words
-from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.outcome import FollowedFate
 from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.summary import HistogramBin, Summary
@@ -115,7 +115,7 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
         verb = "end with" if at_end else "reach"
         yield f"{verb} “{text}”", [group.share for group in groups if group]
     if question.followed:
-        shares = [summary.fates[Fate.COMMITTED].share for summary in summaries]
+        shares = [summary.fates[FollowedFate.COMMITTED].share for summary in summaries]
         yield f"commit {followed_words(question.followed, moment)}", shares
     for checked, title in violated_properties(summaries, moment).items():
         found = [summary.violations.get(checked.name) for summary in summaries]

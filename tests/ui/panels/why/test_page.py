@@ -26,10 +26,10 @@ from raftviz.core.sim.history import Record
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft import reasons as why
 from raftviz.raft.server import Candidate
+from raftviz.ui.base.session.question_source import QuestionSource
 from raftviz.ui.panels.selection.tables import ValueLabel
 from raftviz.ui.panels.why import page as page_module
 from raftviz.ui.panels.why.page import NO_EVENT, WhyPage
-from raftviz.ui.panels.why.question_source import QuestionSource
 from raftviz.ui.stage.timeline.click_target import ClickTarget
 from tests.core.explain.event_ids import event_id
 from tests.ui.panels.why.opened import is_why_open, why_page

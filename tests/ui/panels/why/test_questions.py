@@ -12,8 +12,8 @@ from raftviz.core.explain.pages import questions as questions_module
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedClient, PickedQuestion, PickedServer, QuestionKind
 from raftviz.ui.base.qt.svg_file import painted_text
+from raftviz.ui.base.session.question_source import QuestionSource, question_source
 from raftviz.ui.panels.why import page as page_module
-from raftviz.ui.panels.why.question_source import QuestionSource, question_source
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.teaching.share import saving
 from tests.core.session.sample_runs import ELECTED, played
