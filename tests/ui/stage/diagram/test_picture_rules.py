@@ -150,7 +150,8 @@ def test_chosen_servers_keep_their_exchanges():
 def test_a_count_names_the_servers_without_a_lane():
     diagram = places_of(board(COMMITTED), filter=DiagramFilter(frozenset({1, 2}))).diagram
     notes = result_notes(diagram)
-    assert [("S3" in it.text, re.findall(r"S\d", it.short)) for it in notes] == [(True, ["S3"])] * 2
+    names = [re.findall(r"S\d", text) for it in notes for text in (it.text, it.short)]
+    assert names == [["S1", "S2", "S3"]] * 4
 
 
 def test_idle_servers_keep_their_lanes_on_a_low_sheet():
