@@ -179,3 +179,12 @@ def test_only_the_export_has_the_question_and_the_sentences(view):
     )
     assert answers.QUESTION not in shown
     assert exported >= {answers.QUESTION, answers.SENTENCE, answers.LOST}
+
+
+def test_a_win_whose_round_is_partly_drawn_has_its_votes():
+    end = after_script("raft 1\ncluster 3 latency=10ms disk=0ms\ntimeout S1\nrun 35ms\n").moment
+    ends = [
+        at for at in range(end.count) if (it := ended_flight(end.branch[at])) and it.target == 3
+    ]
+    arrows = draft_of(answers.scope_for(end, ends)).arrows
+    assert [it.lanes for it in arrows if it.is_response and it.fate == "arrived"] == [(2, 1)]

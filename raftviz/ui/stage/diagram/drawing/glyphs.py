@@ -230,9 +230,9 @@ class _LaneDrawing(PanelDrawing):
         for lane, y in () if is_told else self._ys.items():
             old, new = (lane_state(self.now, lane, at) for at in (events.start, events.stop))
             if new and new.term and not (old and old.term == new.term):
-                for words, shift in (("term", -0.5), (str(new.term), 0.5)):
-                    room = self._sizes.pill(words).moved(box.at(0.5, 0)[0], y + shift * self._font)
-                    yield self._text(words, room, line_color(new.term, theme))
+                words = f"t{new.term}"  # As on a tile, because the band is narrow.
+                room = self._sizes.pill(words).moved(box.at(0.5, 0)[0], y)
+                yield self._text(words, room, line_color(new.term, theme))
 
     def _arrow(self, placed: PlacedArrow, *, is_selected: bool) -> Drawing:
         theme, end, until = self._theme, placed.arrow.end, None

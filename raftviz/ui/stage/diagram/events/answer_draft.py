@@ -32,6 +32,7 @@ from raftviz.ui.stage.diagram.events.model import (
     LaneNote,
     LaneSign,
     MessageArrow,
+    Spot,
 )
 from raftviz.ui.stage.diagram.events.recent import RecentDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -53,15 +54,14 @@ class AnswerDraft(DiagramDraft):
     """The marks and arrows of a scope with cited events."""
 
     def _read(self) -> None:
-        scope, cited = self.scope, self.scope.cited.events
+        scope = self.scope
         self._lanes.update(scope.cited.clients if self._lanes else ())
         self._mere_starts = self._read_mere_starts()
         self._counts = self._read_counts()
-        arrivals = {at for own in self._counts.values() for at, _ in own}
-        received = (cited - self._mere_starts) | arrivals
-        flights = {it.id: it for number in received for it in self._way_to(number)}
-        flights |= {it.id: it for it in self._on_their_way() if self._is_shown(it)}
-        events = cited.union(arrivals, *((it.cause, self._decision(it)) for it in flights.values()))
+        flights, events = self._flights_and_events()
+        while begun := dict(self._begun_counts(events)):
+            self._counts |= begun
+            flights, events = self._flights_and_events()
         self.since = min(events, default=scope.end.count)
         self._messages = MessageIndex(scope, self.since, sorted(events))
         self.arrows = [*_without_repeated_labels(self._arrows_of(flights))]
@@ -114,6 +114,29 @@ class AnswerDraft(DiagramDraft):
         marks = map(outlined, filter(is_kept, bare.marks))
         return attrs.evolve(bare, marks=tuple(marks), arrows=tuple(arrows))
 
+    def _flights_and_events(self) -> tuple[dict[int, Flight], frozenset[int]]:
+        """Return the cited and the counted messages by their ids, and all events that are drawn with them."""
+        cited = self.scope.cited.events
+        arrivals = {at for own in self._counts.values() for at, _ in own}
+        received = (cited - self._mere_starts) | arrivals
+        flights = {it.id: it for number in received for it in self._way_to(number)}
+        flights |= {it.id: it for it in self._on_their_way() if self._is_shown(it)}
+        origins = ((it.cause, self._decision(it)) for it in flights.values())
+        return flights, cited.union(arrivals, *origins)
+
+    def _begun_counts(self, events: frozenset[int]) -> Iterator[tuple[int, tuple[Spot, ...]]]:
+        """Yield each further result whose round is partly drawn. Without its responses, it would look unearned."""
+        for before, number in pairwise(sorted(events)):
+            if number not in self._counts and (counted := self._counted_by(number)):
+                flights = (it for at, _ in counted for it in self._way_to(at))
+                if min(map(self._decision, flights), default=number) <= before:
+                    yield number, counted
+
+    def _counted_by(self, number: int) -> tuple[Spot, ...]:
+        mark = self._maker.mark(number)
+        found = with_counted(self.scope, mark, max(0, number - _MOST_READ)).counted if mark else ()
+        return tuple(arrival for arrival in found if arrival[0] >= 0)
+
     def _read_mere_starts(self) -> set[int]:
         """Return the results in which a roll call only begins, such as a win. Their own round decides nothing."""
         cited = self.scope.cited
@@ -123,13 +146,10 @@ class AnswerDraft(DiagramDraft):
         )
         return {at for at in starts if (mark := self._maker.mark(at)) and mark.is_result}
 
-    def _read_counts(self) -> dict[int, tuple[tuple[int, int], ...]]:
+    def _read_counts(self) -> dict[int, tuple[Spot, ...]]:
         """Return the arrivals that each cited event has counted. A count can also stay short of a result."""
-        scope, counts = self.scope, {}
-        for number in scope.cited.events:
-            if (mark := self._maker.mark(number)) and number not in self._mere_starts:
-                counted = with_counted(scope, mark, max(0, number - _MOST_READ)).counted
-                counts[number] = tuple(arrival for arrival in counted if arrival[0] >= 0)
+        scope = self.scope
+        counts = {at: self._counted_by(at) for at in scope.cited.events - self._mere_starts}
         taken = {arrival for own in counts.values() for arrival in own}
         for line in (line for line in scope.cited.lines if line.fate is Fate.COUNTED):
             for number in scope.cited.events.intersection(line.events):
