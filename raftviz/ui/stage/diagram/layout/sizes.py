@@ -1,6 +1,6 @@
 """The sizes of a diagram's signs and notes."""
 
-import re
+from itertools import pairwise
 
 import attrs
 
@@ -15,9 +15,6 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 # These lengths are multiples of the text size.
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _TICK, _PADDING = 0.6, 1.1, 0.7
-
-_INSIDE_VALUE = re.compile(r"(?<=\d) (?=ms\b)|(?<=\bterm) (?=\d)| (?=[→↔])|(?<=[→↔]) ")
-"""The spaces at which a line must not end, as in “404 ms”."""
 
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """At these distances, one row of notes fits between two lanes, or a row for each of them."""
@@ -43,7 +40,7 @@ class DiagramSizes:
     def wrapped(self, text: str, room: float, *, bold: bool = False) -> list[str]:
         """Break a text into lines of at most this width. An empty text has none."""
         lines: list[str] = []
-        for part in self.typeface.line_parts(_INSIDE_VALUE.sub("\xa0", text)):
+        for part in self.typeface.line_parts(_with_whole_values(text)):
             if lines and self.words((lines[-1] + part).rstrip(), bold=bold).w <= room:
                 lines[-1] += part
             else:
@@ -79,3 +76,14 @@ class DiagramSizes:
             boxes.append(box.moved(left + box.w / 2, y))
             left += box.w + 1
         return boxes
+
+
+def _with_whole_values(text: str) -> str:
+    """Replace the spaces at which a line must not end, as in “404 ms”, “term 3” and “S1 → S2”."""
+    words = text.split(" ")
+    joined = words[0]
+    for left, right in pairwise(words):
+        is_time = left[-1:].isdecimal() and right.rstrip(".,:;)") == "ms"
+        is_term = left.lstrip("(") == "term" and right[:1].isdecimal()
+        joined += ("\xa0" if is_time or is_term or {left, right} & {"→", "↔"} else " ") + right
+    return joined
