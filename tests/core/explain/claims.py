@@ -11,11 +11,13 @@ from raftviz.core.explain.events.outcomes import (
 )
 from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
+from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.quorum import is_quorum
@@ -38,9 +40,7 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         yield from (
             ("why", number, reason_phrase(because)) for because in titled_reasons(moment.last)
         )
-        # The sentences of a roll call tell the decisions of other servers, which have events of their own.
-        told = () if page.roll_call else page.sentences
-        yield from (("why", number, part.text) for part in told if part.events[:1] == (number,))
+        yield from (("why", *told) for told in _page_texts(page, moment, number))
         for flight in moment.last.flights:
             if words := message_words(moment, flight):
                 yield "message", decision_of(moment, flight), words.text
@@ -49,6 +49,25 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
             yield "card", answer.number, " / ".join(vote_lines(stage_state(moment), answer))
     for line in Chronicle(session.milestones, session.branch).lines(session.moment):
         yield "history", line.number, line.text
+
+
+def _page_texts(page, moment, number):
+    """Yield what a page says about its event. The reason for a refusal belongs to the event of this refusal."""
+    lines = page.roll_call.lines if page.roll_call else ()
+    refusals = {
+        line.server: at
+        for line in lines
+        if line.fate is Fate.REFUSED
+        for at in sorted(line.events)
+        if isinstance(event := moment.branch[at].event, Delivered)
+        and event.flight.target == line.server
+    }
+    for part in (part for part in page.sentences if part.events[:1] == (number,)):
+        text = str(part.text)
+        for clause in re.finditer(rf"{NAMES} (?:each )?refused, because [^,.]*", text):
+            yield from ((refusals[server], clause[0]) for server in ids(clause[1]))
+            text = text.replace(clause[0], "")
+        yield number, text
 
 
 class Evidence:

@@ -6,9 +6,9 @@ from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answers import answer_for
-from raftviz.core.explain.pages.topics import own_answer
+from raftviz.core.explain.pages.topics import TOPICS, own_answer
 from raftviz.core.explain.wordings.clauses import subject_name
-from raftviz.core.session.selection import PickedEvent
+from raftviz.core.session.selection import PickedEvent, QuestionKind
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.ui.panels.history.model import HistoryModel
@@ -52,6 +52,15 @@ def strays(session, point, history):
         yield "history"
 
 
+OF_A_COURSE = QuestionKind.WAITS, QuestionKind.RESULT, QuestionKind.REPEATED, QuestionKind.FAULT
+"""These questions are about a whole request or fault, which another of its events can decide."""
+
+
+def own_question(past, number):
+    asked = ((topic, topic.about_event(past, number)) for topic in TOPICS)
+    return next(picked for topic, picked in asked if picked and topic.answer(past, picked))
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(12))
 def test_each_step_has_one_subject(seed):
@@ -61,10 +70,14 @@ def test_each_step_has_one_subject(seed):
         causality = causality or CausalityIndex(session.history, session.branch)
         answer = answer_for(causality, session.moment, PickedEvent(point.event), session.checker)
         assert point.subject.number == point.event, str(point.phrase)
-        assert point.event in (answer.event, *cited_events(answer), *answer.blamed), str(
-            point.phrase
-        )
-        if point.headline.reason and not own_answer(
-            RunPast(causality, session.moment), point.event
-        ):
-            assert {*point.subject.actors} <= answer.question.servers | answer.question.clients
+        past = RunPast(causality, session.moment)
+        own = own_answer(past, point.event) and own_question(past, point.event)
+        if own and own.kind in OF_A_COURSE and answer.event != point.event:
+            assert point.event in cited_events(answer), str(point.phrase)
+        else:
+            assert answer.event == point.event, str(point.phrase)
+        actors, named = {*point.subject.actors}, answer.question.servers | answer.question.clients
+        if point.headline.reason and not own:
+            assert actors <= named, str(point.phrase)
+        elif point.headline.reason and own.kind not in OF_A_COURSE:
+            assert actors & named, str(point.phrase)  # A caption tells alike events together.
