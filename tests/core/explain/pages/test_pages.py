@@ -1,5 +1,7 @@
 """The subjects of *Why?*: events, violations, fields and recordings."""
 
+import re
+
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
@@ -18,7 +20,6 @@ from raftviz.core.session.selection import (
     Subject,
 )
 from raftviz.core.session.session import Session
-from raftviz.core.sim.clients.client import RETRY
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World, new_history
 from raftviz.files.trace_files import open_recording
@@ -38,6 +39,26 @@ def at(world: World, count: int | None = None) -> Moment:
     """Return the moment after ``count`` events, or after the last event."""
     count = len(world.branch) if count is None else count
     return Moment(world.history, world.branch, count, world.branch.time_at(count))
+
+
+def recordable(page):
+    """Return all of a page that a recording tells too.
+
+    It tells neither who has acted, nor the length of a timeout, nor that a loss was random, nor all that a fault has
+    stopped. The cited events differ, because it does not tell in which event a message that waits for the disk was made.
+    """
+
+    def plain(text):
+        text = text.replace("you made", "an action made")
+        return re.sub(r"\b(?:[Yy]our|The)\b", "the", text).replace(" at random", "")
+
+    if page.question.startswith("What did "):
+        return plain(page.question), page.event
+    texts = [plain(part.text) for part in (*page.sentences, *page.steps)]
+    told = [text for text in texts if "its whole election timeout" not in text]
+    lines = page.roll_call.lines if page.roll_call else ()
+    fates = [(line.server, line.fate, plain(line.text), line.decides) for line in lines]
+    return plain(page.question), page.event, page.rule, page.compared, page.blamed, told, fates
 
 
 def event_that(world: World, reason: why.Reason, part: int = 0) -> int:
@@ -158,14 +179,8 @@ class TestRecordings:
                     for n in range(len(either_history.root))
                 ]
             )
-        # A recording does not tell who has acted, nor that a commit is safe, so its words can differ.
         for simulated, recorded in zip(*pages, strict=True):
-            assert simulated.question.replace("your ", "the ") == recorded.question.replace(
-                "your ", "the "
-            )
-            assert simulated.event == recorded.event
-            # A recording does not always tell what a client waits for.
-            assert recorded.rule in (simulated.rule, RETRY.rule)
+            assert recordable(simulated) == recordable(recorded)
 
 
 class TestFields:
