@@ -64,6 +64,9 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
             waited_us = moment.time_us - operation.invoked_us
             is_late = waited_us > moment.history.settings.client_timeout_us
             group = QuestionGroup.ODD if is_late or why_waiting(moment, client) else group
+        elif (ticket := tickets.get(request)) and (rival := _rival(request, ticket, tickets)):
+            # Both bookings have the same answer, so the list shows it once.
+            group = QuestionGroup.ODD if rival.first < request.first else QuestionGroup.ON_REQUEST
         if operation or request.done >= 0:
             title = _title(past, request, tickets)
             yield WhyQuestion(_subject(request), title, group, request.first, about)
@@ -241,9 +244,8 @@ def _order_answer(
     for booking, receipt in pairs:
         assert receipt.entry is not None
         event = next((it.event for it in booking.entries if it.entry == receipt.entry), -1)
-        values = {"index": receipt.entry.index, "when": past.when(event)}
         noun = "" if places else " {request} became"
-        places.append(booking.say(f"{{client}}'s{noun} {{index:entry}}{{when}}", **values))
+        places.append(booking.say(f"{{client}}'s{noun} {{index:entry}}", index=receipt.entry.index))
         events += [event] if event >= 0 else []
     template = "Seats follow the log's order: {first}, and {second}."
     text = past.say(template, first=places[0], second=places[1])

@@ -126,7 +126,8 @@ def _offers(past: RunPast) -> Iterator[_Offer]:
 def _of_leader(past: RunPast, me: int) -> Iterator[_Offer]:
     win, term = past.leader_since(me), past.host(me).server.current_term
     subject = PickedQuestion(Kind.LEADS, me)
-    if leader_answers.successor(past, me) or leader_answers.is_cut_off(past, me):
+    threats = leader_answers.successor, leader_answers.challenger, leader_answers.is_cut_off
+    if any(threat(past, me) for threat in threats):
         answer = partial(leader_answers.stays_leader, past, me)
         yield _Offer(subject, "Why is {me} still the <leader>?", answer, Group.ODD)
         if win >= 0 and (offer := _of_event(past, win)):

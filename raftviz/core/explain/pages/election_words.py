@@ -3,13 +3,12 @@
 from raftviz.core.explain.causes.blames import blamed_by
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.roll_words import RollSummary
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.raft.reasons import Reason
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, as_phrase, capitalized
-
-_MOST_SENTENCES, _MOST_WORDS = 3, 45
 
 UNSAID = RollSummary()
 
@@ -38,7 +37,7 @@ def page(
     kept: list[RollSummary] = []
     for sentence in filter(None, sentences):
         words = sum(len(str(each.text).split()) for each in (*kept, sentence))
-        if not kept or (len(kept) < _MOST_SENTENCES and words <= _MOST_WORDS):
+        if not kept or (len(kept) < MOST_SENTENCES and words <= MOST_WORDS):
             kept.append(sentence)
     finished = (
         WhySentence(Phrase((as_phrase(capitalized(each.text.clause)),), end="."), each.events)

@@ -20,11 +20,13 @@ from raftviz.core.explain.pages.answer import (
     WhySentence,
     WhyStep,
 )
+from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.fault_copies import client_effects, copy_effects, news_of
 from raftviz.core.explain.pages.fault_effects import (
     EffectRank,
     FaultEffect,
     leader_effects,
+    leads,
 )
 from raftviz.core.explain.pages.fault_elections import timer_effects, vote_effects
 from raftviz.core.reason_words.table import reason_title, say_about, words_for
@@ -42,7 +44,7 @@ from raftviz.system.plurals import counted
 _FAULTS = acts.Drop, acts.Hold, acts.Cut, acts.Partition, acts.Crash, acts.Tear, acts.Pause
 
 _MOST_ACTIONS, _MOST_QUESTIONS, _LISTED = 500, 20, 2
-_MOST_WORDS, _MOST_KINDS, _MOST_STEPS, _MOST_EFFECTS = 45, 2, 3, 6
+_MOST_KINDS, _MOST_STEPS, _MOST_EFFECTS = 2, 3, 6
 
 _NOUNS: dict[type, str] = {
     raft.RequestVoteRequest: "vote request",
@@ -96,7 +98,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
         if any((each.reason, each.events[0]) == (effect.reason, events[0]) for each in told):
             continue
         words = len(str(paragraph(*(each.text for each in sentences), effect.text)).split())
-        if len(sentences) < 3 and words <= _MOST_WORDS:
+        if len(sentences) < MOST_SENTENCES and words <= MOST_WORDS:
             sentences.append(WhySentence(effect.text, events))
         elif len(told) < _MOST_EFFECTS:
             steps.append(WhyStep(effect.text.clause, events))
@@ -146,8 +148,8 @@ def _by_kind(fault: PastFault) -> dict[str, list[StoppedMessage]]:
         noun = _NOUNS.get(type(message), "response")
         if raft.agreement_of(message) is False:
             noun = "refusal"
-        elif news_of(fault.past, stopped):
-            noun = "copy" if raft.entries_of(message) else "confirmation"
+        elif raft.entries_of(message):
+            noun = "copy"
         kinds.setdefault(noun, []).append(stopped)
     return kinds
 
@@ -185,21 +187,27 @@ def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase
         verb = "interrupted" if isinstance(act, acts.Pause) else "ended"
         work = "<leadership>" if past.network_after(fault.number).is_whiteboard else "<heartbeats>"
         parts.append(past.say("{verb} {me}'s " + work, verb=verb, me=leader.id))
+    cuts = _new_cuts(past, fault.number)
+    if len(cuts) == 1 and not past.network_after(fault.number).is_cut(*reversed(cuts[0])):
+        parts.append(past.say("blocked only one direction"))
     if messages:
-        amounts = enumerated(_amount(*kind) for kind in kinds.items())
+        amounts, news = enumerated(_amount(*kind) for kind in kinds.items()), NOTHING_SAID
         if len(messages) >= MOST_STOPPED:
             amounts = Phrase((f"at least {MOST_STOPPED} messages",))
         elif len(kinds) > _MOST_KINDS:
             amounts = _amount("message", messages)
         elif fault.is_single and (index := news_of(past, messages[0])):
-            amounts = past.say("a {noun} of {index:entry}", noun=next(iter(kinds)), index=index)
+            does = "carried" if "copy" in kinds else "confirmed"
+            news = past.say(", which {does} {index:entry}", does=does, index=index)
         verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "stopped"
-        parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2))))
-    if parts:
-        return past.say("It {did}.", did=enumerated(parts))
-    if past.moment.history.is_recording:
-        return past.say("The recording does not show which messages it stopped.")
-    return past.say("It has stopped no message yet." if fault.end < 0 else "It stopped no message.")
+        parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2), news)))
+    elif not leader:
+        if past.moment.history.is_recording:
+            return past.say("The recording does not show which messages it stopped.")
+        parts.append(
+            past.say("has stopped no message yet" if fault.end < 0 else "stopped no message")
+        )
+    return past.say("It {did}.", did=enumerated(parts))
 
 
 # The effects that need no later event
@@ -233,45 +241,85 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
 def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
     """Tell why a fault has met no message, or only one without a chance or without news."""
     past = fault.past
-    if not fault.messages and not fault.stopped_host and not fault.is_single:
-        links = _new_cuts(past, fault.number)
-        hosts = [past.host(end) for link in links for end in link]
-        if not links:
-            template = "These links were blocked already."
-        elif past.network_after(fault.number).is_whiteboard:
-            template = "On the whiteboard, only moves send messages, and a move cannot cross a blocked link."
-        elif fault.end < 0 and all(isinstance(host.server.role, Follower) for host in hosts):
-            template = "It separates only <followers>, which send each other no messages."
-        else:
-            template = "No message has reached a blocked link."
-        if not past.moment.history.is_recording:
-            yield FaultEffect(EffectRank.DETAIL, past.say(template), (fault.number,))
+    is_unused = not (fault.messages or fault.stopped_host or fault.is_single)
+    if is_unused and not past.moment.history.is_recording:
+        yield FaultEffect(EffectRank.DETAIL, _why_unused(fault), (fault.number,))
     if fault.is_single and fault.messages:
         flight = past.before(fault.number).moment.state.flights.get(fault.messages[0].flight.id)
         if flight and flight.lost_why == "cut":
             text = past.say("The link was blocked anyway.")
             yield FaultEffect(EffectRank.NEEDLESS, text, (fault.number,))
     if fault.is_single and (responses := fault.of_type(raft.AppendEntriesResponse)):
-        yield from _routine_response(past, responses[0])
+        yield from _response_effects(past, responses[0])
+    votes = fault.of_type(raft.RequestVoteResponse, raft.PreVoteResponse)
+    if fault.is_single and votes and raft.agreement_of(votes[0].flight.message) is False:
+        text = past.say(
+            "A refusal would have given {me} no <vote> either.", me=votes[0].flight.target
+        )
+        yield FaultEffect(EffectRank.REPLACED, text, (votes[0].event,), why.COUNT_VOTE)
 
 
-def _routine_response(past: RunPast, stopped: StoppedMessage) -> Iterator[FaultEffect]:
+def _why_unused(fault: PastFault) -> Phrase:
+    """Say why no message has met the links that a fault has blocked."""
+    past, links = fault.past, _new_cuts(fault.past, fault.number)
+    then = past if fault.end < 0 else past.before(fault.end)
+    steady = [
+        then.host(end)
+        for end in {end for link in links for end in link}
+        if max(then.last_change(fact, end) for fact in ("role", "status")) < fault.number
+    ]
+    followers = {host.id for host in steady if isinstance(host.server.role, Follower)}
+    down = {host.id for host in steady if host.status is Status.CRASHED}
+    if not links:
+        template = "These links were blocked already."
+    elif past.network_after(fault.number).is_whiteboard:
+        template = (
+            "On the whiteboard, only moves send messages, and a move cannot cross a blocked link."
+        )
+    elif all(down.intersection(link) for link in links):
+        template = "{down} had crashed anyway."
+    elif all(followers.issuperset(link) for link in links):
+        template = (
+            "It separated only <followers>, which send each other messages only in an <election>."
+        )
+    elif any(then.first_after(("lost", *link), fault.number) >= 0 for link in links):
+        template = "The messages on these links were lost anyway."
+    elif fault.end < 0:
+        template = "A message is lost only when it is due to arrive, and none was due there so far."
+    else:
+        template = "It ended before the next message was due to arrive there."
+    return past.say(template, down=past.moment.naming.mentions(down))
+
+
+def _response_effects(past: RunPast, stopped: StoppedMessage) -> Iterator[FaultEffect]:
+    """Tell that a follower's response had no news, and which later response has made up for it."""
     flight, request = stopped.flight, exchange_of(past, stopped.flight).request
-    if news_of(past, stopped) or not raft.agreement_of(flight.message) or request is None:
+    me, leader = flight.source, flight.target
+    if index := news_of(past, stopped):
+        again = past.acknowledged_at(leader, me, index)
+        if again > stopped.event and leads(
+            past.as_of(again).host(leader), raft.term_of(flight.message)
+        ):
+            template = "Another response from {me} confirmed it{when}."
+            text = past.say(template, me=me, when=past.when(again))
+            yield FaultEffect(EffectRank.IN_TIME, text, (again,), why.RESEND_ENTRIES)
         return
-    if not raft.entries_of(request.message) and not raft.round_of(flight.message):
-        template = "This response only answered a <heartbeat>, and told {leader} nothing new about the log."
-        text = past.say(template, leader=flight.target)
+    if request is None:
+        return
+    if raft.agreement_of(flight.message) and not raft.round_of(flight.message):
+        template = "This response would have told {leader} nothing new about the log."
+        if not raft.entries_of(request.message):
+            template = "This response only answered a <heartbeat>, and would have told {leader} nothing new about the log."
+        text = past.say(template, leader=leader)
         yield FaultEffect(EffectRank.REPLACED, text, (stopped.event,), why.NOTHING_NEW)
     sent = past.index.facts.forwards(
-        (raft.AppendEntriesRequest, flight.target, flight.source),
-        request.cause + 1,
-        past.moment.count,
+        (raft.AppendEntriesRequest, leader, me), request.cause + 1, past.moment.count
     )
     for number, flight_id in islice(sent, 1):
         (later,) = (each for each in past.record(number).flights if each.id == flight_id)
         exchange = exchange_of(past, later)
-        if exchange.fate is Fate.COUNTED:
-            template = "{me}'s next response arrived{when}."
-            text = past.say(template, me=flight.source, when=past.when(exchange.ended))
+        if exchange.fate in (Fate.COUNTED, Fate.REFUSED):
+            text = past.say(
+                "{me}'s next response arrived{when}.", me=me, when=past.when(exchange.ended)
+            )
             yield FaultEffect(EffectRank.IN_TIME, text, (exchange.ended,))

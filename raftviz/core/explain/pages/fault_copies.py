@@ -45,11 +45,24 @@ def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
             entries.setdefault(index, []).append(stopped)
     for (leader, term), entries in by_term.items():
         index = max(entries)
-        if effect := _commit(past, leader, term, index, entries[index]):
+        commit = past.committed_at(leader, index)
+        if fault.is_single and 0 <= commit < fault.number and (names := _holders(past, commit)):
+            template = "{leader} had already <committed> {index:entry}, with the copies on {names}."
+            text = past.say(
+                template, leader=leader, index=index, names=past.moment.naming.mentions(names)
+            )
+            yield FaultEffect(EffectRank.REPLACED, text, (commit,), why.LEADER_COMMITS)
+        elif effect := _commit(past, leader, term, index, entries[index]):
             yield effect
     copies = [stopped for stopped in fault.messages if raft.entries_of(stopped.flight.message)]
     if copies and (effect := _copy(past, copies[-1])):
         yield effect
+
+
+def _holders(past: RunPast, commit: int) -> tuple[int, ...]:
+    """Return the servers whose copies a leader has counted for a commit."""
+    count = event_counts(past.as_of(commit).moment, past.record(commit)).get(Counted.COPIES)
+    return count.agreed if count else ()
 
 
 def _commit(
@@ -65,19 +78,18 @@ def _commit(
     is_blocked = not reached_servers(past.as_of(first), leader)[1]
     rank, names = EffectRank.DELAY, NOTHING_SAID
     if commit >= 0:
-        count = event_counts(past.as_of(commit).moment, past.record(commit)).get(Counted.COPIES)
         ends = {end for each in messages for end in (each.flight.source, each.flight.target)}
-        if count is None:
+        if not (holders := _holders(past, commit)):
             return None
         template = "{leader} <committed> {index:entry} only later{when}."
-        if not is_blocked and (ends - {leader}).isdisjoint(count.agreed):
+        if not is_blocked and (ends - {leader}).isdisjoint(holders):
             template = "{leader} <committed> {index:entry} anyway, with the copies on {names}."
-            rank, names = EffectRank.REPLACED, past.moment.naming.mentions(count.agreed)
+            rank, names = EffectRank.REPLACED, past.moment.naming.mentions(holders)
     elif until < 0:
         template = "{leader} has not <committed> {index:entry} yet."
         rank = EffectRank.REPLACED
         if not reached_servers(past, leader)[1]:
-            template = "{index:Entry} still waits for its <commit>, <because> {leader} gets too few confirmations."
+            template = "{index:Entry} still waits for its <commit>, <because> {leader} gets too few responses."
             rank = EffectRank.WAITING
     elif is_blocked:
         template = "{leader} could not <commit> {index:entry}."
@@ -161,4 +173,4 @@ def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
         else:
             continue
         text = past.say(template, client=address, when=past.when(again))
-        yield FaultEffect(rank, text, (max(again, event),), RETRY)
+        yield FaultEffect(rank, text, (max(again, event),), RETRY if client.retries else None)

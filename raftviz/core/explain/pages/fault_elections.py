@@ -9,7 +9,7 @@ from raftviz.core.explain.causes.blames import (
     blame_for,
     blame_for_stop,
 )
-from raftviz.core.explain.causes.fates import FROM_LEADER
+from raftviz.core.explain.causes.fates import FROM_LEADER, Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage
 from raftviz.core.explain.pages.fault_effects import (
@@ -19,6 +19,7 @@ from raftviz.core.explain.pages.fault_effects import (
     with_other_actions,
 )
 from raftviz.core.explain.pages.roll_calls import election_roll_call
+from raftviz.core.explain.pages.roll_words import ExchangeLine
 from raftviz.core.explain.wordings.count_text import concludes
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.host import Host
@@ -189,12 +190,27 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
     for later in range(term, min(highest + 1, term + _MOST_READ)):
         won = past.first_after(("Leader", later), end)
         if won >= 0 and (later == term or won < limit):
-            yield _election(past, won, later, leader)
+            yield _election(past, won, later, leader, _refusals(past.before(won), me, term))
             return
 
 
-def _election(past: RunPast, won: int, term: int, old_leader: int) -> FaultEffect:
+def _refusals(past: RunPast, candidate: int, term: int) -> list[Exchange]:
+    """Return the vote requests of an election that were refused because of the candidate's log."""
+    roll_call = election_roll_call(past, candidate, term)
+    lines = roll_call.lines if roll_call else ()
+    asked = (line.exchanges[0] for line in lines if isinstance(line, ExchangeLine))
+    return [it for it in asked if it.reason and it.reason.reason is why.REFUSE_VOTE_LOG_BEHIND]
+
+
+def _election(
+    past: RunPast, won: int, term: int, old_leader: int, refusals: list[Exchange]
+) -> FaultEffect:
     me, since = past.record(won).part, past.as_of(won).leader_since(old_leader)
+    if refusals and (loser := refusals[0].sender) != me:
+        template = "{all} refused to <vote> for {other}, <because> its log was behind, and {me} won <term> {term}."
+        voters = past.moment.naming.mentions(it.receiver for it in refusals)
+        text = past.say(template, all=voters, other=loser, me=me, term=term)
+        return FaultEffect(EffectRank.ELECTION, text, (refusals[0].arrived, won), why.WIN_ELECTION)
     down = past.first_after(("role", old_leader), since) if me != old_leader else -1
     template, events = "{me} then won <term> {term}{votes}", [won]
     if down >= 0 and past.record(down).has(why.STEP_DOWN):

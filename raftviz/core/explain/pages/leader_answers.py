@@ -1,7 +1,9 @@
 """Answer why a leader is still the leader, and why it has stepped down."""
 
+import attrs
+
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, WhyAnswer
+from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
 from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
 from raftviz.core.explain.pages.roll_calls import (
     contacts_roll_call,
@@ -20,7 +22,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Candidate, Leader
 
 
 def leaders(past: RunPast) -> list[int]:
@@ -36,6 +38,15 @@ def successor(past: RunPast, leader: int) -> int:
     terms = {server: past.host(server).server.current_term for server in leaders(past)}
     latest = max(terms, key=terms.__getitem__, default=0)
     return latest if latest and terms[latest] > past.host(leader).server.current_term else 0
+
+
+def challenger(past: RunPast, leader: int) -> int:
+    """Return a running candidate with a higher term than this leader's, or else 0."""
+    term = past.host(leader).server.current_term
+    running = (host.server for host in past.moment.state.hosts.values() if host.is_up)
+    return next(
+        (it.id for it in running if isinstance(it.role, Candidate) and it.current_term > term), 0
+    )
 
 
 def is_cut_off(past: RunPast, leader: int) -> bool:
@@ -114,6 +125,19 @@ def stays_leader(past: RunPast, me: int) -> WhyAnswer:
     """Say why a leader goes on, although it was replaced or misses responses."""
     if new := successor(past, me):
         return two_leaders(past, me, new)
+    if (rival := challenger(past, me)) and not is_cut_off(past, me):
+        asked, term = election_roll_call(past, rival), past.host(rival).server.current_term
+        lines = (line for line in (asked.lines if asked else ()) if line.server == me)
+        own = RollCall(tuple(attrs.evolve(line, decides=True) for line in lines))
+        template = "{me} stays the <leader> until it learns of a higher <term>, and has not learned of {other}'s term {term}"
+        fact = tell(past, template, past.last_change("role", rival), me=me, other=rival, term=term)
+        return page(
+            fact,
+            sum_up(past, own, 24),
+            changed_rule(past, me),
+            rule=why.STEP_DOWN,
+            roll_call=own if own.lines else None,
+        )
     sent = heartbeat_roll_call(past, me)
     roll_call = heartbeat_roll_call(past, me, with_responses=True)
     network = past.moment.network

@@ -81,16 +81,22 @@ def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQu
 
 
 def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
-    """Choose the urgent questions, then one of each sort, then a second one, and so on. Keep their order."""
+    """Choose the urgent questions, then one of each sort, then a second one, and so on. Keep their order.
+
+    The question why an entry is committed comes last, because its booking has a question of its own.
+    """
     kinds, sorts = Counter[object](), Counter[object]()
     ranks = {}
     for place, question in enumerate(questions):
         subject, group = question.subject, question.group
         kind = subject.kind if isinstance(subject, PickedQuestion) else type(subject)
         sort = (group, kind) if group in (QuestionGroup.ODD, QuestionGroup.ON_REQUEST) else group
-        is_urgent = group is QuestionGroup.FAULT or (kind in _URGENT and not kinds[kind])
+        if (group, kind) == (QuestionGroup.BOOKING, QuestionKind.COMMIT):
+            ranks[place] = len(questions)
+            continue
         if kinds[kind] < _MOST_ALIKE:
-            ranks[place] = -1 if is_urgent else sorts[sort]
+            rank = kinds[kind] - 1 if kind in _URGENT else sorts[sort]
+            ranks[place] = -1 if group is QuestionGroup.FAULT else rank
         kinds[kind] += 1
         sorts[sort] += 1
     best = sorted(ranks, key=ranks.__getitem__)[:MOST_QUESTIONS]

@@ -203,9 +203,10 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
             "the <heartbeats> of {leader} still reach {me}, and each resets its election <timer>"
         )
         arriving = tell(past, template, reset, leader=leader, me=me)
-        lost = tell(
-            past, "{lost}, but the <timer> does not depend on them", lost=_stopped(past, answered)
-        )
+        template = "{lost}, but the <timer> does not depend on responses"
+        if past.moment.network.is_cut(me, leader):
+            template = "{lost}, but only this direction is blocked"
+        lost = tell(past, template, lost=_stopped(past, answered))
         return page(arriving, lost, rule=rule, roll_call=answered if lost else sent)
     earlier = UNSAID
     if reset >= 0 and sent.lines[0].fate is not Fate.ARRIVED:

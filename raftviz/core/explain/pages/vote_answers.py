@@ -4,6 +4,7 @@ from raftviz.core.explain.causes.fates import exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
 from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
+from raftviz.core.explain.pages.leader_answers import leaders
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
 from raftviz.core.explain.pages.timeout_answers import attempts, first_timeout, next_timeout
@@ -157,10 +158,21 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
         sum_up(then, roll_call) if term else _obstacles(past, me, roll_call),
         changed_rule(then, me) if count and count.is_changed else UNSAID,
         ending or _crashed_count(past, roll_call),
+        UNSAID if term else _unaware_leader(past, me),
         rule=extensions.COUNT_PRE_VOTE if is_pre_vote else why.COUNT_VOTE,
         roll_call=roll_call,
         outlook=NOTHING_SAID if term else next_timeout(past, me),
     )
+
+
+def _unaware_leader(past: RunPast, me: int) -> RollSummary:
+    """Name the latest leader, if it has a lower term than this candidate."""
+    term = past.host(me).server.current_term
+    for leader in leaders(past)[-1:]:
+        if past.host(leader).server.current_term < term:
+            template = "{leader} stays the <leader> until it learns of <term> {term}"
+            return tell(past, template, leader=leader, term=term)
+    return UNSAID
 
 
 def _ending(past: RunPast, me: int, end: int) -> RollSummary:

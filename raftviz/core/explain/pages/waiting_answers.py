@@ -19,7 +19,9 @@ from raftviz.core.explain.pages.roll_calls import copies_roll_call, read_roll_ca
 from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.units import NEVER
+from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.sentences import NOTHING_SAID, Phrase
 from raftviz.raft.server import Follower, Leader
@@ -36,6 +38,11 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
     if isinstance(action, Request) and action.waits and action.target is not None:
         template = "You chose the server, so {client} asks again only when you say so."
     idle, attempt = RequestFinding(course.say(template)), course.attempts[-1]
+    appended = course.entry_of(attempt)
+    if is_idle and last.rule == clients.RETRY.rule:
+        last = attrs.evolve(
+            last, rule="answer-committed" if appended and not attempt.response else ""
+        )
     is_pending = attempt.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED)
     if findings:
         findings.append(last if last.setback is not Setback.UNANSWERED else None)
@@ -44,10 +51,12 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
     else:
         worst = worst_of(course.outcomes[:-1])
         is_worse = worst and worst.setback > max(last.setback, Setback.REDIRECTED)
+        replaced = _replacement(course)
         findings += [
-            last,
+            attrs.evolve(last, rule=replaced.rule) if replaced and appended else last,
             _unknown_commit(course),
             worst.as_earlier if worst and is_worse else None,
+            replaced,
         ]
         findings.append(_choice_of_server(course))
         findings.append(idle if is_idle and moment.is_free_play and not is_pending else None)
@@ -81,15 +90,38 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
         have, need = len(count.agreed), count.needed_text
         template = f"has only {have} of the {need} copies for a <commit>" if have else template
-    text = course.say(
-        f"{{leader}} appended {{client}}'s {{request}} as {{index:entry}}, but {template}.",
-        leader=leader,
-        index=index,
-    )
-    rule = "answer-committed"
+    start, other = "{leader} appended {client}'s", 0
+    if course.outcomes[1:] and course.outcomes[-2].setback is Setback.REDIRECTED:
+        asked = course.attempts[-2]
+        if (
+            past.before(asked.arrived).host(asked.receiver).server.leader_id == leader
+            and course.attempts[-1].arrived == appended.event
+        ):
+            start, other = "{other} sent {client} to {leader}, which appended the", asked.receiver
+    template = f"{start} {{request}} as {{index:entry}}, but {template}."
+    text = course.say(template, leader=leader, index=index, other=other)
+    events = (appended.event, *(course.outcomes[-2].events if other else ()))
     return with_summary(
-        past, RequestFinding(text, (appended.event,), (), rule, roll_call=roll_call)
+        past, RequestFinding(text, events, (), "answer-committed", roll_call=roll_call)
     )
+
+
+def _replacement(course: RequestCourse) -> RequestFinding | None:
+    """Say which leader's entry has replaced the last entry of a request."""
+    past = course.past
+    if not course.entries or (deletion := course.deletion_of(course.entries[-1])) < 0:
+        return None
+    record = past.record(deletion)
+    if not (isinstance(record.event, Delivered) and record.has(why.REPLACE_ENTRIES)):
+        return None
+    leader, entry = record.event.flight.source, course.entries[-1].entry
+    win = past.as_of(record.cause).leader_since(leader)
+    winner = past.as_of(win).host(leader).server
+    if win < 0 or winner.log.term_at(entry.index) == entry.term:
+        return None
+    template = "{leader} won <term> {term} without the {request}, and {leader}'s conflicting entry replaced it."
+    text = course.say(template, leader=leader, term=winner.current_term)
+    return RequestFinding(text, (deletion, win), rule=why.REPLACE_ENTRIES.rule)
 
 
 def _unknown_commit(course: RequestCourse) -> RequestFinding | None:

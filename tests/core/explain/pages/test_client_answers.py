@@ -109,3 +109,21 @@ def test_a_crash_that_leaves_enough_servers_is_not_blamed_for_a_missing_commit()
     booking = "crash S3", "request book Ann to S1 wait from C1", "run 16ms", "wake C1 to S1 wait"
     past = past_of(*booking, "run 200ms")
     assert not ask(past, RESULT).blamed
+
+
+def test_a_deleted_booking_names_the_winner_and_the_rule_of_conflicts():
+    past = past_of(PARTED, "request book Ann to S1 wait from C1", "run 600ms", "heal", "run 200ms")
+    answer = ask(past, WAITS)
+    assert "without the booking" in text_of(answer)
+    assert answer.rule == "replace-entries"
+
+
+def test_an_uncommitted_booking_tells_its_redirection():
+    past = past_of(PARTED, "request book Ann to S2 wait from C1", "run 80ms")
+    assert text_of(ask(past, WAITS)).startswith("S2 sent Ann to S1")
+
+
+@pytest.mark.parametrize(("wait", "rule"), [("wait ", ""), ("", "ask-again")])
+def test_only_a_client_that_asks_again_has_the_rule_of_retries(wait, rule):
+    past = past_of("crash S1", f"request book Ann to S1 {wait}from C1", "run 80ms")
+    assert ask(past, WAITS).rule == rule

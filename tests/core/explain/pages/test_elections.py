@@ -10,13 +10,13 @@ from tests.core.explain.moments import after
 LED = "timeout S1\nrun 100ms\n"
 
 
-def ask(statements, kind, who=0, options=""):
+def ask(statements, kind, who=0, options="", place=-1):
     """Return the answer to the last question of a kind, its text, and the words of the blamed actions."""
     session = after(statements, options)
     past = RunPast(CausalityIndex(session.history, session.branch), session.moment)
     past.index.extend()
     subjects = [question.subject for question in election_answers.questions(past)]
-    *_, picked = (subject for subject in subjects if (subject.kind, subject.who) == (kind, who))
+    picked = [subject for subject in subjects if (subject.kind, subject.who) == (kind, who)][place]
     answer = election_answers.answer(past, picked)
     text = " ".join(str(sentence.text) for sentence in answer.sentences)
     assert len(text.split()) <= 45
@@ -86,3 +86,13 @@ def test_restarted_server_has_kept_its_vote():
 def test_timeout_blames_the_crash_of_a_leader_that_is_back():
     run = LED + "crash S1\nrun 100ms\nrestart S1\npartition S3\nrun 400ms"
     assert ask(run, Kind.TIMED_OUT, 2)[2] == ["crash"]
+
+
+def test_leader_stays_because_the_higher_term_of_a_candidate_is_cut_off():
+    _, text, blamed = ask(LED + "partition S2\nrun 400ms", Kind.LEADS, 1, place=0)
+    assert "has not learned of S2's term" in text
+    assert blamed == ["partition"]
+
+
+def test_cut_off_candidate_is_told_that_the_leader_stays():
+    assert "S1 stays the leader until" in ask(LED + "partition S2\nrun 400ms", Kind.NOT_WON, 2)[1]

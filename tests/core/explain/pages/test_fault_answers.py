@@ -145,3 +145,32 @@ def test_a_page_on_the_whiteboard_has_no_times():
     for page in pages_of(past_of("3 seed=1", script)):
         assert " ms" not in f"{page.question} {words_of(page)} {page.outlook}"
         assert "reset" not in words_of(page)
+
+
+@pytest.mark.parametrize(("before", "is_told"), [("heal", True), ("cut S1 -> S2", False)])
+def test_a_cut_says_whether_the_other_direction_is_open(before, is_told):
+    words = latest("3 seed=1", f"{before}; cut S2 -> S1; run 100ms")
+    assert ("only one direction" in words) == is_told
+
+
+def test_a_healed_cut_between_followers_says_why_it_met_no_message():
+    assert "only in an election" in latest("3 seed=1", "cut S2 -> S3; run 90ms; heal; run 90ms")
+
+
+def test_a_needless_confirmation_names_the_majority_and_its_repetition():
+    script = "latency 10ms; timeout S1; run 35ms; hold AppendEntriesResponse S2 -> S1; run 10ms"
+    past = past_of("3 seed=1", f"{script}; drop AppendEntriesResponse S2 -> S1; run 200ms")
+    words = words_of(pages_of(past)[0])
+    assert "had already committed entry 1, with the copies on S1 and S3" in words
+    assert "Another response from S2 confirmed it" in words
+
+
+def test_confirmations_count_as_responses():
+    words = latest("3 seed=1", "cut S2 -> S1; run 90ms; request book Ann to S1 from C1; run 200ms")
+    assert "responses from S2 to S1" in words
+    assert "confirmation" not in words
+
+
+def test_a_cut_tells_that_its_candidate_lost_because_of_its_log():
+    words = latest("3 seed=1", "cut S1 -> S2; request book Ann to S1 from C1; run 1500ms")
+    assert "refused to vote for S2, because its log was behind" in words

@@ -80,3 +80,11 @@ def test_each_question_has_an_answer_with_its_title():
     for count in range(1, len(asked.branch), 25):
         for question in all_questions(asked.causality, asked.at(count), asked.checker):
             assert str(asked.ask(question.subject, count).question) == str(question.title)
+
+
+def test_an_overtaking_booking_is_listed_once_and_instead_of_its_commit():
+    asked = AskedRun(3).play("timeout S1", 100, "timeout S2", 100, "cut S1 -> S2", "cut S1 -> S3")
+    asked.play('request "book Ann" to S3', 1, 'request "book Bob" to S2', 200)
+    titles = [str(question.title) for question in listed(asked)]
+    assert sum("who booked" in title for title in titles) == 1
+    assert not any("committed" in title for title in titles)
