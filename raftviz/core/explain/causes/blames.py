@@ -32,8 +32,7 @@ def action_of(record: Record) -> acts.Action | None:
 def blame_for(past: RunPast, loss: int) -> Blame:
     """Return the actions that stopped the message which was lost in the event ``loss``.
 
-    These are a drop, a move on the whiteboard, the receiver's crash, or the faults that blocked the link. If
-    these faults have replaced an earlier one, the first that blocked the link without a break is named, too.
+    These are a drop, a move on the whiteboard, the receiver's crash, or the faults that blocked the link.
     """
     event, then = past.record(loss).event, past.before(loss)
     if not isinstance(event, Lost):
@@ -55,22 +54,19 @@ def blame_for_stop(past: RunPast, server: int) -> Blame:
 
 
 def blame_for_link(past: RunPast, link: Link) -> Blame:
-    """Return the cut and the partition that block a link at the moment, and the first fault without a break."""
-    found, network = set[int](), past.moment.network
+    """Return the fault that first blocked a link without a break. If it is over, add the oldest one in force."""
+    oldest, network = -1, past.moment.network
     seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
     changes = past.index.facts.backwards("network", past.moment.count)
     for number, _ in islice(changes, _MOST_READ if network.is_cut(*link) else 0):
         old, new = _networks(past.record(number))
         if seeks_cut and link not in old.cuts:
-            found.add(number)
-            seeks_cut = False
+            oldest, seeks_cut = number, False
         if seeks_partition and old.groups != new.groups:
-            found.add(number)
-            seeks_partition = False
+            oldest, seeks_partition = number, False
         if not old.is_cut(*link):
-            found.add(number)
-            break
-    return tuple(sorted(number for number in found if action_of(past.record(number))))
+            return tuple(it for it in sorted({number, oldest}) if action_of(past.record(it)))
+    return (oldest,) if oldest >= 0 and action_of(past.record(oldest)) else ()
 
 
 def blame_for_wait(past: RunPast, flight: Flight, due_us: int) -> Blame:
@@ -111,7 +107,14 @@ def end_of(past: RunPast, action: int) -> int:
     """Return the event that ended a crash, a pause, a cut or a partition, or -1."""
     record = past.record(action)
     if isinstance(record.after, Host):
-        return -1 if record.after.is_up else past.first_after(("status", record.part), action)
+        is_stop = (
+            isinstance(record.before, Host) and record.before.status is not record.after.status
+        )
+        return (
+            -1
+            if record.after.is_up or not is_stop
+            else past.first_after(("status", record.part), action)
+        )
     if not isinstance(action_of(record), acts.Cut | acts.Partition):
         return -1
     old, new = _networks(record)
@@ -169,6 +172,7 @@ _NOUNS: dict[type, str] = {
     acts.Restore: "restored link",
     acts.Restart: "restart",
     acts.FillDisk: "full disk",
+    acts.Wipe: "wipe",
 }
 
 
@@ -219,7 +223,7 @@ def _noun(past: RunPast, action: int) -> tuple[str, Text]:
 
 
 def _span(past: RunPast, action: int, end: int, noun: str) -> str:
-    if not (past.when(action) and past.when(end)):
+    if not past.when(action) or past.when(end) in ("", past.when(action)):
         return past.when(action)
     if noun == "crash":
         return f"{past.when(action)} ({past.when(end, 'until').strip()})"

@@ -25,6 +25,11 @@ def has_entry(host: Host, entry: Entry) -> bool:
     return shown_log(host).term_at(entry.index) == entry.term
 
 
+def lacks_entry(host: Host, entry: Entry) -> bool:
+    """Return whether an entry is neither in a server's log nor covered by its snapshot."""
+    return not has_entry(host, entry) and entry.index >= shown_log(host).snapshot_index
+
+
 def leaders(moment: Moment) -> list[Host]:
     """Return the servers that act as leaders, the one with the highest term first."""
     found = [

@@ -13,6 +13,7 @@ from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, words_for
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.fault_reasons import RESTART
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.quorum_counts import QuorumCount
@@ -200,7 +201,9 @@ def tell_failed_copies(page: EntryPage) -> None:
     if is_stopped := any(line.decides and line.blamed for line in page.lines):
         page.keep_stopped_requests(then)
     if has_ended and not is_stopped:
-        _tell_end(page, end, "before it had counted enough copies")
+        missing = (line.server for line in page.lines if line.decides)
+        is_cause = not all(then.moment.network.is_cut(host.id, server) for server in missing)
+        _tell_end(page, end, "before it had counted enough copies", is_cause=is_cause)
     page.add_summary(
         "{me} never <committed> it, <because> {summary}." if is_stopped else "By then, {summary}.",
         then,
@@ -208,12 +211,12 @@ def tell_failed_copies(page: EntryPage) -> None:
     )
 
 
-def _tell_end(page: EntryPage, end: int, rest: str, /, **values: object) -> None:
-    """Say how a leadership has ended."""
+def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:
+    """Say how a leadership has ended. Blame a crash only if it ``is_cause`` of a missing message."""
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
-    template = "{me} stopped{when} " if has_crashed else "{me} stepped down{when} "
-    if has_crashed and action_of(record):
+    template = "{me} crashed{when} " if has_crashed else "{me} stepped down{when} "
+    if has_crashed and is_cause and action_of(record):
         template = "{action} came "
         rest = rest.replace("before it", "before {me}")
     page.add(template + rest + ".", end, me=record.part, when=page.past.when(end), **values)
@@ -271,6 +274,7 @@ def explain_unknown_commit(page: EntryPage) -> bool:
         if host.id != teller and (host.id not in forgotten or (informed and host.is_up))
     ]
     if forgotten and not waiting:
+        page.rule = RESTART.rule
         _tell_forgetting(page, forgotten)
     elif teller and waiting:
         _tell_news(page, teller, since, waiting, spare=12 if forgotten or not informed else 0)
@@ -306,12 +310,13 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
             page,
             end,
             "before it had told {names} of its <commit>{then}",
+            is_cause=any(end in line.blamed for line in page.lines),
             names=names,
             then=past.when(since),
         )
         page.parts[-1] = attrs.evolve(page.parts[-1], events=(end, since))
         return
-    template = "{known}, but <followers> learn this only from its next request or <heartbeat>."
+    template = "{known}, but <followers> learn this only from its next copy or <heartbeat>."
     page.add(template, since, known=known)
     if is_sent:
         page.add_summary("{summary}.", past, spare)
@@ -319,7 +324,7 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
         page.add("It has sent none since then.")
     if any(line.fate is Fate.ARRIVED for line in page.lines):
         page.add(
-            "That request did not yet show that the logs match up to {index:entry}.",
+            "That message did not yet show that the logs match up to {index:entry}.",
             index=entry.index,
         )
     host, fates = past.host(leader), {line.fate for line in page.lines}
@@ -357,10 +362,10 @@ def _tell_learning(page: EntryPage, committed: int | None) -> bool:
         return False
     leader = record.event.flight.source
     page.question = page.say("Why did {me} mark {entry} as <committed>?", me=me)
-    template = "A request from {leader} told {me} that {entry} is <committed>."
+    template = "A message from {leader} told {me} that {entry} is <committed>."
     page.add(template, event, record.cause, me=me, leader=leader)
     if committed >= 0:
-        template = "{other} had <committed> it{when}, but <followers> learn this only from the next request."
+        template = "{other} had <committed> it{when}, but <followers> learn this only from its next message."
         page.add(template, committed, other=past.record(committed).part, when=past.when(committed))
     page.add_changed_rule(event)
     return True

@@ -25,7 +25,7 @@ from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.events import Delivered
-from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.moment_counts import hides_rules, known_cluster
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import entries_of
@@ -54,10 +54,7 @@ def _lacking(page: EntryPage) -> bool:
     page.rule = why.SEND_HEARTBEAT.rule
     if event >= 0 and past.record(event).part != me:
         return _tell_repetition(page)
-    if (
-        facts.has_entry(past.host(me), entry)
-        or entry.index < shown_log(past.host(me)).snapshot_index
-    ):
+    if not facts.lacks_entry(past.host(me), entry):
         return False
     leadership = facts.last_leadership(past, entry)
     if event >= 0 and (rejected := past.record(event).find(why.REJECT_MISSING)):
@@ -108,14 +105,14 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     is_carried = main.request is not None and entry in entries_of(main.request.message)
     if is_rejection and main.fate in (Fate.NEVER_SENT, Fate.BEING_SAVED) and not main.blamed:
         page.roll_call = None
-        page.add("No earlier request had brought {entry} to {me}.", me=me)
+        page.add("No earlier message had brought {entry} to {me}.", me=me)
     elif (
         main.concerns_response and main.fate is not Fate.REFUSED and (main.reason or not is_carried)
     ):
         if main.reason:
             page.add("{reason}", main.arrived, reason=reason_title(main.reason))
         else:
-            page.add("The last request from {leader} did not contain {entry}.", leader=leader.id)
+            page.add("The last message from {leader} did not contain {entry}.", leader=leader.id)
         page.add_summary("{summary}.", then)
     elif is_carried and main.arrived < 0:
         page.add_summary("{leader} sent {entry}, but {summary}.", then, 12, leader=leader.id)
@@ -140,7 +137,7 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
     if is_lost and (moment.network.is_cut(leader.id, me) or not past.host(me).is_up):
         page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
     elif fate is Fate.NEVER_SENT and window.in_flight:
-        page.add("{leader} first waits for the response to an earlier request.", leader=leader.id)
+        page.add("{leader} first waits for the response to an earlier message.", leader=leader.id)
     elif fate is Fate.REFUSED:
         page.add("{leader} goes back until the logs match.", leader=leader.id)
     elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):
@@ -150,9 +147,9 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
         )
         is_next = window.overdue == window.in_flight[0]
         template = (
-            "{leader} repeats the request with its <heartbeat>{when}."
+            "{leader} repeats the copy with its <heartbeat>{when}."
             if is_next
-            else "{leader} repeats the request with the <heartbeat> after its next one, or earlier."
+            else "{leader} repeats the copy with the <heartbeat> after its next one, or earlier."
         )
         page.outlook = page.say(template, leader=leader.id, when=when)
 

@@ -8,7 +8,7 @@ from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_words, blamed_by
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
-from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_questions import entry_name
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, line_of, sum_up
 from raftviz.core.explain.wordings.bug_text import bug_words
@@ -93,6 +93,7 @@ class EntryPage:
         retold = {
             line.server: line_of(then, line.topic, stopped, decides=line.decides)
             for line in self.lines
+            if line.fate is not Fate.NEVER_SENT
             if (stopped := [exchange for exchange in line.exchanges if exchange.is_stopped])
         }
         lines = tuple(retold.get(line.server, line) for line in self.roll_call.lines)

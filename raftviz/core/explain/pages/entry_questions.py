@@ -9,7 +9,7 @@ from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.events import Acted, Delivered, TimedOut
-from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.moment_counts import event_counts, hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import reasons as why
@@ -57,6 +57,13 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
             yield _question(past, QuestionKind.UNKNOWN_COMMIT, entry, group, committed, about)
     for host in hosts:
         yield from _about_log(past, host, hosts)
+        if tells_commits and host.status is CRASHED and (crash := past.stopped_at(host.id)) >= 0:
+            knew = past.before(crash).host(host.id).server.commit_index
+            first = max(host.server.commit_index, knew - _LISTED_ENTRIES) + 1
+            forgotten = reversed(shown_log(host).slice(first, knew))
+            if entries := [it for it in forgotten if facts.commit_event(moment, it) is not None]:
+                kind, group = QuestionKind.UNKNOWN_COMMIT, QuestionGroup.ON_REQUEST
+                yield _question(past, kind, _main_entry(entries), group, crash, [host.id], host.id)
 
 
 def _about_log(past: RunPast, host: Host, hosts: list[Host]) -> Iterator[WhyQuestion]:
@@ -65,11 +72,15 @@ def _about_log(past: RunPast, host: Host, hosts: list[Host]) -> Iterator[WhyQues
     for event, entries in islice(facts.deletions(past, me), 2):
         entry = _main_entry(entries)
         group = QuestionGroup.BOOKING if entry.content else QuestionGroup.ON_REQUEST
+        client = entry.command and past.moment.state.clients.get(entry.command.client)
+        if client and client.operation and client.operation.command == entry.command:
+            group = QuestionGroup.ODD
         yield _question(past, QuestionKind.DELETION, entry, group, event, [me], me)
     newest = max(hosts, key=lambda it: (shown_log(it).last_term, shown_log(it).last_index))
     model = next(iter(facts.leaders(past.moment)), newest)
     first = log.last_common_index(shown_log(model)) + 1
-    if missing := shown_log(model).slice_with_compacted(first, first + _LISTED_ENTRIES):
+    later = shown_log(model).slice_with_compacted(first, first + _LISTED_ENTRIES)
+    if missing := [entry for entry in later if facts.lacks_entry(host, entry)]:
         entry = _main_entry(missing)
         members = known_cluster(past.moment, model.id).configuration_of(model.server).members
         is_odd = host.is_up and me in members and (entry.content or log.last_index < 2)
@@ -114,6 +125,12 @@ def title(past: RunPast, picked: PickedQuestion, entry: Entry) -> Phrase:
             template = "Why is {entry} not <committed>?"
         case QuestionKind.COMMIT:
             template = "Why is {entry} <committed>?"
+        case QuestionKind.UNKNOWN_COMMIT if (
+            picked.who
+            and past.host(picked.who).status is CRASHED
+            and facts.forgetting(past, picked.who, entry) >= 0
+        ):
+            template = "Why did {servers} forget that {entry} is <committed>?"
         case QuestionKind.UNKNOWN_COMMIT:
             servers = [host.id for host in facts.unaware_hosts(moment, entry)]
             servers = [picked.who] if picked.who else servers

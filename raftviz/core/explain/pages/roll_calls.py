@@ -155,9 +155,11 @@ def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *server
         # What arrived before a crash is forgotten, and so is what became of earlier requests.
         if sent := [*takewhile(lambda each: not 0 <= each.arrived < forgot[0], sent)]:
             return _deciding(past, sent)
-        return [
-            unsent_exchange(past.as_of(end) if end >= 0 else past, leader, server, types, since)
-        ]
+        unsent = unsent_exchange(
+            past.as_of(end) if end >= 0 else past, leader, server, types, since
+        )
+        is_harmless = unsent.ended >= 0 and not _was_due(past, unsent)
+        return [Exchange(leader, server, Fate.NEVER_SENT) if is_harmless else unsent]
 
     found = map(exchanges, servers)
     return RollCall(tuple(words.line_of(past, words.HEARTBEATS, it, decides=True) for it in found))
@@ -301,6 +303,8 @@ def _counted(
         found = exchanges(voter)
         if is_counted:
             answered = [each for each in found if each.fate in (Fate.COUNTED, Fate.REFUSED)]
+            if topic is not words.READ:  # Only for a read is a refusal as good as an agreement.
+                answered = [each for each in answered if each.agrees] or answered
             first = answered[-1] if answered else Exchange(asker, voter, Fate.COUNTED)
             found = [attrs.evolve(first, fate=Fate.COUNTED)]
         else:
@@ -321,7 +325,7 @@ def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[E
     """
     main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
     chosen, blamed = [main], {*main.blamed}
-    if main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED):
+    if main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED, Fate.NEVER_SENT):
         for exchange in exchanges[exchanges.index(main) + 1 :]:
             if exchange.is_stopped and (len(chosen) < most or not blamed >= {*exchange.blamed}):
                 chosen.append(exchange)
@@ -355,7 +359,7 @@ def _as_request(exchange: Exchange) -> Exchange:
 
 
 def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Exchange]:
-    """Return the requests with an entry. Without any, return those whose failure has kept it from being sent."""
+    """Return the requests with an entry. Without any, add the last one whose failure has held the entry back."""
     began = past.leader_since(leader)
     since = max(began, past.appended_at(leader, index))
     sent = exchanges_between(past, leader, follower, since, FROM_LEADER)
@@ -364,9 +368,11 @@ def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Excha
     unsent = unsent_exchange(past, leader, follower, FROM_LEADER)
     waits_anyway = past.moment.network.is_whiteboard or past.host(leader).batch_us < NEVER
     sent = exchanges_between(past, leader, follower, since if waits_anyway else began, FROM_LEADER)
-    failed = [*takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, sent)]
-    has_failed = any(exchange.is_stopped or exchange.agrees is False for exchange in failed)
-    return failed if has_failed and unsent.fate is not Fate.BEING_SAVED else [unsent]
+    unconfirmed = takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, sent)
+    failed = next((it for it in unconfirmed if it.is_stopped or it.agrees is False), None)
+    if failed is None or unsent.fate is Fate.BEING_SAVED:
+        return [unsent]
+    return [unsent, failed] if failed.is_stopped else [failed]
 
 
 def _carries(exchange: Exchange, index: int) -> bool:
@@ -416,6 +422,8 @@ def _was_due(past: RunPast, unsent: Exchange) -> bool:
     host, network = past.record(unsent.ended).before, past.moment.network
     link = unsent.sender, unsent.receiver
     if not (isinstance(host, Host) and isinstance(host.server.role, Leader)):
+        return False
+    if unsent.receiver not in host.server.role.match_index and "match_index" not in host.unknown:
         return False
     if network.is_cut(*link) and past.network_after(unsent.ended).is_cut(*link):
         return False

@@ -1,15 +1,17 @@
 """The words of a roll call: its lines, and the clause that sums them up."""
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 import attrs
 
-from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
+from raftviz.core.explain.causes.blames import Blame, action_words, blame_for_link, blamed_by
 from raftviz.core.explain.causes.fates import Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Lost
+from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft.messages import term_of
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
@@ -43,7 +45,7 @@ HEARTBEATS = RollTopic("", "<heartbeat>", "responded", refused="rejected the <he
 def copies(index: int) -> RollTopic:
     """Return the topic of the copies of an entry."""
     stored = "stored {index:entry}"
-    return RollTopic("", "request", stored, stored, refused="rejected the request", index=index)
+    return RollTopic("", "copy", stored, stored, refused="rejected the message", index=index)
 
 
 @attrs.frozen
@@ -70,34 +72,36 @@ _WORDS = {
     "counted": ("{server} {agreed}", "{servers} {agreed}"),
     "miscounted": ("{server} was counted wrongly", "{servers} {was} counted wrongly"),
     "counted somehow": ("{server} was counted", "{servers} {was} counted"),
-    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted the {messages} in the wrong <term>"),
+    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted {messages} in the wrong <term>"),
     "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
-    "arrived": ("{server} received the {request}{when}", "{servers} received the {request}{s}"),
+    "arrived": ("{server} received the {request}{when}", "{servers} received the {requests}"),
     "refused": ("{server} {refused}", "{servers}{each} {refused}{because}"),
-    "lost": ("{about} was lost", "the network lost the {messages}"),
+    "lost": ("{about} was lost", "the network lost {messages}"),
     "down": ("{server} was down", "{servers} {was} down"),
     "sender down": ("{about} was lost", "{leader} was down"),
-    "unsent by crash": ("{about} was never sent", "a crash kept the {messages} from being sent"),
+    "unsent by crash": ("{about} was never sent", "a crash kept {messages} from being sent"),
     "stopped sender": ("{server}: {leader} sent no more {request}s", "{leader} had stopped"),
-    "on its way": ("{about} {be} still on its way", "the {messages} {are} still on {their} way"),
-    "held": ("{about} {be} held up", "the {messages} {are} held up"),
-    "saving": ("{about} {be} waiting for the disk", "the {messages} {are} waiting for a disk"),
+    "on its way": ("{about} {be} still on its way", "{messages} {are} still on {their} way"),
+    "doomed": ("{about} is on its way, but cannot arrive", "{messages} cannot arrive"),
+    "held": ("{about} {be} held up", "{messages} {are} held up"),
+    "saving": ("{about} {be} waiting for the disk", "{messages} {are} waiting for a disk"),
     "ignored": ("{server} ignored the {request}", "{servers}{each} ignored the {request}{because}"),
-    "ignored response": ("{about} was ignored", "{leader} ignored the {messages}{because}"),
+    "ignored response": ("{about} was ignored", "{leader} ignored {messages}{because}"),
     "unsent": ("{server}: no {request} was sent", "{leader} sent no {request} to {servers}"),
     "unsent entry": ("{server}: {index:entry} was not sent", "{leader} {has} not sent {index:entry} to {servers}"),
     "no more": ("{server}: {leader} sent no more {request}s", "{leader} no longer led, and sent no {request}s"),
-    "no move": ("{server}: no move delivered the {request}", "no move {has} delivered the {messages}"),
-    "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of the {messages}"),
+    "no move": ("{server}: no move delivered the {request}", "no move {has} delivered {messages}"),
+    "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of {messages}"),
 }  # fmt: skip
 """For each situation, the templates of a line and of a clause."""
 
 _BLAMING = {
-    "down": "{blame} stopped the {request}{s} to {them}",
-    "unsent by crash": "{blame} kept the {messages} from being sent",
-    "stopped sender": "{blame} stopped its {request}s",
-    "on its way": "the {messages} {are} on {their} way again after {blame}",
-    "saving": "the {messages} {are} waiting for a disk after {blame}",
+    "doomed": "{blame} will stop {messages}",
+    "unsent entry": "{blame} kept {leader} from sending {index:entry} to {servers}",
+    "unsent by crash": "{blame} kept {messages} from being sent",
+    "stopped sender": "{blame} stopped {leader}'s {request}s",
+    "on its way": "{messages} {are} on {their} way again after {blame}",
+    "saving": "{messages} {are} waiting for a disk after {blame}",
 }
 """The clauses that name an action, unless it simply stopped the messages."""
 
@@ -117,6 +121,8 @@ def line_of(
     past: RunPast, topic: RollTopic, exchanges: Sequence[Exchange], *, decides: bool
 ) -> ExchangeLine:
     """Return the line of the server with which these exchanges took place. The first of them has the fate."""
+    if barrier := _barrier(past, exchanges[0]):
+        exchanges = [attrs.evolve(exchanges[0], blamed=barrier)]
     main = exchanges[0]
     blamed = blamed_by(exchange.blamed for exchange in exchanges)
     events = tuple(dict.fromkeys(event for exchange in exchanges for event in exchange.events))
@@ -128,6 +134,8 @@ def line_of(
     cause = _reason(past, main) if main.fate in (Fate.REFUSED, Fate.IGNORED) else NOTHING_SAID
     if blamed:
         template = "because of {blame}" if main.is_stopped else "sent again after {blame}"
+        if not main.is_stopped and main.fate is Fate.NEVER_SENT:
+            template = "because {blame} stopped an earlier message"
         cause = say(template, blame=action_words(past, *blamed))
     elif cause:
         cause = say("<because> {cause}", cause=cause)
@@ -156,7 +164,7 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     """Return the deciding lines as a clause: “your partition at 404 ms stopped the vote requests to S1 and S2”.
 
     Servers with the same fate and blame are named together. A clause with more than ``most_words`` omits the
-    reasons of refusals and all but the latest action of each line, then the times, and then its last parts. It is
+    reasons of refusals and the earlier exchanges of each line, then the times, and then its last parts. It is
     empty if no other server decides.
     """
     deciding = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
@@ -167,7 +175,10 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     ]
     text, parts = NOTHING_SAID, brief
     for parts, has_times in attempts:
-        clauses = [_clause(past, lines, has_times=has_times) for lines in parts]
+        clauses = [
+            _clause(past, lines, earlier, has_times=has_times)
+            for earlier, lines in pairwise([[], *parts])
+        ]
         text = Phrase(tuple(_with_joints(clauses)))
         if len(str(text).split()) <= most_words:
             break
@@ -187,9 +198,9 @@ def _with_joints(clauses: list[Phrase]) -> Iterator[Text]:
 
 
 def _brief(line: ExchangeLine) -> ExchangeLine:
-    main = attrs.evolve(line.exchanges[0], reason=None, blamed=line.exchanges[0].blamed[-1:])
+    main = attrs.evolve(line.exchanges[0], reason=None)
     if line.blamed and not main.blamed:
-        return attrs.evolve(line, blamed=line.blamed[-1:])
+        return attrs.evolve(line, blamed=next(it.blamed for it in line.exchanges if it.blamed))
     return attrs.evolve(line, exchanges=(main,), blamed=main.blamed, cause=NOTHING_SAID)
 
 
@@ -200,23 +211,27 @@ def _grouped(past: RunPast, lines: list[ExchangeLine]) -> list[list[ExchangeLine
         situation = _situation(past, line)
         is_own_crash = situation == "down" and line.blamed == line.exchanges[0].blamed
         cause = bool(line.blamed) if is_own_crash else (line.blamed, str(line.cause))
-        groups.setdefault((situation, _direction(line), cause), []).append(line)
+        direction = "" if situation in ("refused", "unsent entry") else _direction(line)
+        groups.setdefault((situation, direction, cause), []).append(line)
     return sorted(groups.values(), key=lambda group: (not group[0].blamed, bool(group[0].cause)))
 
 
-def _clause(past: RunPast, lines: list[ExchangeLine], *, has_times: bool) -> Phrase:
+def _clause(
+    past: RunPast, lines: list[ExchangeLine], earlier: list[ExchangeLine], *, has_times: bool
+) -> Phrase:
     line = lines[0]
     situation, main = _situation(past, line), line.exchanges[0]
     template = _WORDS[situation][1]
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
-        template = _BLAMING.get(situation if is_alone else "", "{blame} stopped the {messages}")
+        template = _BLAMING.get(situation if is_alone else "", "{blame} stopped {messages}")
     reason = _reason(past, main)
+    is_named = len(blamed) == 1 and blamed == blamed_by(each.blamed for each in earlier)
     return _filled(
         past,
         template,
         lines,
-        blame=action_words(past, *blamed, has_times=has_times),
+        blame="it" if is_named else action_words(past, *blamed, has_times=has_times),
         because=say(", <because> {reason}", reason=reason) if reason else "",
         each=" each" if reason and lines[1:] else "",
     )
@@ -227,13 +242,26 @@ def _situation(past: RunPast, line: ExchangeLine) -> str:
     main = line.exchanges[0]
     if main.fate is Fate.COUNTED:
         return _counted_situation(past, line.topic, main)
+    if _barrier(past, main):
+        return "doomed"
     if main.fate is Fate.ON_ITS_WAY:
         return "held" if main.blamed or main.waits else "on its way"
     if main.fate is Fate.CRASHED and main.flight is None:
         return "unsent by crash" if main.concerns_response else "stopped sender"
     if main.fate is Fate.NEVER_SENT:
-        return _unsent_situation(past, line.topic, main)
+        is_held_back = line.topic.index and line.exchanges[1:]
+        return "unsent entry" if is_held_back else _unsent_situation(past, line.topic, main)
     return _SITUATIONS[main.fate][main.concerns_response]
+
+
+def _barrier(past: RunPast, exchange: Exchange) -> Blame:
+    """Return the faults that will stop a message in flight, unless the user removes them first."""
+    if past.is_over or exchange.fate is not Fate.ON_ITS_WAY or exchange.flight is None:
+        return ()
+    flying = past.moment.state.flights.get(exchange.flight.id)
+    if flying is None or flying.lost_why != "cut" or isinstance(flying, HeldFlight):
+        return ()
+    return blame_for_link(past, (flying.source, flying.target))
 
 
 def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
@@ -283,11 +311,14 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
     is_repeated = main.is_stopped and sum(each.is_stopped for each in line.exchanges) > 1
     values["s"] = "s" if is_many or is_repeated else ""
     messages = {
-        "to": "{request}{s} to {servers}",
-        "from": "{response}{s} from {servers}",
-        "between": "messages to and from {servers}",
+        "to": "{whose} {requests} to {servers}",
+        "from": "the {response}{s} from {servers}",
+        "between": "the messages to and from {servers}",
     }[direction]
-    values |= {"servers": servers, "them": "them" if is_many else "it"}
+    plural = "copies" if topic.index else topic.request + "s"
+    whose = past.say("{leader}'s" if topic.request == HEARTBEATS.request else "the", **values)
+    requests = say(plural) if values["s"] else values["request"]
+    values |= {"servers": servers, "whose": whose, "requests": requests}
     is_plural = bool(values["s"]) or direction == "between"
     was, are = ("were", "are") if is_plural else ("was", "is")
     return past.say(

@@ -88,12 +88,32 @@ class RecordOracle:
         for line in roll_call.lines:
             if not self.has_fate(line, roll_call):
                 faults.append(f"the records do not show {line.fate.name} for S{line.server}")
+            faults += self.message_faults(line, roll_call.count)
             faults += (
                 f"event {action} has stopped no message of S{line.server}"
                 for action in line.blamed
                 if not self.has_stopped(action, line.events, line.blamed, {line.server})
             )
         return faults
+
+    def message_faults(self, line, count):
+        """A copy that is lost or on its way has the entry, and a barrier ahead of it is named."""
+        sent = [flight for event in line.events for flight in self.sent[event]]
+        is_copy = count and count.what is Counted.COPIES
+        if is_copy and line.fate in (Fate.LOST, Fate.CRASHED, Fate.ON_ITS_WAY):
+            messages = [flight.message for flight in sent if flight.target == line.server]
+            indexes = [entry.index for it in messages for entry in raft.entries_of(it)]
+            indexes += (getattr(it, "last_included_index", 0) for it in messages)
+            is_refused = any(_refuses(self.records[at], line.server) for at in line.events)
+            if max(indexes, default=0) < count.number and not is_refused:
+                yield f"entry {count.number} was never sent to S{line.server}"
+        is_present = line.fate is Fate.ON_ITS_WAY and "is still on its way" in str(line.text)
+        flying = [
+            it for it in self.moment.state.flights.values() if it.id in {at.id for at in sent}
+        ]
+        own = [it for it in flying if line.server in (it.source, it.target)]
+        if is_present and own and all(it.lost_why == "cut" for it in own):
+            yield f"the message of S{line.server} cannot arrive"
 
     # Tallies
 
@@ -164,7 +184,9 @@ class RecordOracle:
             Fate.IGNORED: lambda: any(map(_ignores, records)),
             Fate.ON_ITS_WAY: lambda: self.is_pending(line),
             Fate.BEING_SAVED: lambda: self.has_saved(line),
-            Fate.NEVER_SENT: lambda: not losses or any(map(_is_pause, records)),
+            Fate.NEVER_SENT: lambda: (
+                not losses or any(map(_is_pause, records)) or "was not sent" in str(line.text)
+            ),
             Fate.UNKNOWN: lambda: self.moment.history.is_recording,
         }[line.fate]()
 
@@ -193,12 +215,15 @@ class RecordOracle:
         """Return whether an action stopped a message of these events, or kept one to a server from being sent."""
         if self.act(action) is None:
             return False
-        if any(action in self.stoppers(event, blamed) for event in events):
-            return True
         record = self.records[action]
         sent = {flight.id: flight for event in events for flight in self.sent[event]}
         if isinstance(self.act(action), acts.Hold | acts.Delay):
             return any(flight.id in sent for flight in record.flights)
+        flying = (it for it in self.moment.state.flights.values() if it.id in sent)
+        links = [(it.source, it.target) for it in flying if it.lost_why == "cut"]
+        ahead = (self.blockers(link, len(self.records), blamed) for link in links)
+        if any(action in it for it in (*ahead, *(self.stoppers(at, blamed) for at in events))):
+            return True
         if reach := self.act(action).reach:
             is_held = any(isinstance(flight, HeldFlight) for flight in sent.values())
             return is_held or any(map(reach.holds_write, concerned))
@@ -257,14 +282,19 @@ class RecordOracle:
             return {*[at for at in earlier if at <= flight.cause and self.act(at).reach][-1:]}
         if event.why != "cut":
             return set()
-        link, first, cut, partition = (flight.source, flight.target), None, None, None
-        for at in earlier:
+        return self.blockers((flight.source, flight.target), number, blamed)
+
+    def blockers(self, link, number, blamed):
+        """Return the actions that may be blamed for a link that is blocked before an event."""
+        first = cut = partition = None
+        for at in (at for at in self.actions() if at < number and self.act(at)):
             old, new = self.network(at - 1), self.network(at)
             first = (at if first is None else first) if new.is_cut(*link) else None
             cut = (at if cut is None else cut) if link in new.cuts else None
             if old.groups != new.groups:
                 partition = at if new.groups and new.is_parted(*link) else None
-        in_force = {cut, partition} - {None}
+        # A fault on a link that was already blocked has changed nothing.
+        in_force = {*sorted({cut, partition} - {None})[:1]}
         # A fault that is over may be named only beside the one that has replaced it.
         return in_force | ({first} if in_force & {*blamed} else set())
 

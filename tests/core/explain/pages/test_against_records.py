@@ -203,3 +203,19 @@ def test_the_oracle_rejects_a_wrong_fate_and_a_wrong_tally():
     group = attrs.evolve(roll_call.count.groups[0], agreed=(2, 5))
     count = attrs.evolve(roll_call.count, groups=(group,))
     assert oracle.roll_call_faults(attrs.evolve(roll_call, lines=(), count=count))
+
+
+@pytest.mark.parametrize(
+    ("kind", "seed"),
+    [("members", 14), ("whiteboard", 10), ("whiteboard", 16), ("snapshots", 22), ("bugs", 18)],
+)
+def test_the_pages_of_rare_runs_agree_with_the_records(kind, seed):
+    """These runs have crashes that stop no message, and two leaders of one term."""
+    assert list(page_faults(kind, seed)) == []
+
+
+def test_the_oracle_rejects_a_cut_of_a_link_that_was_already_blocked():
+    past = past_of("cluster 3 seed=1; timeout S1; run 100ms; partition S2; cut S1 -> S2; run 100ms")
+    roll_call = roll_calls.heartbeat_roll_call(past, 1, 2)
+    line = attrs.evolve(roll_call.lines[0], blamed=(last_action(past, "cut"),))
+    assert RecordOracle(past.moment).roll_call_faults(attrs.evolve(roll_call, lines=(line,)))

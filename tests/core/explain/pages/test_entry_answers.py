@@ -6,9 +6,11 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import entry_answers
 from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.explain.pages.questions import questions_at
 from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.selection import PickedQuestion, QuestionKind
+from raftviz.core.session.selection import PickedQuestion, PickedServer, QuestionKind
 from raftviz.core.session.session import Session
+from raftviz.core.sim.fault_reasons import RESTART
 from raftviz.raft import reasons as why
 from tests.core.explain.pages.faulty_runs import faulty_run
 from tests.core.sim.whiteboards import FIGURE_8_C, FIGURE_8_D, board, play
@@ -154,3 +156,16 @@ def test_a_sentence_does_not_capitalize_a_command():
 def test_a_bug_in_voting_is_not_blamed_for_what_a_follower_learns():
     past = past_of(faulty_run(4, "variant-on vote_not_persisted").at())
     assert not [text(answer) for _, answer in about_events(past) if "The cause" in text(answer)]
+
+
+def test_a_crashed_server_has_a_question_about_the_commit_that_it_forgot():
+    past = after(WRITE, "run 150ms", "crash S2")
+    listed = questions_at(past.index, past.moment, PickedServer(2))
+    (question,) = (it for it in listed if str(it.title).startswith("Why did S2 forget"))
+    assert entry_answers.answer(past, question.subject).rule == RESTART.rule
+
+
+def test_a_deletion_is_listed_while_its_client_waits():
+    past = after("partition S1", WRITE, "run 500ms", "heal", "run 200ms")
+    titles = [str(it.title) for it in questions_at(past.index, past.moment)]
+    assert any(title.startswith("Why did S1 delete") for title in titles[:2])

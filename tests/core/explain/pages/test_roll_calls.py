@@ -4,12 +4,14 @@ import attrs
 import pytest
 
 from raftviz.core.explain.causes.blames import action_words, end_of, losses_by
-from raftviz.core.explain.causes.fates import exchange_at, exchanges_between
+from raftviz.core.explain.causes.fates import FROM_LEADER, exchange_at, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages import roll_calls
+from raftviz.core.explain.pages import roll_calls, roll_words
 from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.messages import ClientRequest, RequestVoteRequest
+from raftviz.raft.sentences import NOTHING_SAID
+from tests.core.explain.pages.record_oracle import RecordOracle
 from tests.core.explain.pages.scripted_pasts import last_action, past_of
 
 THREE = "cluster 3 seed=1 disk=0ms latency=10ms"
@@ -188,3 +190,61 @@ def test_a_counted_vote_of_an_earlier_term_is_named():
     past = past_of(f"{THREE}; variant-on stale_response_accepted; {held}; run 15ms")
     line = roll_calls.election_roll_call(past, 1).lines[1]
     assert str(line.text) == "S2's vote of an earlier term was counted"
+
+
+@pytest.mark.parametrize(
+    ("first", "second"), [("partition S2", "cut S1 -> S2"), ("cut S1 -> S2", "partition S2")]
+)
+def test_a_fault_on_a_blocked_link_is_not_blamed(first, second):
+    past = past_of(f"{LED}; {first}; run 10ms; {second}; request x=1 to S1; run 40ms")
+    (line,) = roll_calls.missing_copy_roll_call(past, 1, 2, 2).lines
+    assert line.blamed == (last_action(past, first.split()[0]),)
+
+
+UNANSWERED = f"{THREE}; cut S2 -> S1; timeout S1; run 100ms; partition S1; run 35ms; request x=1 to S1; run 11ms"
+
+
+def test_neither_an_unsent_copy_is_lost_nor_a_doomed_one_just_on_its_way():
+    past = past_of(UNANSWERED)
+    roll_call = roll_calls.copies_roll_call(past, 1, 2)
+    assert summary(past, roll_call) == (
+        "your partition at 100 ms kept S1 from sending entry 2 to S2, and it will stop the copy to S3"
+    )
+    assert RecordOracle(past.moment).roll_call_faults(roll_call) == []
+
+
+@pytest.mark.parametrize(
+    ("server", "change", "fault"),
+    [
+        (2, {"fate": Fate.LOST}, "entry 2 was never sent to S2"),
+        (3, {"text": "S3: the copy is still on its way"}, "the message of S3 cannot arrive"),
+    ],
+)
+def test_the_oracle_rejects_a_false_word_about_a_copy(server, change, fault):
+    past = past_of(UNANSWERED)
+    roll_call = roll_calls.copies_roll_call(past, 1, 2)
+    line = attrs.evolve(roll_call.lines[server - 1], **change)
+    assert fault in RecordOracle(past.moment).message_faults(line, roll_call.count)
+
+
+def test_a_counted_copy_is_not_told_by_an_earlier_refusal():
+    past = past_of(f"{THREE}; crash S3; timeout S1; run 100ms; restart S3; timeout S2; run 200ms")
+    count = roll_calls.copies_roll_call(past, 2, 2).count
+    group = attrs.evolve(count.groups[0], agreed=(2, 3))
+    found = [*exchanges_between(past, 2, 3, 0, FROM_LEADER)]
+    assert found[-1].agrees is False
+    count, topic = attrs.evolve(count, groups=(group,)), roll_words.copies(2)
+    roll_call = roll_calls._counted(past, topic, 2, count, NOTHING_SAID, lambda _: found)
+    assert roll_call.lines[2].exchanges[0].agrees
+
+
+@pytest.mark.parametrize(
+    ("script", "action", "words"),
+    [
+        ("crash S2; restart S2", "crash", "your crash of S2 at 100 ms"),
+        ("crash S2; wipe S2; run 5ms; restart S2", "wipe", "your wipe of S2 at 100 ms"),
+    ],
+)
+def test_an_instant_fault_has_one_time(script, action, words):
+    past = past_of(f"{LED}; {script}; run 10ms")
+    assert str(action_words(past, last_action(past, action))) == words
