@@ -7,6 +7,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import entry_answers
 from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.pages.questions import questions_at
+from raftviz.core.explain.pages.topics import topic_answer
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedQuestion, PickedServer, QuestionKind
 from raftviz.core.session.session import Session
@@ -169,3 +170,10 @@ def test_a_deletion_is_listed_while_its_client_waits():
     past = after("partition S1", WRITE, "run 500ms", "heal", "run 200ms")
     titles = [str(it.title) for it in questions_at(past.index, past.moment)]
     assert any(title.startswith("Why did S1 delete") for title in titles[:2])
+
+
+def test_a_fault_names_all_entries_that_a_server_still_lacks():
+    past = after("cut S1 -> S2", WRITE, "run 1ms", "request y=2 to S1 wait", "run 170ms")
+    answers = (topic_answer(past, it.subject) for it in questions_at(past.index, past.moment))
+    told = [str(sentence.text) for answer in answers for sentence in answer.sentences]
+    assert any("S2 still lacks entries 2 to 3" in sentence for sentence in told), told
