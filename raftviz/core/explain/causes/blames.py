@@ -32,7 +32,7 @@ def action_of(record: Record) -> acts.Action | None:
 def blame_for(past: RunPast, loss: int) -> Blame:
     """Return the actions that stopped the message which was lost in the event ``loss``.
 
-    These are a drop, a move on the whiteboard, the receiver's crash, or the faults that blocked the link.
+    These are a drop, a move on the whiteboard, the receiver's crash, or the fault that blocked the link.
     """
     event, then = past.record(loss).event, past.before(loss)
     if not isinstance(event, Lost):
@@ -54,7 +54,7 @@ def blame_for_stop(past: RunPast, server: int) -> Blame:
 
 
 def blame_for_link(past: RunPast, link: Link) -> Blame:
-    """Return the fault that first blocked a link without a break. If it is over, add the oldest one in force."""
+    """Return the oldest fault in force that blocks a link. A fault that is over stops nothing."""
     oldest, network = -1, past.moment.network
     seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
     changes = past.index.facts.backwards("network", past.moment.count)
@@ -64,8 +64,8 @@ def blame_for_link(past: RunPast, link: Link) -> Blame:
             oldest, seeks_cut = number, False
         if seeks_partition and old.groups != new.groups:
             oldest, seeks_partition = number, False
-        if not old.is_cut(*link):
-            return tuple(it for it in sorted({number, oldest}) if action_of(past.record(it)))
+        if not (seeks_cut or seeks_partition):
+            break
     return (oldest,) if oldest >= 0 and action_of(past.record(oldest)) else ()
 
 

@@ -195,9 +195,11 @@ def tell_failed_copies(page: EntryPage) -> None:
     then = past.before(end) if has_ended else past
     page.event = page.event if page.event >= 0 else min(end, past.moment.count - 1)
     if entry.term != host.server.current_term:
-        page.add("{me} had it, but <committed> no entry of its own <term>.", page.event, me=host.id)
+        page.add(
+            "{me} had {entry}, but <committed> no entry of its own <term>.", page.event, me=host.id
+        )
         return
-    page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index)
+    page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index, past)
     if is_stopped := any(line.decides and line.blamed for line in page.lines):
         page.keep_stopped_requests(then)
     if has_ended and not is_stopped:
@@ -205,7 +207,9 @@ def tell_failed_copies(page: EntryPage) -> None:
         is_cause = not all(then.moment.network.is_cut(host.id, server) for server in missing)
         _tell_end(page, end, "before it had counted enough copies", is_cause=is_cause)
     page.add_summary(
-        "{me} never <committed> it, <because> {summary}." if is_stopped else "By then, {summary}.",
+        "{me} never <committed> {entry}, <because> {summary}."
+        if is_stopped
+        else "By then, {summary}.",
         then,
         me=host.id,
     )
@@ -278,21 +282,27 @@ def explain_unknown_commit(page: EntryPage) -> bool:
         _tell_forgetting(page, forgotten)
     elif teller and waiting:
         _tell_news(page, teller, since, waiting, spare=12 if forgotten or not informed else 0)
-        if forgotten:
-            _tell_forgetting(page, forgotten, is_short=True)
-    if informed is None:
-        if leaders and facts.has_entry(leaders[0], entry):
-            page.add(
-                "The <leader> {leader} must first <commit> an entry of its own <term>.",
-                leader=leaders[0].id,
-            )
-        else:
-            page.add(
-                "No <leader> can tell them now." if unaware[1:] else "No <leader> can tell it now."
-            )
+    heir = leaders[0] if leaders and facts.has_entry(leaders[0], entry) else None
+    if heir and not informed:
+        _tell_own_commit(page, heir)
+    if teller and waiting and forgotten:
+        _tell_forgetting(page, forgotten, is_short=True)
+    if not (informed or heir):
+        page.add("No <leader> can tell {them} now.", them="them" if unaware[1:] else "it")
     if not page.parts:
         page.add("The recorded events do not show who has <committed> {entry}.")
     return True
+
+
+def _tell_own_commit(page: EntryPage, leader: Host) -> None:
+    """Say what a leader must commit before it knows of the commits of earlier terms."""
+    log, own = leader.server.log, "an entry of its own <term>"
+    first = log.first_index_of_term_at(log.last_index)
+    if any(
+        it.term == leader.server.current_term and not it.content for it in log.slice(first, first)
+    ):
+        own = "its own no-op"
+    page.add(f"The <leader> {{leader}} must first <commit> {own}.", leader=leader.id)
 
 
 def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spare: int) -> None:

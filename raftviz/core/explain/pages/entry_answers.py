@@ -20,6 +20,7 @@ from raftviz.core.explain.pages.commit_answers import (
 )
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.entry_questions import about_event, questions, title
+from raftviz.core.explain.pages.roll_words import RollSummary
 from raftviz.core.explain.wordings.bug_text import bug_sentence
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import reason_title
@@ -32,6 +33,9 @@ from raftviz.raft.messages import entries_of
 from raftviz.raft.sentences import paragraph
 
 __all__ = ["about_event", "answer", "questions"]
+
+_MOST_LATER = 100
+"""This number of entries after a deleted one is searched for the same request."""
 
 
 def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
@@ -176,10 +180,13 @@ def _deletion(page: EntryPage) -> bool:
     is_kept = any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment))
     if not page.picked.who and is_kept and (rival := facts.committed_rival(past.moment, entry)):
         page.event = facts.commit_event(past.moment, rival) or -1
-        template = "A later <leader> has <committed> {rival}[ of <term> {term}] as {index:entry}, and a log that differs must follow the leader's."
+        template = "A later <leader> has <committed> {rival}[ of <term> {term}] as {index:entry}"
+        retry = _retry(page)
+        template += " instead." if retry else ", and a log that differs must follow the leader's."
         page.add(
             template, page.event, rival=entries_words([rival]), term=rival.term, index=rival.index
         )
+        page.parts += retry
         tell_failed_copies(page)
         page.outlook = page.say("A server deletes {entry} when the <leader>'s entries reach it.")
         return True
@@ -224,6 +231,7 @@ def _deletion(page: EntryPage) -> bool:
         )
     if (committed := facts.commit_event(page.past.moment, entry)) is None:
         tell_failed_copies(page)
+        page.parts += _retry(page)
     elif not hides_rules(past.moment):
         page.add(
             "{entry} stays <committed> without this copy."
@@ -235,6 +243,19 @@ def _deletion(page: EntryPage) -> bool:
     if committed is not None and not (page.parts[2:] or hides_rules(past.moment)):
         page.add("{bugs}", bugs=bug_sentence(past.moment))
     return True
+
+
+def _retry(page: EntryPage) -> list[RollSummary]:
+    """Return a sentence if a later leader has appended the same request again."""
+    past, entry, command = page.past, page.entry, page.entry.command
+    for host in facts.leaders(past.moment)[:1] if command and command.client else ():
+        for other in host.server.log.slice(entry.index, entry.index + _MOST_LATER):
+            if command and other.command == command and other.term > entry.term:
+                template = "{client} asked again, and has another entry, #{index}."
+                text = page.say(template, client=command.client, index=other.index)
+                created = facts.creation(past, other.index, other.term)
+                return [RollSummary(text, (created,) if created >= 0 else ())]
+    return []
 
 
 def _tell_loss(page: EntryPage, event: int) -> None:

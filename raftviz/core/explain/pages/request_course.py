@@ -96,8 +96,11 @@ class RequestCourse:
         if attempt.arrived >= 0 and attempt.fate is not Fate.UNKNOWN:
             if attempt.agrees is False and attempt.fate in (Fate.REFUSED, Fate.ON_ITS_WAY):
                 return self._rejection(attempt)
-            if attempt.response is None and attempt.fate is not Fate.CRASHED:
-                return self._unanswered(attempt, given_up)
+            if attempt.response is None:
+                # A crash is the cause only if no other fault had already blocked the commit.
+                unanswered = self._unanswered(attempt, given_up)
+                if unanswered.blamed or attempt.fate is not Fate.CRASHED:
+                    return unanswered
         setback = Setback.LOST if attempt.is_stopped else Setback.NONE
         subject, label = "{client}'s {request} to {server}", "{state}"
         if attempt.concerns_response:
@@ -184,7 +187,7 @@ class RequestCourse:
         if appended:
             has, label = "appended {client}'s {request} as {index:entry}", "appended as #{index}"
             index = appended.entry.index
-            roll_call = copies_roll_call(then, server, index)
+            roll_call = copies_roll_call(then, server, index, self.past)
             if roll_call and _is_blocked(roll_call):
                 summary = sum_up(then, roll_call, 16)
                 stopped = summary.text
@@ -195,6 +198,8 @@ class RequestCourse:
             template = "{server} could not <commit> {client}'s {request} as {index:entry} because of {blame}"
         if appended and (deletion := self.deletion_of(appended)) >= 0:
             template, events = f"{template}, and later deleted it", (*events, deletion)
+        elif attempt.fate is Fate.CRASHED:
+            template += ", and later crashed"
         text = self.say(f"{template}.", blame=action_words(self.past, *blamed), **values)
         short = self.say(label + ", but {stopped}" * bool(stopped), **values)
         events = attempt.arrived, *events

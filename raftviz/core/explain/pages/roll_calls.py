@@ -14,6 +14,7 @@ from raftviz.core.explain.causes.fates import (
     FROM_LEADER,
     Exchange,
     exchange_at,
+    exchange_of,
     exchanges_between,
     unsent_exchange,
 )
@@ -97,11 +98,14 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
     return attrs.evolve(roll_call, count=None) if "votes" in host.unknown else roll_call
 
 
-def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
+def copies_roll_call(
+    past: RunPast, leader: int, index: int, later: RunPast | None = None
+) -> RollCall | None:
     """Return the copies of an entry that a leader has counted in its last leadership, or None if that is unknown.
 
     If it has committed the entry, the roll call is as of this commit. If that entry is of an earlier term,
-    ``count.number`` is the leader's own entry that committed it.
+    ``count.number`` is the leader's own entry that committed it. A copy in flight counts as lost if a fault that
+    was already in force has stopped it by the moment ``later``.
     """
     commit, count = past.committed_at(leader, index), None
     until = past.leader_until(leader)
@@ -128,7 +132,15 @@ def copies_roll_call(past: RunPast, leader: int, index: int) -> RollCall | None:
         confirmed = exchange_at(past, past.acknowledged_at(leader, follower, index))
         if confirmed and follower in count.agreed:
             return [confirmed]
-        return _copies(past, leader, follower, index)
+        return [followed(each) for each in _copies(past, leader, follower, index)]
+
+    def followed(copy: Exchange) -> Exchange:
+        if not (later and copy.request and copy.fate is Fate.ON_ITS_WAY):
+            return copy
+        ended = exchange_of(later, copy.request)
+        is_doomed = ended.blamed and max(ended.blamed) < past.moment.count
+        is_lost = ended.fate in (Fate.LOST, Fate.CRASHED) and ended.flight == copy.flight
+        return ended if is_doomed and is_lost else copy
 
     label = say("copies of {index:entry}", index=index)
     return _counted(past, words.copies(index), leader, count, label, exchanges)

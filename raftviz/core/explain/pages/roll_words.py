@@ -80,7 +80,7 @@ _WORDS = {
     "down": ("{server} was down", "{servers} {was} down"),
     "sender down": ("{about} was lost", "{leader} was down"),
     "unsent by crash": ("{about} was never sent", "a crash kept {messages} from being sent"),
-    "stopped sender": ("{server}: {leader} sent no more {request}s", "{leader} had stopped"),
+    "stopped sender": ("{leader} sent no more {request}s to {server}", "{leader} had stopped"),
     "on its way": ("{about} {be} still on its way", "{messages} {are} still on {their} way"),
     "doomed": ("{about} is on its way, but cannot arrive", "{messages} cannot arrive"),
     "held": ("{about} {be} held up", "{messages} {are} held up"),
@@ -89,7 +89,7 @@ _WORDS = {
     "ignored response": ("{about} was ignored", "{leader} ignored {messages}{because}"),
     "unsent": ("{server}: no {request} was sent", "{leader} sent no {request} to {servers}"),
     "unsent entry": ("{server}: {index:entry} was not sent", "{leader} {has} not sent {index:entry} to {servers}"),
-    "no more": ("{server}: {leader} sent no more {request}s", "{leader} no longer led, and sent no {request}s"),
+    "no more": ("{leader} sent no more {request}s to {server}", "{leader} no longer led, and sent no {request}s"),
     "no move": ("{server}: no move delivered the {request}", "no move {has} delivered {messages}"),
     "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of {messages}"),
 }  # fmt: skip
@@ -135,8 +135,8 @@ def line_of(
     if blamed:
         template = "because of {blame}" if main.is_stopped else "sent again after {blame}"
         if not main.is_stopped and main.fate is Fate.NEVER_SENT:
-            template = "because {blame} stopped an earlier message"
-        cause = say(template, blame=action_words(past, *blamed))
+            template = "because {blame} left {leader} waiting for a response"
+        cause = past.say(template, leader=main.sender, blame=action_words(past, *blamed))
     elif cause:
         cause = say("<because> {cause}", cause=cause)
     elif _is_random(past, main):
@@ -256,12 +256,13 @@ def _situation(past: RunPast, line: ExchangeLine) -> str:
 
 def _barrier(past: RunPast, exchange: Exchange) -> Blame:
     """Return the faults that will stop a message in flight, unless the user removes them first."""
-    if past.is_over or exchange.fate is not Fate.ON_ITS_WAY or exchange.flight is None:
+    if exchange.fate is not Fate.ON_ITS_WAY or exchange.flight is None:
         return ()
-    flying = past.moment.state.flights.get(exchange.flight.id)
+    flying = past.present.moment.state.flights.get(exchange.flight.id)
     if flying is None or flying.lost_why != "cut" or isinstance(flying, HeldFlight):
         return ()
-    return blame_for_link(past, (flying.source, flying.target))
+    faults = blame_for_link(past.present, (flying.source, flying.target))
+    return tuple(fault for fault in faults if fault < past.moment.count)
 
 
 def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:

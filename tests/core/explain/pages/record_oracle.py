@@ -53,11 +53,10 @@ class RecordOracle:
             faults += self.roll_call_faults(answer.roll_call)
         concerned = {line.server for line in lines if line.decides} or {*self.moment.servers}
         concerned |= answer.question.servers
-        blamed = {*answer.blamed, *(action for line in lines for action in line.blamed)}
         for action in filter(self.is_fault, {*answer.blamed} - {subject_event}):
             # A server's own crash also explains what it has forgotten.
             is_own_stop = self.records[action].part in answer.question.servers
-            if not (is_own_stop or self.has_stopped(action, named, blamed, concerned)):
+            if not (is_own_stop or self.has_stopped(action, named, concerned)):
                 faults.append(f"event {action} has stopped no message of the page")
         return faults
 
@@ -92,7 +91,7 @@ class RecordOracle:
             faults += (
                 f"event {action} has stopped no message of S{line.server}"
                 for action in line.blamed
-                if not self.has_stopped(action, line.events, line.blamed, {line.server})
+                if not self.has_stopped(action, line.events, {line.server})
             )
         return faults
 
@@ -126,8 +125,9 @@ class RecordOracle:
             group.needed not in (None, len(group.voters) // 2 + 1) for group in count.groups
         ):
             yield "the tally needs no majority"
-        # The tally must have existed when all events of the lines had happened.
-        last = max((event for line in roll_call.lines for event in line.events), default=0)
+        # The tally must have existed when all events of the lines had happened. A loss changes no tally.
+        events = (event for line in roll_call.lines for event in line.events)
+        last = max((at for at in events if not isinstance(self.records[at].event, Lost)), default=0)
         hosts = self.moment.history.hosts_at(self.moment.branch, last + 1).values()
         tallies = [self.tally(host, count) for host in hosts]
         for record in self.records[last:]:
@@ -211,7 +211,7 @@ class RecordOracle:
         kinds = acts.Crash, acts.Pause, acts.Cut, acts.Partition, acts.Drop, acts.Hold, acts.Delay
         return isinstance(self.act(action), kinds)
 
-    def has_stopped(self, action, events, blamed, concerned):
+    def has_stopped(self, action, events, concerned):
         """Return whether an action stopped a message of these events, or kept one to a server from being sent."""
         if self.act(action) is None:
             return False
@@ -221,8 +221,8 @@ class RecordOracle:
             return any(flight.id in sent for flight in record.flights)
         flying = (it for it in self.moment.state.flights.values() if it.id in sent)
         links = [(it.source, it.target) for it in flying if it.lost_why == "cut"]
-        ahead = (self.blockers(link, len(self.records), blamed) for link in links)
-        if any(action in it for it in (*ahead, *(self.stoppers(at, blamed) for at in events))):
+        ahead = (self.blockers(link, len(self.records)) for link in links)
+        if any(action in it for it in (*ahead, *(self.stoppers(at) for at in events))):
             return True
         if reach := self.act(action).reach:
             is_held = any(isinstance(flight, HeldFlight) for flight in sent.values())
@@ -261,7 +261,7 @@ class RecordOracle:
     def is_ever_cut(self, link, since):
         return all(self.network(at).is_cut(*link) for at in self.actions() if at >= since)
 
-    def stoppers(self, number, blamed):
+    def stoppers(self, number):
         """Return the actions that may be blamed for the loss in an event."""
         event = self.records[number].event
         if not isinstance(event, Lost):
@@ -282,21 +282,18 @@ class RecordOracle:
             return {*[at for at in earlier if at <= flight.cause and self.act(at).reach][-1:]}
         if event.why != "cut":
             return set()
-        return self.blockers((flight.source, flight.target), number, blamed)
+        return self.blockers((flight.source, flight.target), number)
 
-    def blockers(self, link, number, blamed):
+    def blockers(self, link, number):
         """Return the actions that may be blamed for a link that is blocked before an event."""
-        first = cut = partition = None
+        cut = partition = None
         for at in (at for at in self.actions() if at < number and self.act(at)):
             old, new = self.network(at - 1), self.network(at)
-            first = (at if first is None else first) if new.is_cut(*link) else None
             cut = (at if cut is None else cut) if link in new.cuts else None
             if old.groups != new.groups:
                 partition = at if new.groups and new.is_parted(*link) else None
         # A fault on a link that was already blocked has changed nothing.
-        in_force = {*sorted({cut, partition} - {None})[:1]}
-        # A fault that is over may be named only beside the one that has replaced it.
-        return in_force | ({first} if in_force & {*blamed} else set())
+        return {*sorted({cut, partition} - {None})[:1]}
 
 
 def _is_crash(record):

@@ -177,3 +177,43 @@ def test_a_fault_names_all_entries_that_a_server_still_lacks():
     answers = (topic_answer(past, it.subject) for it in questions_at(past.index, past.moment))
     told = [str(sentence.text) for answer in answers for sentence in answer.sentences]
     assert any("S2 still lacks entries 2 to 3" in sentence for sentence in told), told
+
+
+def told(answer):
+    return " ".join(str(sentence.text) for sentence in answer.sentences)
+
+
+@pytest.mark.parametrize("wait", ["0ms", "60ms"])
+@pytest.mark.parametrize(
+    "picked", [PickedQuestion(QuestionKind.COMMIT, 0, 2, 1), PickedQuestion(QuestionKind.WAITS, -1)]
+)
+def test_a_crash_is_not_blamed_for_copies_that_a_partition_had_doomed(picked, wait):
+    past = after("partition S1", WRITE, "run 16ms", "crash S1", f"run {wait}")
+    assert blamed(past, topic_answer(past, picked)) == ["Partition"]
+
+
+def test_a_partition_that_ended_before_a_request_is_not_blamed_for_its_copies():
+    past = after(
+        "partition S3", "run 20ms", "partition S1", WRITE, "run 400ms", "heal", "run 200ms"
+    )
+    answer = ask(past, QuestionKind.DELETION, who=1)
+    assert len(answer.blamed) == 1
+    assert "S1 never committed x=1, because your partition from 105" in told(answer)
+
+
+def test_a_doomed_entry_names_the_other_entry_of_its_request():
+    past = after("partition S1", "request x=1 to S1", "run 900ms")
+    assert "C1 asked again, and has another entry, #3." in told(ask(past, QuestionKind.DELETION))
+
+
+def test_an_unknown_commit_waits_for_the_no_op_of_the_next_leader():
+    past = after(WRITE, "until S1.commit_index >= 2", "crash S1", "until leader", cluster="5")
+    answer = ask(past, QuestionKind.UNKNOWN_COMMIT)
+    assert "must first commit its own no-op." in told(answer)
+    assert "S1 sent no more heartbeats to S2" in [str(line.text) for line in answer.roll_call.lines]
+
+
+def test_an_unsent_entry_says_what_its_leader_waits_for():
+    past = after("crash S3", "timeout S2", "run 60ms", "request x=1 to S2", "run 20ms")
+    (line,) = ask(past, QuestionKind.LACKS_ENTRY, who=3, index=3, term=2).roll_call.lines
+    assert str(line.cause) == "because your crash of S3 at 85 ms left S2 waiting for a response"

@@ -101,14 +101,11 @@ def test_a_crash_is_blamed_once_a_heartbeat_was_due(wait, is_blamed):
     assert bool(roll_calls.heartbeat_roll_call(past, 1, 2).lines[0].blamed) is is_blamed
 
 
-@pytest.mark.parametrize(
-    ("between", "words"),
-    [("", "your partitions at 100 ms and at 110 ms"), ("heal; ", "your partition at 110 ms")],
-)
-def test_the_first_fault_is_named_only_if_the_link_had_no_break(between, words):
+@pytest.mark.parametrize("between", ["", "heal; "])
+def test_a_fault_is_not_blamed_for_a_message_after_its_end(between):
     past = past_of(f"{LED}; partition S1; run 10ms; {between}partition S2; run 40ms")
     (line,) = roll_calls.heartbeat_roll_call(past, 1, 2).lines
-    assert str(line.cause) == f"because of {words}"
+    assert str(line.cause) == "because of your partition at 110 ms"
 
 
 def test_a_fault_that_is_over_has_its_end_and_only_its_own_losses():
