@@ -33,6 +33,8 @@ class WhyQuestion:
     event: int
     about: frozenset[Address] = frozenset()
     """The servers and clients whose selection lists the question. The subject names its entry."""
+    is_urgent: bool = False
+    """Whether it gets a place in the list before other questions of its group or kind."""
 
 
 @attrs.frozen

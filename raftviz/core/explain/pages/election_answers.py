@@ -10,6 +10,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import leader_answers, timeout_answers, vote_answers
 from raftviz.core.explain.pages.answer import QuestionGroup as Group
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
+from raftviz.core.explain.pages.election_failures import refused_elections
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.session.selection import QuestionKind as Kind
 from raftviz.core.sim.events import Lost
@@ -33,17 +34,16 @@ class _Offer:
     answer: Callable[[], WhyAnswer | None]
     group: Group = Group.ROLE
     about: tuple[int, ...] = ()
+    is_urgent: bool = False
 
 
 def questions(past: RunPast) -> Iterator[WhyQuestion]:
     """Yield the questions about elections that apply at the moment."""
-    for offer in _offers(past):
-        subject = offer.subject
+    for subject, offer in {each.subject: each for each in _offers(past)}.items():
         event = subject.event if subject.event >= 0 else past.last_change("role", subject.who)
         title = past.say(offer.title, me=subject.who, term=subject.term)
-        yield WhyQuestion(
-            subject, title, offer.group, event, frozenset(offer.about or [subject.who])
-        )
+        about = frozenset(offer.about or [subject.who])
+        yield WhyQuestion(subject, title, offer.group, event, about, offer.is_urgent)
 
 
 def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
@@ -121,6 +121,18 @@ def _offers(past: RunPast) -> Iterator[_Offer]:
         elif host.is_up:
             yield from _of_candidate(past, server)
         yield from _of_earlier_roles(past, server)
+    for loser, term in islice(refused_elections(past), 1):
+        is_running = loser in vote_answers.candidates(past)
+        state, offer = past.host(loser).server, _of_lost_election(past, loser, term)
+        if is_running and isinstance(state.role, Candidate) and state.current_term == term:
+            offer = next(_of_candidate(past, loser))
+        yield attrs.evolve(offer, is_urgent=True)
+
+
+def _of_lost_election(past: RunPast, me: int, term: int, group: Group = Group.ROLE) -> _Offer:
+    title = "Why did {me} not win the <election>[ of <term> {term}]?"
+    answer = partial(vote_answers.not_won, past, me, term)
+    return _Offer(PickedQuestion(Kind.NOT_WON, me, term=term), title, answer, group)
 
 
 def _of_leader(past: RunPast, me: int) -> Iterator[_Offer]:
@@ -210,10 +222,8 @@ def _of_earlier_roles(past: RunPast, me: int) -> Iterator[_Offer]:
         return
     ran = past.as_of(attempts[0]).host(me).server if attempts else state
     if isinstance(ran.role, Candidate) and not has_won:
-        subject = PickedQuestion(Kind.NOT_WON, me, term=ran.current_term)
-        title = "Why did {me} not win the <election>[ of <term> {term}]?"
         group = Group.ROLE if ran.current_term == state.current_term else Group.ON_REQUEST
-        yield _Offer(subject, title, partial(vote_answers.not_won, past, me, subject.term), group)
+        yield _of_lost_election(past, me, ran.current_term, group)
     _, leader = past.index.facts.last(("Leader", state.current_term), past.moment.count) or (0, 0)
     vote = past.last_change("vote", me)
     is_cast = vote >= 0 and (vote in attempts or past.record(vote).has(why.GRANT_VOTE))

@@ -1,10 +1,11 @@
 """The sentences that several answers about elections share, and how they become a page."""
 
 from raftviz.core.explain.causes.blames import blamed_by
+from raftviz.core.explain.causes.fates import Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
-from raftviz.core.explain.pages.roll_words import RollSummary
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.raft.reasons import Reason
@@ -36,7 +37,7 @@ def page(
     """Return an answer without its question. It has the first sentence, and the further ones that fit."""
     kept: list[RollSummary] = []
     for sentence in filter(None, sentences):
-        words = sum(len(str(each.text).split()) for each in (*kept, sentence))
+        words = word_count(*kept, sentence)
         if not kept or (len(kept) < MOST_SENTENCES and words <= MOST_WORDS):
             kept.append(sentence)
     finished = (
@@ -52,6 +53,22 @@ def page(
         blamed=blamed_by(each.blamed for each in kept),
         outlook=outlook,
     )
+
+
+def word_count(*sentences: RollSummary) -> int:
+    """Return the number of words in some sentences."""
+    return sum(len(str(each.text).split()) for each in sentences)
+
+
+def vote_requests(roll_call: RollCall | None) -> list[Exchange]:
+    """Return the deciding exchange with each voter."""
+    lines = roll_call.lines if roll_call else ()
+    return [line.exchanges[0] for line in lines if isinstance(line, ExchangeLine)]
+
+
+def refusals_for(roll_call: RollCall | None, *reasons: Reason) -> list[Exchange]:
+    """Return the vote requests that were refused for one of these reasons."""
+    return [it for it in vote_requests(roll_call) if it.reason and it.reason.reason in reasons]
 
 
 def changed_rule(past: RunPast, server: int) -> RollSummary:

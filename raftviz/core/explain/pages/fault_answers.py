@@ -27,6 +27,7 @@ from raftviz.core.explain.pages.fault_effects import (
     FaultEffect,
     leader_effects,
     leads,
+    states_rules,
 )
 from raftviz.core.explain.pages.fault_elections import timer_effects, vote_effects
 from raftviz.core.reason_words.table import reason_title, say_about, words_for
@@ -221,7 +222,15 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
         yield FaultEffect(EffectRank.LOST_DATA, reason_title(crash), (fault.number,))
     elif crash and crash.form == "usual":
         text = say_about(crash, words_for(CRASH).cases["forgotten"])
-        yield FaultEffect(EffectRank.DETAIL, text, (fault.number,))
+        rank, host = EffectRank.DETAIL, fault.stopped_host
+        if (
+            host
+            and states_rules(past)
+            and host.server.commit_index > host.server.log.snapshot_index
+        ):
+            template = "{me} kept its log and forgot which entries are <committed>, but they stay committed."
+            rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
+        yield FaultEffect(rank, text, (fault.number,))
     if fault.stopped_host or not fault.messages:
         return
     crashes = {}

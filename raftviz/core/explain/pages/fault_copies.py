@@ -8,11 +8,14 @@ from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessa
 from raftviz.core.explain.pages.fault_effects import (
     EffectRank,
     FaultEffect,
+    leader_heard,
     leads,
     reached_servers,
     states_rules,
 )
+from raftviz.core.explain.pages.timeout_answers import end_of_gap
 from raftviz.core.sim.clients.client import RETRY, Client
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import event_counts
 from raftviz.core.sim.quorum_counts import Counted
@@ -57,6 +60,36 @@ def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
     copies = [stopped for stopped in fault.messages if raft.entries_of(stopped.flight.message)]
     if copies and (effect := _copy(past, copies[-1])):
         yield effect
+    if fault.is_single and fault.messages and (effect := _commit_news(past, fault.messages[0])):
+        yield effect
+
+
+def _commit_news(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
+    """Tell which message has brought a follower the commit index of a stopped heartbeat, if that was news."""
+    flight, message = stopped.flight, stopped.flight.message
+    if not isinstance(message, raft.AppendEntriesRequest) or message.entries:
+        return None
+    me, leader, index = (
+        flight.target,
+        flight.source,
+        min(message.leader_commit, message.prev_log_index),
+    )
+    if index <= past.as_of(stopped.event).host(me).server.commit_index:
+        return None
+    learned = past.committed_at(me, index)
+    arrival = past.record(learned).event if learned > stopped.event else None
+    if (
+        not isinstance(arrival, Delivered)
+        or arrival.flight.id == flight.id
+        or leader_heard(past, learned) != leader
+    ):
+        return None
+    is_next = learned == end_of_gap(past, leader, me, stopped.event) and not raft.entries_of(
+        arrival.flight.message
+    )
+    template = "The next <heartbeat>" if is_next else "Another message"
+    template += " brought {me} the same news: {index:entry} is <committed>."
+    return FaultEffect(EffectRank.COPY, past.say(template, me=me, index=index), (learned,))
 
 
 def _holders(past: RunPast, commit: int) -> tuple[int, ...]:

@@ -44,6 +44,7 @@ class EffectRank(IntEnum):
     RUNNING_TIMER = auto()
     STILL_LEADS = auto()
     DELAY = auto()
+    FORGOTTEN = auto()
     COPY = auto()
     REPLACED = auto()
     IN_TIME = auto()

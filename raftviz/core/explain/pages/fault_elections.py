@@ -12,6 +12,7 @@ from raftviz.core.explain.causes.blames import (
 from raftviz.core.explain.causes.fates import FROM_LEADER, Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage
+from raftviz.core.explain.pages.election_words import refusals_for
 from raftviz.core.explain.pages.fault_effects import (
     EffectRank,
     FaultEffect,
@@ -19,7 +20,7 @@ from raftviz.core.explain.pages.fault_effects import (
     with_other_actions,
 )
 from raftviz.core.explain.pages.roll_calls import election_roll_call
-from raftviz.core.explain.pages.roll_words import ExchangeLine
+from raftviz.core.explain.pages.timeout_answers import attempts
 from raftviz.core.explain.wordings.count_text import concludes
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.host import Host
@@ -176,30 +177,44 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
         if is_due and not then.moment.network.loses_all(leader, me):
             stop = blame_for_stop(then, leader)
     also, others = with_other_actions(fault, [*losses, stop])
-    template = "Without <heartbeats>{also}, {me} timed out{when}."
-    text = past.say(template, me=me, also=also, when=past.when(end))
-    events = end, silence.missed, *losses.values()
-    yield FaultEffect(EffectRank.TIMEOUT, text, events, why.START_ELECTION, others)
+    won, down = _next_win(fault, silence), past.first_after(("role", leader), silence.missed)
+    winner = past.record(won).part if won >= 0 else 0
+    template, events = "Without <heartbeats>{also}, {me} timed out{when}", [end, silence.missed]
+    because = past.record(down).find(why.STEP_DOWN) if down > end and winner != me else None
+    series = attempts(past.as_of(down), me) if because and because.values.get("other") == me else []
+    if (
+        end in series
+        and past.as_of(series[0]).host(me).server.current_term
+        == past.as_of(down).host(leader).server.current_term
+    ):
+        template += ", and its higher <term> deposed {leader}"
+        events.append(down)
+    text = past.say(template + ".", me=me, leader=leader, also=also, when=past.when(end))
+    yield FaultEffect(
+        EffectRank.TIMEOUT, text, (*events, *losses.values()), why.START_ELECTION, others
+    )
+    if won >= 0:
+        asked = election_roll_call(past.before(won), me, silence.host.server.current_term + 1)
+        refusals = refusals_for(asked, why.REFUSE_VOTE_LOG_BEHIND)
+        yield _election(
+            past, won, past.as_of(won).host(winner).server.current_term, leader, refusals
+        )
+
+
+def _next_win(fault: PastFault, silence: _Silence) -> int:
+    """Return the win that has followed from a timeout, or -1."""
     # After another action, only the election that this timeout began is certainly an effect of the fault.
-    term = silence.host.server.current_term + 1
-    actions = past.moment.branch.act_numbers(end, past.moment.count)
+    past, term = fault.past, silence.host.server.current_term + 1
+    actions = past.moment.branch.act_numbers(silence.end, past.moment.count)
     limit = min(
         (at for at in actions if past.record(at).part >= 0 and at != fault.end), default=NEVER
     )
     highest = max(past.host(server).server.current_term for server in past.moment.servers)
     for later in range(term, min(highest + 1, term + _MOST_READ)):
-        won = past.first_after(("Leader", later), end)
+        won = past.first_after(("Leader", later), silence.end)
         if won >= 0 and (later == term or won < limit):
-            yield _election(past, won, later, leader, _refusals(past.before(won), me, term))
-            return
-
-
-def _refusals(past: RunPast, candidate: int, term: int) -> list[Exchange]:
-    """Return the vote requests of an election that were refused because of the candidate's log."""
-    roll_call = election_roll_call(past, candidate, term)
-    lines = roll_call.lines if roll_call else ()
-    asked = (line.exchanges[0] for line in lines if isinstance(line, ExchangeLine))
-    return [it for it in asked if it.reason and it.reason.reason is why.REFUSE_VOTE_LOG_BEHIND]
+            return won
+    return -1
 
 
 def _election(
@@ -210,7 +225,7 @@ def _election(
         template = "{all} refused to <vote> for {other}, <because> its log was behind, and {me} won <term> {term}."
         voters = past.moment.naming.mentions(it.receiver for it in refusals)
         text = past.say(template, all=voters, other=loser, me=me, term=term)
-        return FaultEffect(EffectRank.ELECTION, text, (refusals[0].arrived, won), why.WIN_ELECTION)
+        return FaultEffect(EffectRank.ELECTION, text, (won, refusals[0].arrived), why.WIN_ELECTION)
     down = past.first_after(("role", old_leader), since) if me != old_leader else -1
     template, events = "{me} then won <term> {term}{votes}", [won]
     if down >= 0 and past.record(down).has(why.STEP_DOWN):

@@ -94,6 +94,9 @@ def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
         if (group, kind) == (QuestionGroup.BOOKING, QuestionKind.COMMIT):
             ranks[place] = len(questions)
             continue
+        if question.is_urgent:
+            ranks[place] = -1
+            continue
         if kinds[kind] < _MOST_ALIKE:
             rank = kinds[kind] - 1 if kind in _URGENT else sorts[sort]
             ranks[place] = -1 if group is QuestionGroup.FAULT else rank

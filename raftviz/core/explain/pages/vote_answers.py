@@ -1,9 +1,20 @@
 """Answer why a candidate has won or has not, from the roll call of its votes."""
 
+import attrs
+
 from raftviz.core.explain.causes.fates import exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
-from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
+from raftviz.core.explain.pages.answer_form import MOST_WORDS
+from raftviz.core.explain.pages.election_failures import candidates_of, failed_before, refusal_cause
+from raftviz.core.explain.pages.election_words import (
+    UNSAID,
+    changed_rule,
+    page,
+    tell,
+    vote_requests,
+    word_count,
+)
 from raftviz.core.explain.pages.leader_answers import leaders
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
@@ -52,11 +63,15 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     stale = _stale_vote(then, me, term)
     because = record.find(why.WIN_ELECTION)
     is_odd = stale or count.is_changed or (because and because.values.get("exception"))
+    failed, began = failed_before(past, term), first_timeout(then, me)
+    if failed:
+        began = tell(past, "earlier, {began}", began=began) if began.blamed else UNSAID
     return page(
         fact,
         stale,
         changed_rule(then, me) if is_odd else UNSAID,
-        first_timeout(then, me),
+        failed,
+        began,
         _deposed(past, me, term),
         rule=why.WIN_ELECTION,
         roll_call=roll_call,
@@ -121,8 +136,33 @@ def _previous(past: RunPast, me: int) -> tuple[RunPast, RollCall | None]:
     return then, election_roll_call(then, me) if began >= 0 and is_retry else None
 
 
+def _taken_votes(past: RunPast, me: int, roll_call: RollCall) -> dict[int, int]:
+    """Return the servers that a request has yet to reach, but which have voted for another, each with this event."""
+    state = past.host(me).server
+    flying = (
+        it for it in vote_requests(roll_call) if it.fate is Fate.ON_ITS_WAY and it.arrived < 0
+    )
+    voters = (past.host(it.receiver).server for it in flying if it.receiver in past.moment.servers)
+    return {
+        it.id: past.last_change("vote", it.id)
+        for it in voters
+        if isinstance(state.role, Candidate)
+        and it.current_term == state.current_term
+        and it.voted_for not in (0, me)
+    }
+
+
 def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> RollSummary:
     """Say what has become of the missing votes. While requests are under way, the previous attempt can tell more."""
+    if taken := _taken_votes(past, me, roll_call):
+        lines = (
+            attrs.evolve(it, decides=it.decides and it.server not in taken)
+            for it in roll_call.lines
+        )
+        others = sum_up(past, attrs.evolve(roll_call, lines=tuple(lines)), 20)
+        template = "{voters} already <voted> for another <candidate>"
+        voted = tell(past, template, *taken.values(), voters=past.moment.naming.mentions(taken))
+        return tell(past, "{others}, and {voted}", others=others, voted=voted) or voted
     summary = sum_up(past, roll_call)
     if me in candidates(past) and any(line.fate is Fate.ON_ITS_WAY for line in roll_call.lines):
         then, previous = _previous(past, me)
@@ -144,18 +184,22 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
         return None
     count, then, ending = roll_call.count, past, UNSAID
     if term:
-        began = next(
-            at
-            for at, who in past.index.facts.backwards(("Candidate", term), past.moment.count)
-            if who == me
-        )
+        began = candidates_of(past, term)[me]
         if (end := past.first_after(("role", me), began)) >= 0:
             then, ending = past.before(end), _ending(past, me, end)
     is_pre_vote = count is not None and count.what is Counted.PRE_VOTES
+    tally = _tally(past, me, roll_call, is_over=then.is_over)
+    room = MOST_WORDS - word_count(tally, ending)
+    if term and past.first_after(("Leader", term), -1) < 0:
+        # The reasons of the refusals matter more than the ending.
+        room = MOST_WORDS - word_count(tally)
+        if word_count(sum_up(then, roll_call, 2 * MOST_WORDS)) > room:
+            ending = refusal_cause(past, me, term, roll_call) or ending
+            room -= word_count(ending)
     return page(
-        _tally(past, me, roll_call, is_over=then.is_over),
+        tally,
         _stale_vote(then, me, then.host(me).server.current_term),
-        sum_up(then, roll_call) if term else _obstacles(past, me, roll_call),
+        sum_up(then, roll_call, room) if term else _obstacles(past, me, roll_call),
         changed_rule(then, me) if count and count.is_changed else UNSAID,
         ending or _crashed_count(past, roll_call),
         UNSAID if term else _unaware_leader(past, me),
@@ -189,6 +233,8 @@ def _ending(past: RunPast, me: int, end: int) -> RollSummary:
     template = "then it heard from the <leader> {other}"
     if not host.server.leader_id:
         template = "then it learned of a higher <term> from {other}"
+    elif host.server.current_term == past.before(end).host(me).server.current_term:
+        template = "it gave up when it heard from the winner {other}, but kept its <vote>"
     return tell(past, template, end, other=happened.flight.source)
 
 
@@ -218,9 +264,11 @@ def no_leader(past: RunPast) -> WhyAnswer:
     me = max(calls, key=promise)
     tally = _tally(past, me, calls[me], is_over=False)
     template = "no <candidate> has won: {tally}" if len(calls) > 1 else "the <candidate> {tally}"
-    obstacles, ended = _obstacles(past, me, calls[me]), _last_leader(past)
+    fact = tell(past, template, tally=tally) if calls[me].count else tally
+    obstacles = _obstacles(past, me, calls[me])
+    ended = _last_leader(past, MOST_WORDS - word_count(fact, obstacles))
     return page(
-        tell(past, template, tally=tally) if calls[me].count else tally,
+        fact,
         obstacles,
         ended if {*ended.events}.isdisjoint(obstacles.blamed) else UNSAID,
         _crashed_count(past, calls[me]),
@@ -229,14 +277,30 @@ def no_leader(past: RunPast) -> WhyAnswer:
     )
 
 
-def _last_leader(past: RunPast) -> RollSummary:
-    """Say how the latest leadership has ended."""
+def _last_leader(past: RunPast, room: int = MOST_WORDS) -> RollSummary:
+    """Say how the latest leadership has ended, and why, if that fits into ``room`` words."""
     leader = max(past.moment.servers, key=past.leader_since)
     if past.leader_since(leader) < 0:
         return UNSAID
     leads = isinstance(past.host(leader).server.role, Leader)
     end = past.stopped_at(leader) if leads else past.leader_until(leader)
     host = past.as_of(end).host(leader)
+    if end >= 0 and (because := past.record(end).find(why.STEP_DOWN)):
+        other = because.values.get("other")
+        runners = candidates_of(past.as_of(end), host.server.current_term)
+        templates = ["the <leader> {leader} stepped down for {other}'s higher <term>"]
+        if (
+            isinstance(other, int)
+            and other in runners
+            and past.network_after(runners[other]).is_cut(leader, other)
+        ):
+            templates.insert(
+                0,
+                "the <leader> {leader} stepped down for the higher <term> that {other} reached while cut off",
+            )
+        for template in templates if other else ():
+            if word_count(told := tell(past, template, end, leader=leader, other=other)) <= room:
+                return told
     did = {Status.UP: "stepped down", Status.PAUSED: "was paused"}.get(
         host.status, host.status_word
     )

@@ -4,8 +4,10 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import election_answers
 from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.explain.pages.questions import questions_at
 from raftviz.core.session.selection import QuestionKind as Kind
 from tests.core.explain.moments import after
+from tests.core.explain.pages.scripted_pasts import past_of
 
 LED = "timeout S1\nrun 100ms\n"
 
@@ -96,3 +98,40 @@ def test_leader_stays_because_the_higher_term_of_a_candidate_is_cut_off():
 
 def test_cut_off_candidate_is_told_that_the_leader_stays():
     assert "S1 stays the leader until" in ask(LED + "partition S2\nrun 400ms", Kind.NOT_WON, 2)[1]
+
+
+def page_of(cluster, script, title):
+    """Return the text of a question that the short list has."""
+    past = past_of(f"cluster {cluster} machine=seats disk=0ms; timeout S1; {script}")
+    listed = {str(it.title): it.subject for it in questions_at(past.index, past.moment)}
+    answer = election_answers.answer(past, listed[title])
+    return " ".join(str(sentence.text) for sentence in answer.sentences)
+
+
+SPLIT = "run 100ms; partition S1; timeout S2; timeout S3; run 60ms; timeout S2; run 60ms"
+
+
+def test_list_asks_about_the_latest_election_that_refusals_decided():
+    assert "already voted" in page_of(3, SPLIT, "Why did S3 not win the election of term 2?")
+
+
+def test_win_says_why_the_term_before_had_no_winner():
+    text = ask("timeout S1\n" + SPLIT.replace("; ", "\n"), Kind.LEADS, 2)[1]
+    assert "Term 2 had no winner, because S2 and S3 split the votes" in text
+
+
+def test_request_on_its_way_gives_no_hope_if_the_voter_has_voted():
+    text = ask("timeout S1\ntimeout S2\ntimeout S3", Kind.NOT_WON, 1, "disk=0ms")[1]
+    assert "S2 and S3 already voted for another candidate" in text
+
+
+def test_last_leader_stepped_down_for_a_server_that_was_cut_off():
+    run = LED + "partition S2\nrequest x=1 to S1\nrun 60ms\nheal\ntimeout S2\nrun 40ms"
+    assert "S1 stepped down for S2's higher term" in ask(run, Kind.NO_LEADER)[1]
+    run = LED + "cut S1 -> S2\nrequest x=1 to S1\nrun 60ms\ntimeout S2\nrun 40ms"
+    assert "that S2 reached while cut off" in ask(run, Kind.NO_LEADER)[1]
+
+
+def test_loser_gave_up_for_the_winner_and_kept_its_vote():
+    run = "cut S1 -> S2\ncut S2 -> S3\ntimeout S1\ntimeout S2\nrun 40ms\nheal\nrun 80ms"
+    assert "heard from the winner S1, but kept its vote" in ask(run, Kind.NOT_WON, 2)[1]

@@ -174,3 +174,36 @@ def test_confirmations_count_as_responses():
 def test_a_cut_tells_that_its_candidate_lost_because_of_its_log():
     words = latest("3 seed=1", "cut S1 -> S2; request book Ann to S1 from C1; run 1500ms")
     assert "refused to vote for S2, because its log was behind" in words
+
+
+def test_a_cut_tells_that_the_higher_term_deposed_the_leader_and_forced_the_election():
+    script = "timeout S1; run 120ms; cut S1 -> S2; request book Ann to S1; run 900ms"
+    (page,) = pages_of(past_of("3 seed=1", script))
+    assert "its higher term deposed S1" in words_of(page)
+    assert not [
+        step for step in page.steps if " won " in str(step.text) and "anyway" in str(step.text)
+    ]
+
+
+def test_the_next_heartbeat_repeats_the_commit_index_of_a_dropped_one():
+    script = "timeout S1; until leader; run 52ms; drop AppendEntries S1 -> S3; run 100ms"
+    words = words_of(pages_of(past_of("3 seed=1", script))[0])
+    assert "The next heartbeat brought S3 the same news: entry 1 is committed" in words
+
+
+def test_a_crashed_follower_forgets_commits_that_stay():
+    assert "forgot which entries are committed, but they stay" in latest(
+        "3 seed=1", "crash S2; run 100ms"
+    )
+
+
+def test_a_server_that_only_passed_a_higher_term_on_has_deposed_nobody():
+    script = (
+        "until leader; run 83ms; request book Ann to S2 wait; run 14ms; partition S3; run 150ms; "
+        "partition S2; run 305ms; heal; run 100ms"
+    )
+    past = past_of("3 seed=3751", script)
+    assert past.record(past.leader_until(2)).event.flight.source == 3
+    words = words_of(pages_of(past)[-1])
+    assert "S3 timed out" in words
+    assert "deposed" not in words
