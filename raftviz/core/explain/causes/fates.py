@@ -337,7 +337,12 @@ def _handled(record: Record) -> Flight | None:
 
 def _serial(flight: Flight) -> int:
     """Return the serial number of the client's command that a message is about."""
-    return int(getattr(getattr(flight.message, "command", flight.message), "serial", 0))
+    match flight.message:
+        case raft.ClientRequest() | raft.ReadIndexRequest() | raft.ReadIndexResponse() as message:
+            return message.command.serial
+        case raft.ClientResponse(serial=serial) | raft.NotLeader(serial=serial):
+            return serial
+    return 0
 
 
 def _sent_in(past: RunPast, event: int, target: Address, types: tuple[type, ...]) -> list[Flight]:

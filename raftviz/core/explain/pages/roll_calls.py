@@ -162,7 +162,9 @@ def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *server
         sent = [
             _as_request(each)
             for each in exchanges_between(past, leader, server, since, types)
-            if each.request and getattr(each.request.message, "leader_commit", 0) >= index
+            if each.request
+            and isinstance(request := each.request.message, raft.AppendEntriesRequest)
+            and request.leader_commit >= index
         ]
         # What arrived before a crash is forgotten, and so is what became of earlier requests.
         if sent := [*takewhile(lambda each: not 0 <= each.arrived < forgot[0], sent)]:

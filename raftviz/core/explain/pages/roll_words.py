@@ -13,7 +13,7 @@ from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
-from raftviz.raft.messages import term_of
+from raftviz.raft.messages import AppendEntriesResponse, InstallSnapshotResponse, term_of
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
 
 
@@ -339,7 +339,9 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
 
 def _has_stored(exchange: Exchange, index: int) -> bool:
     message = exchange.response.message if exchange.response else None
-    return getattr(message, "match_index", 0) >= index or getattr(message, "installed", False)
+    if isinstance(message, InstallSnapshotResponse):
+        return message.installed
+    return isinstance(message, AppendEntriesResponse) and message.match_index >= index
 
 
 def _reason(past: RunPast, exchange: Exchange) -> Phrase:

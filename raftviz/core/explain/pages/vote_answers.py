@@ -26,7 +26,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.messages import RequestVoteRequest, term_of
 from raftviz.raft.sentences import NOTHING_SAID
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
@@ -335,7 +335,7 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     arrivals = (
         it.arrived
         for it in asked
-        if it.request and getattr(it.request.message, "term", 0) == state.current_term
+        if it.request and term_of(it.request.message) == state.current_term
     )
     arrived = min((at for at in arrivals if at >= 0), default=-1)
     if arrived > vote:
