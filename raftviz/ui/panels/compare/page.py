@@ -98,7 +98,7 @@ class CompareView(QWidget):
         column_layout(band, row, self.violation, margins=(8, 4, 8, 4), spacing=2)
         for button in (self.switch, self.why):
             button.setProperty("small", "true")
-        for command in ("last-difference", "next-difference"):
+        for command in ("play-from-start", "last-difference", "next-difference"):
             row.addWidget(self._button(actions[command]))
         leave = actions["leave-counterexample"]
         back = self._button(leave)
@@ -163,6 +163,8 @@ class CompareView(QWidget):
             cursor.branch.label.note or cursor.narration.notes(cursor.moment)
             for cursor in beside.cursors
         )
+        is_story = any(cursor.narration.notes(cursor.moment) for cursor in beside.cursors)
+        self._buttons["play-from-start"].setVisible(is_story)
         for kind, pane in self.panes.items():
             cursor = beside.cursor(kind)
             label = cursor.branch.label

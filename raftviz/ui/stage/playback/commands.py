@@ -37,10 +37,19 @@ def _go_to(context: AppContext, *, kind: str, back: bool) -> None:
     context.get(Navigation).to_kind(BY_ID[kind], back=back)
 
 
+def _play_from_start(context: AppContext) -> None:
+    context.controller.home()
+    context.controller.play()
+
+
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "play", "Play or pause", "Time", ("Space",), "Start or pause the simulation.",
         lambda c: c.controller.toggle(),
+    ),
+    WindowCommand(
+        "play-from-start", "Play from the start", "Time", (),
+        "Go to the start of the simulation, and play it.", _play_from_start,
     ),
     WindowCommand(
         "step", "Next event", "Time", ("Alt+Shift+Right",),
