@@ -1,5 +1,7 @@
 """Tests of the shipped scenarios: each of them shows the behaviour that the paper describes."""
 
+import re
+from collections import Counter
 from functools import cache
 
 import pytest
@@ -7,13 +9,22 @@ import pytest
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.runner import ScenarioRunner
-from raftviz.core.sim.actions.types import Action, DisableVariant, SetOption
+from raftviz.core.sim.actions.types import (
+    Action,
+    Crash,
+    DisableVariant,
+    Partition,
+    Restart,
+    SetOption,
+)
+from raftviz.core.sim.clients.confirmations import response_in
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.host import Host
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.raft import reasons as why
 from raftviz.raft.server import Leader
+from raftviz.raft.state_machine import passenger_of
 from tests.core.scenario.comparisons import COMPARISONS
 from tests.core.sim.worlds import commands, terms
 from tests.golden.regenerate import GOLDEN, golden_path, trace_of
@@ -281,6 +292,23 @@ def test_only_a_membership_change_in_one_step_loses_a_committed_entry() -> None:
     """§6, Figure 10."""
     assert "Committed Entries Kept" in violated("lost-entry", 0)
     assert violated("lost-entry", 1) == set()
+
+
+def test_the_last_caption_of_the_storm_counts_its_faults_and_tickets() -> None:
+    player, _ = play("storm")
+    branch, (_, caption) = player.branch, player.captions[-1]
+    faults = Counter(type(record.event.act) for record in branch.acts(0, len(branch)))
+    tickets = [*filter(None, map(response_in, branch.records()))]
+    counts = [faults[Crash], faults[Restart], faults[Partition], len(tickets)]
+    assert [int(number) for number in re.findall(r"\d+", caption)] == counts
+
+
+def test_each_server_has_the_seat_of_each_ticket_after_the_storm() -> None:
+    tickets = filter(None, map(response_in, play("storm")[0].branch.records()))
+    seats = {seat: passenger_of(command.text) for command, seat in tickets}
+    assert len(seats) == 10
+    for host in hosts("storm").values():
+        assert dict(host.server.replica.values) == seats
 
 
 # Golden traces

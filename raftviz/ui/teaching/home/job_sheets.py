@@ -28,6 +28,7 @@ SCENARIOS = {
     "lost-entry": ("A lost entry", "A change of the members in one step is unsafe."),
     "figure-7": ("The paper's Figure 7", "A new leader repairs six different logs."),
     "figure-8": ("The paper's Figure 8", "An entry on a majority can still be replaced."),
+    "storm": ("A storm", "Five servers sell seats through many faults."),
 }
 """A title and a sentence for each scenario that comes with raftviz, the simplest first."""
 
