@@ -33,7 +33,12 @@ class ModeHint(QObject):
         self._has_shown_paused = False
         self._mode: Mode | None = None
         """The mode that the hint explains."""
+        self._standstill = ""
         window.caption.installEventFilter(self)
+        controller = window.context.controller
+        controller.stood_still.connect(self._show_standstill)
+        for signal in (controller.state_changed, controller.playback_changed):
+            signal.connect(self._hide_standstill)
 
     def text(self) -> str:
         """Return the hint that is shown, or an empty text."""
@@ -72,6 +77,18 @@ class ModeHint(QObject):
     def hide_paused(self) -> None:
         """Remove the text about a pause after the playback has continued."""
         self._remove(PAUSED)
+
+    def _show_standstill(self, reason: str) -> None:
+        """Show why the run cannot go on, for as long as it stays where it is."""
+        if self._is_guided():  # Lessons and slides have their own place for notices.
+            self._window.context.controller.show_status(reason)
+        else:
+            self._standstill = reason
+            self._set_hints(reason)
+            self._timer.stop()
+
+    def _hide_standstill(self) -> None:
+        self._remove(self._standstill)
 
     def hide(self) -> None:
         """Remove all hints."""

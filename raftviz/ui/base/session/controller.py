@@ -23,7 +23,7 @@ from raftviz.core.offers.offer import Offer
 from raftviz.core.properties.properties import harmful
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.edits import dispatch_together
-from raftviz.core.session.going_on import quiet_sentence
+from raftviz.core.session.going_on import RECORDING_ENDS, quiet_sentence
 from raftviz.core.session.moves import last_move
 from raftviz.core.session.past_messages import moment_in_flight
 from raftviz.core.session.refusal import refusal_of
@@ -84,6 +84,8 @@ class SessionController(SessionSelector):
 
     The effects of the action then appear only after the user continues the playback.
     """
+    stood_still = Signal(str)
+    """Emitted with the reason why *Step* or *Play* cannot go on."""
     edited = Signal()
     """Emitted when an edit, undo or redo has changed the open session."""
 
@@ -413,12 +415,22 @@ class SessionController(SessionSelector):
     def step_whole(self, *, back: bool = False) -> None:
         """Go to the next or the previous move, or with the clock to such news. Say if none follows."""
         cursor = self.comparing.beside or self.session
-        before = self.session.cursor
+        session, before = self.session, (self.session.cursor, self._state)
         self.travel(partial(cursor.step_whole, back=back))
-        if not back and self.session.cursor == before and self.session.is_quiet:
+        if back or (self.session.cursor, self._state) != before:
+            return
+        if session.is_quiet:
             self._explained.note_quiet()
-            quiet = quiet_sentence(self.session.moment)
-            self.show_status(f"{quiet} To run the clock anyway, click “Play”.")
+            quiet = quiet_sentence(session.moment)
+            self.stood_still.emit(f"{quiet} To run the clock anyway, click “Play”.")
+        elif session.is_recording and not session.history.is_live:
+            self.stood_still.emit(RECORDING_ENDS)
+        elif session.is_on_whiteboard and session.moment.is_free_play:
+            self._ask_for_move()
+
+    def _ask_for_move(self) -> None:
+        advice = "" if self.session.spoilers.staging.is_lesson else f" {START_CLOCK}"
+        self.stood_still.emit(f"Nothing happens until you move.{advice}")
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""
@@ -432,8 +444,7 @@ class SessionController(SessionSelector):
     def toggle(self) -> None:
         """Start or pause the playback. After the last move on the whiteboard, say why nothing can be played."""
         if not (self.session.playback.playing or self.session.can_play):
-            advice = "" if self.session.spoilers.staging.is_lesson else f" {START_CLOCK}"
-            self.show_status(f"Nothing happens until you move.{advice}")
+            self._ask_for_move()
         else:
             super().toggle()
 

@@ -104,9 +104,9 @@ def test_an_event_on_the_other_side_of_a_comparison_changes_the_state(playback: 
 
 @pytest.mark.usefixtures("qapp")
 @pytest.mark.parametrize("is_lesson", [False, True])
-def test_play_on_the_whiteboard_names_the_clock_only_outside_a_lesson(monkeypatch, is_lesson):
+def test_play_on_the_whiteboard_names_the_clock_only_outside_a_lesson(is_lesson):
     controller, told = SessionController(board(COMMITTED)), []
     controller.session.spoilers.staged = lambda: Staging(is_lesson=is_lesson)
-    monkeypatch.setattr(controller, "show_status", told.append)
+    controller.stood_still.connect(told.append)
     controller.toggle()
     assert [START_CLOCK in text for text in told] == [not is_lesson]

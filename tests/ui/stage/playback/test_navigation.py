@@ -108,14 +108,14 @@ class TestSteps:
         while person.state.flights:
             person.session.step()
         person.press("Right")
-        assert QUIET in person.status
+        assert QUIET in person.window.caption.hint.text()
 
     def test_the_last_step_does_not_deny_the_messages_in_flight(self, person: Person) -> None:
         person.session.advance_to(ms(2000))
         while not person.state.flights:
             person.session.step()
         person.press("Right")
-        assert ONLY_ROUTINE in person.status
+        assert ONLY_ROUTINE in person.window.caption.hint.text()
 
 
 class TestGoTo:
