@@ -116,6 +116,19 @@ class Activities(QObject):
         """The activity that the user sees. The home page counts as a page."""
         return Activity.PAGE if self.is_at_home else self.occupation.activity
 
+    @property
+    def shown_title(self) -> str:
+        """The name of what the user sees, even if it covers the open run. The home page has none."""
+        arrangement, session = self._context.arrangement, self._controller.session
+        if self.is_at_home:
+            return ""
+        if (page := arrangement.page) and arrangement.covers_stage(page):
+            return panel_title(page)
+        if session is not self._controller.own_session and session.title:
+            return session.title
+        title = self._filing.title
+        return self._begun.title or title if title == UNTITLED else title
+
     def last(self, activity: Activity) -> Suspension | None:
         """Return the latest suspended occupation with an activity, if there is one."""
         return next((left for left in self.suspended if left.occupation.activity is activity), None)

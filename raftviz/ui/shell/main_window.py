@@ -43,6 +43,7 @@ class MainWindow(WindowParts):
         super().__init__(preferences or _unsaved_preferences(theme))
         self.progress = progress or ProgressStore()
         self._is_built, self._is_saved = False, preferences is not None
+        self._show_title()
         if self._is_saved:
             self.restore_place()
         if controller is not None:
@@ -102,9 +103,9 @@ class MainWindow(WindowParts):
         self.looks.apply_style()
         if self._is_saved:
             self.layouts.restore()
-        self._show_file()
         self.updater.show_session()
         self._is_built = True
+        self._show_title()
         if self.isVisible():
             self._arrange()
 
@@ -164,7 +165,14 @@ class MainWindow(WindowParts):
         from raftviz.ui.teaching.exams.commands import show_exam
 
         self.command_actions["recent"].setMenu(self.recent)
-        self.filing.changed.connect(self._show_file)
+        for signal in (
+            self.filing.changed,
+            self.home.toggled,
+            self.context.arrangement.changed,
+            self.controller.state_changed,
+            self.class_plans.changed,
+        ):
+            signal.connect(self._show_title)
         self.opener.settings_wanted.connect(self.cluster_settings.ask_for_cluster)
         self.opener.lesson_wanted.connect(self.lessons.resume)
         self.opener.exam_wanted.connect(lambda name: show_exam(self.context, name))
@@ -333,9 +341,15 @@ class MainWindow(WindowParts):
 
         self.branches.pop_up(context_actions(self.context, picked), at)
 
-    def _show_file(self) -> None:
-        self.setWindowTitle(f"{self.filing.title.replace('[*]', '[*][*]')}[*] — raftviz")
-        self.setWindowModified(self.filing.is_modified)
+    def _show_title(self) -> None:
+        """Name what the window shows. Only the title of the open run has the mark for unsaved changes."""
+        title = self.activities.shown_title if self._is_built else ""
+        self.setWindowTitle(
+            f"{title.replace('[*]', '[*][*]')}[*] — raftviz" if title else "raftviz"
+        )
+        self.setWindowModified(
+            bool(title) and title == self.filing.title and self.filing.is_modified
+        )
 
     @guarded
     def showEvent(self, event: QtGui.QShowEvent) -> None:

@@ -25,7 +25,7 @@ class AnswerBar(QWidget):
         self, context: AppContext, title: str, claim: str, back: Callable[[], object]
     ) -> None:
         super().__init__()
-        self._context, self._back = context, back
+        self._context, self._title, self._back = context, title, back
         self.player = player = StoryPlayer(context, self)
         self._previous = small_button("previous", "Previous", player.back, "Go back one move")
         self._next = small_button("next", "Next", player.forward, "Play the next move")
@@ -43,7 +43,7 @@ class AnswerBar(QWidget):
 
     def play(self, story: SideStory, stop: int) -> None:
         """Play the move that leads to a stop, and all later moves."""
-        player = self.player
+        player, story.run.title = self.player, self._title
         player.load(story)
         player.play_from(stop)
         self._context.arrangement.answer_shown.emit(story.run)

@@ -58,6 +58,8 @@ class HomeController(QObject):
 
     opening = Signal()
     """Emitted before the page covers the window."""
+    toggled = Signal()
+    """Emitted when the page has appeared or disappeared."""
     cluster_connected = Signal(object)
     """Emitted once, with the ``SessionController`` of the page's cluster."""
 
@@ -125,6 +127,7 @@ class HomeController(QObject):
             mode = Mode("Go back", lambda: self.is_shown, self._go_back)
             context.modes.enter(mode, has_hint=True)
             context.update_actions()
+            self.toggled.emit()
 
     def show_at(self, id_: str) -> None:
         """Show the page with the sheet that has this id."""
@@ -149,6 +152,7 @@ class HomeController(QObject):
         self.page.hide()
         self._activities.is_at_home = False
         self._context.update_actions()
+        self.toggled.emit()
 
     @without_reader_events()
     def show_sheet(self, id_: str) -> None:
