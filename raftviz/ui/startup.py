@@ -152,6 +152,8 @@ def _show_document(scenario: str | None, others: Sequence[str], *, in_window: bo
     filed = SessionFile(opening.session, opening, path.absolute()) if is_saved else None
     if is_bundled(path):
         opening.session.go_to_start()
+        if has_screen():
+            opening.session.go_to_outcomes()
     waits = opening.has_cursor or is_bundled(path)
     return show_session(opening.session, play=not waits, filed=filed, words=opening.notice)
 

@@ -135,12 +135,12 @@ def test_a_shipped_scenario_opens_without_a_file_to_save_to(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["split-vote", "stale-read"])
-def test_a_shipped_scenario_waits_at_its_beginning(started, name) -> None:
+@pytest.mark.parametrize(("name", "time_us"), [("split-vote", 0), ("stale-read", 1_500_000)])
+def test_a_shipped_scenario_waits_at_its_beginning_or_its_outcomes(started, name, time_us) -> None:
     def see(window: MainWindow) -> None:
         session = window.controller.session
         assert not session.playback.playing
-        assert (session.count, (session.compared or session).count) == (0, 0)
+        assert {session.time_us, (session.compared or session).time_us} == {time_us}
 
     started(name, see)
 

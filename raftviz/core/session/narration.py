@@ -65,12 +65,12 @@ def _counts_of_step(moment: Moment) -> tuple[int, int]:
         count = actions[-1] + 1
     recorded = (moment_after(moment, later + 1) for later in range(moment.count, end))
     # A script can end in the middle of a wave.
-    ahead = islice(moments_ahead(moment_after(moment, end)), wave_reach(moment))
+    ahead = [*islice(moments_ahead(moment_after(moment, end)), wave_reach(moment))]
     for later in filter(is_wave_news, chain(recorded, ahead)):
         if not (count and continues_wave(count - 1, later)):
             return min(count, end), later.count - 1
         count = later.count
-    return min(count, end), max(count, end)
+    return min(count, end), end + len(ahead)
 
 
 class Narration:

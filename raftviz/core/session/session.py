@@ -168,6 +168,16 @@ class Session(HistoryCursor):
                 session.is_right = player.is_right
         return session
 
+    def go_to_outcomes(self) -> None:
+        """If a scenario has two branches, compare them at their end. A whiteboard waits for its moves."""
+        others = [branch for branch in self.history.visible if branch is not self.branch]
+        if len(others) != 1 or self.is_on_whiteboard:
+            return
+        if self.compared is None:
+            self.compared = self.second_cursor()
+            self.compared.switch_to_branch(others[0])
+        self.advance_to(max(map(self.end_of, self.history.visible)))
+
     @property
     def known_bookmarks(self) -> tuple[Bookmark, ...]:
         """The bookmarks that can be shown. The name of a bookmark could answer an open question."""
@@ -281,7 +291,8 @@ class Session(HistoryCursor):
         """Play up to a time. Stop playback at a new violation, at the end of a story, or if no more events can follow."""
         broken = len(self.checker.violations)
         rest_us = max(self._time_us, self.last_rest_us, (self.compared or self).last_rest_us)
-        rest_us = min(rest_us, self.narration.end_after(self.moment) or rest_us)
+        ends = (at.narration.end_after(at.moment) or 0 for at in (self, self.compared or self))
+        rest_us = min(rest_us, max(ends) or rest_us)
         if time_us >= rest_us:
             time_us, self.playback.playing = rest_us, False
         if self._reaches_pause(time_us) or (not self.advance_to(time_us) and self.is_recording):

@@ -187,14 +187,15 @@ class SessionOpener(QObject):
             self._show_error(str(error))
             return
         if files.is_bundled(path):
-            self._open_text(text, path.name, None, then=self._wait_at_start)
+            self._open_text(text, path.name, None, then=self.show_shipped)
         else:
             self._open_text(text, path.name, path.absolute())
 
-    def _wait_at_start(self) -> None:
-        """Let all shipped scenarios open alike. Slides and exports still begin at their “look” lines."""
-        self._controller.pause()
+    def show_shipped(self) -> None:
+        """Wait at the start of a shipped scenario, or at both outcomes. Slides and exports use “look” lines."""
         self._controller.home()
+        self._controller.travel(self._controller.session.go_to_outcomes)
+        self._controller.comparing.show_saved()
 
     def _open_run(self, name: str, kind: DocumentKind) -> None:
         """Open a recording or a shared page. Saving the session never writes to this file."""

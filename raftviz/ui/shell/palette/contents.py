@@ -168,9 +168,11 @@ def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None
 
 
 def _skip_preparation(context: AppContext) -> None:
-    """If a scenario plays from its start, continue at its first bookmark."""
+    """If a scenario plays from its start, continue at its first bookmark. Otherwise, open it as *Explore* does."""
     controller = context.controller
-    if controller.session.playback.playing and (bookmark := next_bookmark(controller.session)):
+    if not controller.session.playback.playing:
+        context.get(SessionOpener).show_shipped()
+    elif bookmark := next_bookmark(controller.session):
         controller.seek(bookmark.time_us)
         controller.play()
 

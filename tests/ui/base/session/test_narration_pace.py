@@ -25,18 +25,21 @@ def captions(controller: SessionController) -> set[str]:
 @pytest.mark.parametrize("name", shipped_scenarios())
 def test_each_note_can_be_read_before_play_pauses_on_the_last_one(name: str) -> None:
     session, now_s, frames = shipped(name), 0.0, Counter[str]()
+    session.go_to_outcomes()
     controller = SessionController(session, lambda: now_s)
     controller.comparing.show_saved()
     controller.home()
     controller.play()
-    while session.playback.playing and now_s < 200:
+    while session.playback.playing and now_s < 400:
         now_s += FRAME_S
         controller.tick()
         frames.update(captions(controller))
     controller.rest()
-    for side in filter(None, (session, session.compared)):
+    sides = [*filter(None, (session, session.compared))]
+    end_us = max(side.narration.notes(side.moment)[-1].end_us for side in sides)
+    for side in sides:
         *turns, ending = side.narration.notes(side.moment)
         for text in (turn.mark.note for turn in turns):
             assert frames[text] * FRAME_S >= len(text.split()) / WORDS_PER_S, text
-        assert side.time_us == ending.end_us
+        assert side.time_us == end_us
         assert ending.mark.note in captions(controller)

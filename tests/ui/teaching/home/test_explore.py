@@ -8,6 +8,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.teaching.home.thumbnail import ScenarioThumbnail, colored, thumbnail_path
+from tests.core.scenario.comparisons import COMPARISONS
 from tests.ui.teaching.home.thumbnails import thumbnail
 from tests.ui.user import Person, SharedWindow
 
@@ -48,8 +49,8 @@ def test_each_scenario_has_a_picture(person: Person) -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", NAMES)
-def test_a_scenario_waits_at_its_beginning(person: Person, name: str) -> None:
+@pytest.mark.parametrize("name", sorted({*NAMES} - {*COMPARISONS, "figure-8"}))
+def test_a_single_run_waits_at_its_beginning(person: Person, name: str) -> None:
     before = person.session
     person.home("explore")[name].click()
     session, opened = person.session, person.session.cursor
