@@ -1,86 +1,260 @@
-"""Says what only one of two compared branches has, and how this branch has turned out."""
+"""Says in one sentence how two compared runs differ. It tells only what both runs have recorded."""
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import TypeVar
 
-from raftviz.core.compare.action_differences import action_differences
-from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.leaderless_time import WorkingLeaders
+from raftviz.core.compare.results import BranchResults, Majority
 from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.findings.receipts import ticket_holder
 from raftviz.core.explain.harms.conflicts import harm_sentence
-from raftviz.core.explain.history.branch_titles import action_words
-from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.properties.properties import Violation, harmful
-from raftviz.core.sim.actions.variants import VariantAction
-from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Moment, hosts_at
-from raftviz.core.sim.moment_counts import hides_rules
-from raftviz.core.sim.units import duration_words, ms, ms_text
-from raftviz.raft.sentences import Text, capitalized, joined, say
-from raftviz.raft.server import Leader
-from raftviz.raft.state_machine import passenger_of
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.sim.history import hosts_at
+from raftviz.core.sim.units import US_PER_MS, ms_text
+from raftviz.raft.sentences import Text, enumerated, say
+from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.state_machine import named_command, passenger_of
+from raftviz.system.text_rules import for_display
 
-_MOST_NAMED_CLIENTS = 2
+_MOST_NAMED = 3
+_LONGEST_QUOTE = 40
+"""A run with a longer name is called “the first run” or “the second run”."""
 
+_TICKET, _RESPONSE, _WAITS = "has a ticket", "has a response", "waits"
+_PLURALS = {"has": "have", "waits": "wait", "is": "are", "lacks": "lack"}
 
-def own_actions_text(comparison: Comparison, side: Side, moment: Moment) -> str:
-    """Name the settings and the actions up to a moment that the other side lacks."""
-    counts = Counter(_own_settings(comparison, moment))
-    for number, is_in_both in action_differences(comparison, side).items():
-        event = moment.branch[number].event
-        names_bug = isinstance(event, Acted) and isinstance(event.act, VariantAction)
-        if number < moment.count and not (names_bug and hides_rules(moment)):
-            words = action_words(moment.history, moment.branch, number)
-            if is_in_both and not moment.network.is_whiteboard:
-                words += f" at {ms_text(moment.branch[number].time_us, 0)} ms"
-            counts[words] += 1
-    parts = [words if count == 1 else f"{words} ({count} times)" for words, count in counts.items()]
-    return f"Only here: {'; '.join(parts)}." if parts else ""
+_Key = TypeVar("_Key")
 
 
-def _own_settings(comparison: Comparison, moment: Moment) -> Iterator[str]:
-    for name in comparison.settings_differ:
-        value = getattr(moment.history.settings, name)
-        title = name.removesuffix("_us").replace("_", " ")
-        if name == "variants":
-            if not hides_rules(moment):
-                yield shown_text(bug_words(value), moment)
-        elif isinstance(value, bool):
-            yield f"{title} {'on' if value else 'off'}"
-        elif isinstance(value, int) and name.endswith("_us"):
-            yield f"{title} {duration_words(value)}"
-        elif isinstance(value, int | float | str):
-            yield f"{title} {value}"
-        else:
-            yield f"its setting “{title}”"
+class RunOutcome:
+    """How one run stands at the displayed time. Its first ``shared`` events are in both runs."""
 
+    def __init__(self, cursor: HistoryCursor, results: BranchResults, name: str, shared: int):
+        self.moment = moment = cursor.moment
+        results.read(moment.count)
+        self.name, self.results, self._shared = name, results, shared
+        self.harms = [] if moment.secrecy.hides_harm else harmful(cursor.violations)
+        self.hosts = hosts_at(moment)
+        self.committed = [it for it, by in results.commits.items() if by.event < moment.count]
+        self.clients: dict[str, str] = {}
+        """What the sentence can say about each passenger or client."""
+        self.tickets = {
+            holder: response
+            for response in results.responses
+            if response.event < moment.count
+            and (holder := ticket_holder(response.command, response.result))
+            and not moment.secrecy.hides_clients
+        }
+        self.values = {holder: f"has {ticket.result}" for holder, ticket in self.tickets.items()}
+        if not moment.secrecy.hides_clients:
+            self._read_clients()
 
-def outcome_text(moment: Moment, violations: Sequence[Violation], leaderless_us: int) -> str:
-    """Tell a violation and its harm, or else who leads, the time without a leader, and who waits."""
-    if not moment.secrecy.hides_harm and (harms := harmful(violations)):
-        name = moment.property_name(harms[-1].property.title)
-        harm = shown_text(harm_sentence(moment, harms[-1]), moment)
-        return f"{name} is violated: {harm}" if harm else f"{name} is violated."
-    clauses = [_leaders(moment)]
-    if leaderless_us >= ms(1):
-        clauses.append(
-            f"since the fork, {duration_words(leaderless_us)} passed without a working leader"
+    def _read_clients(self) -> None:
+        commands = {entry.command for entry in self.committed}
+        for client in self.moment.state.clients.values():
+            name = self.moment.naming.name(client.id)
+            if client.operation is not None:
+                command = client.operation.command
+                passenger = for_display(passenger_of(command.text))
+                is_sold = passenger and command in commands and self.moment.secrecy.shows_commits
+                self.clients[passenger or name] = _WAITS + " with a committed booking" * bool(
+                    is_sold
+                )
+            elif client.answered and f"has {client.last_result}" not in self.values.values():
+                self.clients[name] = _RESPONSE
+                self.values[name] = f"has the response “{for_display(client.last_result)}”"
+        self.clients |= dict.fromkeys(self.tickets, _TICKET)
+
+    def since_fork(self, majorities: Mapping[_Key, Majority]) -> dict[_Key, frozenset[int]]:
+        """Return the majorities that were counted between the fork and the displayed time."""
+        events = range(self._shared, self.moment.count)
+        return {key: it.servers for key, it in majorities.items() if it.event in events}
+
+    def violation(self) -> str:
+        """Tell the last violation, and its harm."""
+        if not self.harms:
+            return (
+                "no property is violated"
+                if not self.moment.secrecy.precedes_terms
+                else "no harm is done"
+            )
+        name = self.moment.property_name(self.harms[-1].property.title)
+        harm = shown_text(harm_sentence(self.moment, self.harms[-1]), self.moment).removesuffix(".")
+        return f"{name} is violated: {harm}" if harm else f"{name} is violated"
+
+    def leaders(self, *, has_terms: bool = False) -> str:
+        """Tell who leads."""
+        moment = self.moment
+        leaders = [
+            it.server
+            for it in self.hosts.values()
+            if it.is_up and isinstance(it.server.role, Leader)
+        ]
+        working = [server.id for server in leaders]
+        if moment.secrecy.shows_outlook and not moment.history.is_recording:
+            working = WorkingLeaders(moment.history, moment.state).servers
+        clauses = (
+            f"{moment.naming.name(server.id)} leads"
+            + f" term {server.current_term}" * has_terms
+            + " without a majority" * (server.id not in working)
+            for server in leaders
         )
-    if waiting := _waiting(moment):
-        clauses.append(waiting)
-    return shown_text(capitalized(say("{clauses}.", clauses=joined("; ", clauses))), moment)
+        return ", ".join(clauses) or "no server leads"
+
+    def troubles(self) -> dict[str, str]:
+        """Return the servers that are not running, are candidates, or lack a committed entry."""
+        known = self.committed if self.moment.secrecy.shows_commits else []
+        found, last = {}, max(known, key=lambda entry: entry.index, default=None)
+        for host in self.hosts.values():
+            name, log = self.moment.naming.name(host.id), host.server.log
+            if not host.is_up:
+                found[name] = "is not running"
+            elif host.unknown or self.moment.secrecy.untaught:
+                continue
+            elif isinstance(host.server.role, Candidate):
+                found[name] = "is still trying to get elected"
+            elif last and log.snapshot_index < last.index and log.term_at(last.index) != last.term:
+                found[name] = "lacks a committed entry"
+        return found
 
 
-def _waiting(moment: Moment) -> str:
-    names = [
-        passenger_of(client.operation.command.text) or moment.naming.name(client.id)
-        for client in moment.state.clients.values()
-        if client.operation is not None
-    ]
-    if not names:
+def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int) -> str:
+    """Tell a violation, or else leaders and tickets, or else delays, majorities and single servers."""
+    one, other = outcomes
+    if one.moment.secrecy.hides_explanations or other.moment.secrecy.hides_explanations:
         return ""
-    who = f"{len(names)} clients" if len(names) > _MOST_NAMED_CLIENTS else " and ".join(names)
-    return f"{who} {'waits' if len(names) == 1 else 'wait'} for a response"
+    is_short = max(len(one.name), len(other.name)) <= _LONGEST_QUOTE
+    names = [f"“{it.name}”" for it in outcomes] if is_short else ["the first run", "the second run"]
+    if one.harms or other.harms:
+        harms = [one.violation(), other.violation()]
+        if harms[0] == harms[1]:
+            return f"In both runs, {harms[0]}."
+        order = 1 if one.harms else -1
+        return "I" + _each(names[::order], harms[::order])[1:] + "."
+    return _harmless_sentence(outcomes, names, fork_us)
+
+
+def _harmless_sentence(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) -> str:
+    one, other = outcomes
+    leaders = [it.leaders() for it in outcomes]
+    if leaders[0] == leaders[1] and not one.moment.secrecy.precedes_terms:
+        with_terms = [it.leaders(has_terms=True) for it in outcomes]
+        leaders = with_terms if with_terms[0] != with_terms[1] else leaders
+    alike, *own = _client_clauses(one, other)
+    if leaders[0] != leaders[1]:
+        clauses = [_clauses([leader, *more]) for leader, more in zip(leaders, own, strict=True)]
+        return (
+            "I" + _each(names, clauses)[1:] + f"; either way, {_clauses(alike)}" * bool(alike) + "."
+        )
+    same = _clauses([leaders[0], *alike])
+    if any(own):
+        return f"Either way, {same}, but {_each(names, map(_clauses, own))}."
+    if delay := next(_delays(outcomes, names, fork_us), ""):
+        return f"Either way, {same}, but {delay}."
+    rest = _other_difference(one, other, names)
+    if replaced := next(_replacements(one, other, names[0]), ""):
+        return f"{replaced}{f'; {rest}' if rest else ''}."
+    return (
+        f"Either way, {same}, but {rest}." if rest else f"The outcome is the same so far: {same}."
+    )
+
+
+def _listed(parts: Iterable[str]) -> str:
+    return str(enumerated(listed)) if (listed := [*parts]) else ""
+
+
+def _clauses(parts: Iterable[str]) -> str:
+    """Join clauses with commas, because each can have an “and” of its own."""
+    *first, last = [*parts] or [""]
+    return f"{', '.join(first)}, and {last}" if first else last
+
+
+def _each(names: Sequence[str], clauses: Iterable[str]) -> str:
+    pairs = zip(names, clauses, strict=True)
+    return "; ".join(f"in {name}, {clause}" for name, clause in pairs if clause)
+
+
+def _grouped(states: Mapping[str, str]) -> list[str]:
+    """Return a clause for each state, such as “Ann and Bob wait”."""
+    groups, clauses = defaultdict(list), []
+    for name, state in states.items():
+        groups[state].append(name)
+    for state, names in groups.items():
+        verb, *rest = state.split(" ")
+        if names[1:] and state in (_TICKET, _RESPONSE):
+            rest = [f"{rest[-1]}s"]
+        if len(names) > _MOST_NAMED:
+            names[_MOST_NAMED - 1 :] = [f"{len(names) - _MOST_NAMED + 1} others"]
+        clauses.append(" ".join([_listed(names), _PLURALS[verb] if names[1:] else verb, *rest]))
+    return clauses[:_MOST_NAMED]
+
+
+def _client_clauses(one: RunOutcome, other: RunOutcome) -> list[list[str]]:
+    """Return what holds for clients in both runs, only in the one, and only in the other."""
+    alike, left, right = dict[str, str](), dict[str, str](), dict[str, str]()
+    for name in sorted(one.clients | other.clients):
+        here, there = (it.clients.get(name, "has not asked") for it in (one, other))
+        if here != there:
+            left[name], right[name] = here, there
+        elif here in (_TICKET, _RESPONSE) and one.values[name] != other.values[name]:
+            left[name], right[name] = one.values[name], other.values[name]
+        elif here != _RESPONSE:
+            alike[name] = here
+    return [_grouped(states) for states in (alike, left, right)]
+
+
+def _delays(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) -> Iterator[str]:
+    """Yield the times that differ by at least the shortest election timeout."""
+    one, other = outcomes
+    if any(it.moment.network.is_whiteboard or it.moment.history.is_recording for it in outcomes):
+        return
+    gaps = {
+        f"{name} gets the ticket {{}} ms later": ticket.time_us - other.tickets[name].time_us
+        for name, ticket in one.tickets.items()
+    }
+    here, there = (it.results.leaderless.between(fork_us, it.moment.time_us) for it in outcomes)
+    gaps["the cluster is {} ms longer without a working leader"] = here - there
+    least_us = min(it.moment.history.settings.election_timeout_us[0] for it in outcomes)
+    for words, gap_us in gaps.items():
+        if abs(gap_us) >= least_us:
+            delay = words.replace("{} ms", f"{round(abs(gap_us) / US_PER_MS):,} ms")
+            yield f"in {names[gap_us < 0]}, {delay}"
+
+
+def _replacements(one: RunOutcome, other: RunOutcome, run: str) -> Iterator[str]:
+    """Yield the elections and the commits that both runs have, but with different majorities."""
+    secrecy, name = one.moment.secrecy, one.moment.naming.name
+    if secrecy.untaught or one.moment.history.is_recording or other.moment.history.is_recording:
+        return
+
+    def replaced(noun: str, here: frozenset[int], there: frozenset[int]) -> str:
+        new, old = (_listed(map(name, sorted(it))) for it in (here - there, there - here))
+        if len(here - there) == len(there - here) == 1:
+            return f"in {run}, {new}'s {noun} replaces that of {old}"
+        return f"in {run}, the {noun.replace('y', 'ie')}s of {new} replace those of {old}"
+
+    wins = other.since_fork(other.results.wins)
+    for win, here in one.since_fork(one.results.wins).items():
+        if (there := wins.get(win, here)) - here and here - there:
+            yield f"{name(win[0])} wins either way: {replaced('vote', here, there)}"
+    commits = other.since_fork(other.results.commits) if secrecy.shows_commits else {}
+    for entry, here in one.since_fork(one.results.commits).items():
+        if (there := commits.get(entry, here)) - here and here - there:
+            what = named_command(entry.command.text) if entry.command else f"entry {entry.index}"
+            yield f"Both runs commit {what}: {replaced('copy', here, there)}"
+
+
+def _other_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:
+    if one.moment.secrecy.shows_commits and set(one.committed) != set(other.committed):
+        counts = [len(it.committed) for it in (one, other)]
+        if counts[0] == counts[1]:
+            return "the runs commit different entries"
+        return f"{names[counts[0] < counts[1]]} has committed more entries"
+    here, there = one.troubles().items(), other.troubles().items()
+    own = sorted(here - there), sorted(there - here)
+    return _each(names, (_clauses(_grouped(dict(states))) for states in own))
 
 
 def violation_text(violation: Violation, branch: str) -> Text:
@@ -98,25 +272,3 @@ def violation_text(violation: Violation, branch: str) -> Text:
         explanation=violation.account,
         statement=violation.property.meaning,
     )
-
-
-def _leaders(moment: Moment) -> Text:
-    leaders = [
-        host.server
-        for host in hosts_at(moment).values()
-        if host.is_up and isinstance(host.server.role, Leader)
-    ]
-    working = [server.id for server in leaders]
-    if moment.secrecy.shows_outlook and not moment.history.is_recording:
-        working = WorkingLeaders(moment.history, moment.state).servers
-    leading = (
-        say(
-            "{server} is the leader[ of <term> {term}]"
-            if server.id in working
-            else "{server} leads[ <term> {term}] without a majority",
-            server=moment.naming.name(server.id),
-            term=server.current_term,
-        )
-        for server in leaders
-    )
-    return joined(" and ", leading) or "no server is the leader"

@@ -3,40 +3,47 @@
 from bisect import bisect_right
 from collections.abc import Mapping
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import (
     QFrame,
+    QMenu,
     QToolButton,
     QWidget,
 )
 
 from raftviz.core.compare.event_differences import Side
-from raftviz.core.compare.leaderless_time import LeaderlessTime
+from raftviz.core.compare.results import BranchResults
 from raftviz.core.compare.state_differences import differing_servers
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.history.branch_titles import action_words, branch_title
+from raftviz.core.explain.history.branch_titles import action_words
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
 from raftviz.core.sim.events import Acted
 from raftviz.raft.sentences import joined
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.card import GAP
-from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
+from raftviz.ui.base.widgets.labels import PROSE_SCALE, ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import literal, set_plain
 from raftviz.ui.panels.compare.diagrams import BranchDiagrams
-from raftviz.ui.panels.compare.outcome_text import outcome_text, own_actions_text, violation_text
+from raftviz.ui.panels.compare.outcome_text import RunOutcome, outcome_sentence, violation_text
 from raftviz.ui.panels.compare.pane import Pane
+from raftviz.ui.panels.compare.run_names import RunNames
 from raftviz.ui.stage.diagram.drawing.words import explained_event
 from raftviz.ui.stage.diagram.events.branches import forked
 from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
 
 IDENTICAL = "Both branches are identical so far."
 SHOW_STAGES, SHOW_DIAGRAMS = "Show clusters", "Show diagrams"
+
+_HOLD_MS = 500
+"""During playback, the sentence stands still for this time."""
 
 _TOOLS = "compare-futures", "share"
 """The commands with a button below the stages, except in a lesson."""
@@ -58,7 +65,17 @@ class CompareView(QWidget):
         self._beside: LinkedCursors | None = None
         self._is_plain = False
         self._picked: Picked | None = None
-        self._leaderless: dict[Side, LeaderlessTime] = {}
+        self._results: dict[Side, BranchResults] = {}
+        self._names = dict.fromkeys(BOTH_SIDES, "")
+        self.words = "", ""
+        """The sentence about both runs, and the warning that they have several causes."""
+        self.sentence = text_label(scale=PROSE_SCALE, bold=True)
+        self.warning = text_label()
+        self.causes = tool_button("List actions", tip="List what only one run has.")
+        self.causes.setMenu(QMenu(self.causes))
+        self.causes.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
+        self._hold = QTimer(self, singleShot=True, interval=_HOLD_MS)
+        self._hold.timeout.connect(self._show_words)
         self.panes = {kind: Pane(kind) for kind in BOTH_SIDES}
         self.diagrams = BranchDiagrams(self.scopes)
         self.hint = ElidedLabel()
@@ -88,7 +105,9 @@ class CompareView(QWidget):
         panes = row_layout(None, *sides, spacing=GAP)
         column_layout(self._stages, (panes, 1), tools, margins=0, spacing=4)
         self._stages.hide()
-        parts = self._top_band(actions), (self.diagrams, 1), (self._stages, 1)
+        causes = row_layout(None, self.causes, (self.warning, 1), spacing=6)
+        words = column_layout(None, self.sentence, causes, margins=(8, 0, 8, 0), spacing=2)
+        parts = self._top_band(actions), words, (self.diagrams, 1), (self._stages, 1)
         column_layout(self, *parts, margins=0, spacing=GAP)
 
     def _top_band(self, actions: Mapping[str, QAction]) -> QFrame:
@@ -96,7 +115,7 @@ class CompareView(QWidget):
         band.setObjectName("present")
         row = row_layout(None, self.switch, self.why, (self.hint, 1), spacing=6)
         column_layout(band, row, self.violation, margins=(8, 4, 8, 4), spacing=2)
-        for button in (self.switch, self.why):
+        for button in (self.switch, self.why, self.causes):
             button.setProperty("small", "true")
         for command in ("play-from-start", "last-difference", "next-difference"):
             row.addWidget(self._button(actions[command]))
@@ -151,6 +170,7 @@ class CompareView(QWidget):
     def show_sides(self, beside: LinkedCursors) -> None:
         """Show two branches side by side. Mark the branch that the user's actions change."""
         self._beside = beside
+        self._show_words()
         for kind, pane in self.panes.items():
             can_change = not (self._is_plain or beside.cursor(kind).is_recording)
             pane.show_focus(has=kind is beside.focus, can_change=can_change)
@@ -167,8 +187,6 @@ class CompareView(QWidget):
         self._buttons["play-from-start"].setVisible(is_story)
         for kind, pane in self.panes.items():
             cursor = beside.cursor(kind)
-            label = cursor.branch.label
-            pane.show_name(branch_title(cursor.history, cursor.branch), label.color)
             pane.show_note(_note(cursor, times), has_line=has_notes)
             pane.show_moment(cursor)
         self.show_selection(beside, picked)
@@ -190,7 +208,11 @@ class CompareView(QWidget):
     def show_differences(self, beside: LinkedCursors) -> None:
         """Show the differences that have been found so far."""
         is_asking = _is_asking(beside)
-        self.hint.show_text(_hint(beside))
+        if not beside.session.playback.playing:
+            self._show_words()
+        elif not self._hold.isActive():
+            self._hold.start()
+        self.hint.show_text(_hint(beside, self._names[beside.focus]))
         self._show_violation(beside)
         self.why.setHidden(self.has_stages or is_asking or self._is_plain)
         for command in _TOOLS:
@@ -202,7 +224,41 @@ class CompareView(QWidget):
         servers = frozenset() if is_asking else differing_servers(left, right)
         for kind, pane in self.panes.items():
             pane.show_differences(servers, beside.cursor(kind if is_asking else kind.other).moment)
-            pane.show_outcome("" if is_asking else self._outcome(beside, kind))
+
+    def _show_words(self) -> None:
+        """Name both runs, and say how they differ."""
+        beside = self._beside
+        if beside is None or not beside.is_open:
+            return
+        runs, comparison, outcomes = RunNames(beside), beside.comparison, []
+        self._names = dict(zip(BOTH_SIDES, runs.names, strict=True))
+        for side, name in self._names.items():
+            cursor = beside.cursor(side)
+            self.panes[side].show_name(name, cursor.branch.label.color)
+            if side not in self._results or self._results[side].branch is not cursor.branch:
+                self._results[side] = BranchResults(cursor.history, cursor.branch)
+            outcomes.append(RunOutcome(cursor, self._results[side], name, comparison.shared))
+        fork_us = comparison.time_us(0) if beside.passed_differences else beside.session.time_us
+        sentence = outcome_sentence(outcomes, fork_us)
+        words = sentence, runs.warning if sentence else ""
+        if words != self.words and not beside.session.playback.playing:
+            announce(self, " ".join(words))
+        self.words = words
+        set_plain(self.sentence, sentence)
+        self.sentence.setVisible(bool(sentence))
+        self._show_causes(runs)
+
+    def _show_causes(self, runs: RunNames) -> None:
+        self.causes.setVisible(bool(self.words[1]))
+        self.warning.setVisible(bool(self.words[1]))
+        self.warning.setText(self.words[1])
+        menu = self.causes.menu()
+        menu.clear()
+        for name, causes in zip(runs.names, runs.causes, strict=True):
+            if causes:
+                menu.addAction(literal(f"Only in “{name}”:")).setEnabled(False)
+            for cause in causes:
+                menu.addAction(literal(cause))
 
     def scopes(self) -> list[DiagramScope]:
         """Return what the two diagrams show at the displayed time."""
@@ -216,28 +272,17 @@ class CompareView(QWidget):
 
     def _scope(self, beside: LinkedCursors, side: Side) -> DiagramScope:
         cursor = beside.cursor(side)
-        end, texts = cursor.moment, [_note(cursor, beside.move_times)]
-        if not _is_asking(beside):
-            texts += self._outcome(beside, side), own_actions_text(beside.comparison, side, end)
+        end = cursor.moment
         is_broken = harmful(cursor.violations) and not end.secrecy.hides_harm
-        text = " ".join(" ".join(texts).split())
-        heading = DiagramHeading(_short_title(cursor), text, "broken" if is_broken else "")
+        text = " ".join(_note(cursor, beside.move_times).split())
+        heading = DiagramHeading(self._names[side], text, "broken" if is_broken else "")
         return DiagramScope(end, violations=tuple(cursor.violations), heading=heading)
-
-    def _outcome(self, beside: LinkedCursors, side: Side) -> str:
-        cursor, leaderless_us = beside.cursor(side), 0
-        if beside.passed_differences and not (cursor.is_recording or cursor.is_on_whiteboard):
-            if side not in self._leaderless or self._leaderless[side].branch is not cursor.branch:
-                self._leaderless[side] = LeaderlessTime(cursor.history, cursor.branch)
-            start_us = beside.comparison.time_us(0)
-            leaderless_us = self._leaderless[side].between(start_us, cursor.moment.time_us)
-        return outcome_text(cursor.moment, cursor.violations, leaderless_us)
 
     def _show_violation(self, beside: LinkedCursors) -> None:
         """Explain a violated property above the stages. In a recording, also announce the next one."""
         texts = [
-            violation_text(violation, f"“{branch_title(cursor.history, cursor.branch)}”")
-            for cursor in beside.cursors
+            violation_text(violation, f"“{name}”")
+            for cursor, name in zip(beside.cursors, self._names.values(), strict=True)
             if (cursor.is_recording or self.has_stages)
             and (violation := _violation_to_explain(cursor)) is not None
         ]
@@ -267,26 +312,18 @@ class CompareView(QWidget):
             self.show_moment(self._beside, None)
 
 
-def _short_title(cursor: HistoryCursor) -> str:
-    """Return the given name of a branch, or else its number. The diagram names its actions anyway."""
-    history, branch = cursor.history, cursor.branch
-    if branch.hidden or branch_title(history, branch) == branch.name:
-        return branch.name
-    return f"Branch {history.visible.index(branch) + 1}"
-
-
 def _is_asking(beside: LinkedCursors) -> bool:
     return any(cursor.moment.secrecy.hides_explanations for cursor in beside.cursors)
 
 
-def _hint(beside: LinkedCursors) -> str:
+def _hint(beside: LinkedCursors, selected: str) -> str:
     if _is_asking(beside):
         return "The differences appear after the answer."
     if any(cursor.is_recording and not cursor.at_end for cursor in beside.cursors):
         return "Press Space to play both branches."
     if not beside.passed_differences:
         return IDENTICAL
-    return f"Selected: {_short_title(beside.session)}"
+    return f"Selected: {selected}"
 
 
 def _note(cursor: HistoryCursor, times: list[int]) -> str:

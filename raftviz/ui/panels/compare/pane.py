@@ -41,11 +41,9 @@ class Pane(QFrame):
         self.stage = Stage()
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
         self.note = ElidedLabel()
-        self.outcome = ElidedLabel()
         column = column_layout(self, margins=(10, 8, 10, 8), spacing=4)
         column.addLayout(self._header())
         column.addWidget(self.note)
-        column.addWidget(self.outcome)
         column.addWidget(self.stage, 1)
         for view in (self.canvas, self.logs, self.logs.viewport()):
             view.installEventFilter(self)
@@ -94,11 +92,6 @@ class Pane(QFrame):
         self.note.show_text(" ".join(note.split()))
         self.note.setToolTip(note)
         self.note.setVisible(has_line)
-
-    def show_outcome(self, text: str) -> None:
-        """Say how the branch has turned out."""
-        self.outcome.show_text(text)
-        self.outcome.setToolTip(text)
 
     def show_differences(self, servers: frozenset[int], other: Moment) -> None:
         """Outline the servers and the entries that differ from the other branch."""

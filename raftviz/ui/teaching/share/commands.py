@@ -38,6 +38,7 @@ def _export_diagram(*, saves: bool) -> Run:
     """Return a command that exports the visible diagram. Without one, it asks for a part of the run."""
 
     def run(context: AppContext) -> None:
+        from raftviz.ui.panels.compare.controller import CompareController
         from raftviz.ui.stage.diagram.widgets.view import DiagramView
         from raftviz.ui.teaching.share import saving
         from raftviz.ui.teaching.share.picture import PicturePainter
@@ -49,6 +50,9 @@ def _export_diagram(*, saves: bool) -> Run:
             return
         why = context.panels[PanelId.WHY].view
         heading = why.words if why is not None and view is why.diagram else ("", "")
+        compared = context.get(CompareController).view
+        if compared is not None and view is compared.diagrams:
+            heading = compared.words
         painter = PicturePainter(
             saving.chosen_theme(context), present=view.present, heading=heading
         )

@@ -372,7 +372,7 @@ class TestTwoSessions:
         two_futures(person)
         home = person.session
         person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
-        assert "servers 3" in view_of(person).scopes()[0].heading.text
+        assert "Servers 3" in [it.text() for it in view_of(person).causes.menu().actions()]
         time_us(person)
         person.press("\\")
         guest = person.session

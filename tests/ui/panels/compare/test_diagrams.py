@@ -31,10 +31,34 @@ def outcomes(person: Person) -> CompareView:
 
 
 def test_the_button_shows_both_outcomes(person: Person) -> None:
-    new, old = outcomes(person).scopes()
-    assert new.heading.text == "S1 is the leader of term 1. Only here: S2 crashes."
-    assert old.heading.text.endswith(". Only here: S1 crashes.")
-    assert "leader of term 2; since the fork, " in old.heading.text
+    view = outcomes(person)
+    assert [scope.heading.title for scope in view.scopes()] == ["S2 crashes", "S1 crashes"]
+    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads; in “S1 crashes”, S")
+
+
+def test_the_page_says_that_the_runs_have_two_causes(person: Person) -> None:
+    warning = outcomes(person).warning
+    assert warning.isVisible()
+    assert warning.text().startswith("The runs differ in 2 actions")
+
+
+def test_a_copied_diagram_has_the_sentence(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
+    headings = []
+    monkeypatch.setattr(
+        "raftviz.ui.teaching.share.saving.copy_picture",
+        lambda _context, _sheet, painter, _area: headings.append(painter.heading),
+    )
+    view = outcomes(person)
+    person.window.context.actions["copy-diagram"].trigger()
+    assert [sentence for sentence, _ in headings] == [view.sentence.text()]
+
+
+def test_the_sentence_is_spoken(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
+    spoken = []
+    monkeypatch.setattr("raftviz.ui.panels.compare.page.announce", lambda _, it: spoken.append(it))
+    person.window.controller.dispatch(acts.Crash(4))
+    sentence = outcomes(person).sentence.text()
+    assert spoken[-1].startswith(sentence)
 
 
 def test_undo_removes_the_button(person: Person) -> None:
@@ -44,20 +68,21 @@ def test_undo_removes_the_button(person: Person) -> None:
 
 def test_a_diagram_names_all_its_own_actions(person: Person) -> None:
     person.window.controller.dispatch(acts.Crash(3))
-    assert outcomes(person).scopes()[0].heading.text.endswith("Only here: S2 crashes; S3 crashes.")
+    view = outcomes(person)
+    assert view.scopes()[0].heading.title == "S2 crashes (and 1 more)"
+    assert {"S2 crashes", "S3 crashes"} <= {it.text() for it in view.causes.menu().actions()}
 
 
 def test_an_action_at_another_time_is_named_with_its_time(person: Person) -> None:
     person.window.controller.dispatch(acts.Crash(1))
-    new, old = outcomes(person).scopes()
-    assert "S1 crashes at 400 ms" in new.heading.text
-    assert "S1 crashes at 500 ms" in old.heading.text
+    listed = {action.text() for action in outcomes(person).causes.menu().actions()}
+    assert {"S1 crashes at 400 ms", "S1 crashes at 500 ms"} <= listed
 
 
 def test_the_outcome_names_a_waiting_client(person: Person) -> None:
     for action in (acts.Crash(3), acts.Crash(4), acts.Request("x=1")):
         person.window.controller.dispatch(action)
-    assert "C1 waits for a response." in outcomes(person).scopes()[0].heading.text
+    assert "C1 waits" in outcomes(person).sentence.text()
 
 
 def test_the_diagrams_begin_before_the_fork(person: Person) -> None:
@@ -70,7 +95,7 @@ def test_a_violation_replaces_the_leader_in_the_outcome(person: Person) -> None:
     person.window.controller.open(Session.of_scenario(read_scenario("stale-read")))
     person.window.controller.seek(ms(1500))
     broken, correct = person.window.compare.prepared_view().scopes()
-    assert "Linearizability is violated: C1 read x=1" in broken.heading.text
+    assert "Linearizability is violated: C1 read x=1" in person.window.compare.view.words[0]
     assert (broken.heading.tone, correct.heading.tone) == ("broken", "")
 
 
@@ -113,6 +138,7 @@ def test_the_diagrams_can_be_drawn_at_each_difference(person: Person) -> None:
 def test_a_secret_bug_is_not_named(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
     person.window.controller.dispatch(EnableVariant("no_log_check"))
     view = outcomes(person)
-    assert "bug" in view.scopes()[0].heading.text
+    assert "bug" in " ".join(it.text() for it in view.causes.menu().actions())
     monkeypatch.setattr("raftviz.core.sim.history.Moment.hides_bug", True)
-    assert "bug" not in view.scopes()[0].heading.text
+    person.window.compare.show_moment()
+    assert "bug" not in " ".join(it.text() for it in view.causes.menu().actions())

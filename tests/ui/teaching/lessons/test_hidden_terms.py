@@ -119,6 +119,7 @@ def compared(shared_window):
 
 @pytest.mark.slow
 def test_the_outcomes_of_a_comparison_name_no_term(compared):
-    texts = [scope.heading.text for scope in compared.compare.view.scopes()]
-    assert all("leader" in text for text in texts)
+    view = compared.compare.view
+    texts = [view.sentence.text(), *(scope.heading.title for scope in view.scopes())]
+    assert "leads" in texts[0]
     assert not terms_in(*texts)
