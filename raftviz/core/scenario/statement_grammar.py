@@ -198,7 +198,7 @@ def _variant(draft: ScenarioDraft, line: TokenStream) -> None:
     is_heading=True,
 )
 def _look(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Open the file at this time. (In the window, shipped scenarios open at their beginning.) With “left of” or “right of”, compare two branches."""
+    """Open the file at this time. (In the window, a shipped scenario opens at its beginning, and a shipped comparison at its end.) With “left of” or “right of”, compare two branches."""
     _check_single(draft.look, line)
     branch = line.quoted(_BRANCH_NAME)
     if not line.accept("at"):

@@ -1,9 +1,10 @@
 """Files that compare two branches: scenarios that come with raftviz, and saved sessions."""
 
+from fractions import Fraction
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QToolButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.compare.event_differences import Side
@@ -12,6 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.panels.compare.page import CompareView
+from raftviz.ui.panels.compare.run_names import RunNames
 from tests.core.scenario.comparisons import COMPARISONS
 from tests.ui.screenshots.misfits import misfits
 from tests.ui.user import Person, SharedWindow, open_window
@@ -51,8 +53,32 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
     look = read_scenario(name).look
     assert look is not None
     assert names(person) == [look.place.branch, look.compared]
-    assert {beside(person).cursor(kind).time_us for kind in BOTH_SIDES} == {0}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", [*COMPARISONS, "figure-8"])
+def test_a_shipped_comparison_waits_at_both_outcomes(person: Person, name: str) -> None:
+    open_shipped(person, name)
     assert not person.session.playback.playing
+    for side in beside(person).cursors:
+        assert side.narration.note_at(side.moment) == side.narration.notes(side.moment)[-1]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", ["stale-read", "figure-8"])
+def test_one_button_plays_a_shipped_comparison_to_its_outcomes(person: Person, name: str) -> None:
+    open_shipped(person, name)
+    outcomes = [side.cursor for side in beside(person).cursors]
+    action = person.window.command_actions["play-from-start"]
+    buttons = view_of(person).findChildren(QToolButton)
+    (button,) = (button for button in buttons if button.defaultAction() is action)
+    assert button.isVisible()
+    button.click()
+    assert [side.count for side in beside(person).cursors] == [0, 0]
+    assert person.session.playback.playing
+    person.window.controller.set_speed(Fraction(1))
+    person.wait(3, frames=30)
+    assert [side.cursor for side in beside(person).cursors] == outcomes
 
 
 @pytest.mark.long
@@ -85,6 +111,7 @@ def test_a_window_can_start_with_a_comparison(qtbot: QtBot) -> None:
 @pytest.mark.slow
 def test_playing_shows_the_next_actions_in_both_branches(person: Person) -> None:
     open_shipped(person, "returning-server")
+    person.window.controller.home()
     cursors = [beside(person).cursor(kind) for kind in BOTH_SIDES]
     counts = [cursor.count for cursor in cursors]
     person.press("Space")
@@ -150,7 +177,8 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_shipped(person, "returning-server")
     person.window.controller.seek(1_560_000)
-    assert ["Only here" in scope.heading.text for scope in view_of(person).scopes()] == [
+    causes = RunNames(person.window.controller.comparing.beside).causes
+    assert [*map(bool, causes)] == [
         False,
         True,
     ]
