@@ -16,7 +16,7 @@ from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 import attrs
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session, is_fresh
@@ -52,6 +52,8 @@ class Activity(Enum):
 
 
 LESSON_ACTIVITIES = (Activity.LESSON, Activity.CHALLENGE, Activity.TEST, Activity.PRACTICE)
+_UNNAMED_ACTIVITIES = (Activity.RUN, Activity.PAGE)
+"""The activities that get their title from the open run or page."""
 
 
 @attrs.frozen
@@ -82,6 +84,9 @@ class Suspension:
 class Activities(QObject):
     """Knows the current activity, and the suspended ones."""
 
+    changed = Signal()
+    """Emitted when a feature has begun or ended an occupation."""
+
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
         super().__init__(context.window)
         self._context, self._controller, self._filing = context, context.controller, filing
@@ -103,7 +108,7 @@ class Activities(QObject):
     def occupation(self) -> Occupation:
         """What the window shows, or what the home page covers."""
         begun, filing = self._begun, self._filing
-        if begun.activity not in (Activity.RUN, Activity.PAGE):
+        if begun.activity not in _UNNAMED_ACTIVITIES:
             return begun
         if not is_fresh(filing.session) or filing.has_file:
             unnamed = f"Your run at {duration_words(filing.session.time_us)}"
@@ -126,8 +131,9 @@ class Activities(QObject):
             return panel_title(page)
         if session is not self._controller.own_session and session.title:
             return session.title
-        title = self._filing.title
-        return self._begun.title or title if title == UNTITLED else title
+        if self._filing.title == UNTITLED and self._begun.activity not in _UNNAMED_ACTIVITIES:
+            return self._begun.title or UNTITLED
+        return self._filing.title
 
     def last(self, activity: Activity) -> Suspension | None:
         """Return the latest suspended occupation with an activity, if there is one."""
@@ -183,6 +189,7 @@ class Activities(QObject):
         """Make what the window shows a part of an occupation, which replaces its suspended version."""
         self._begun = occupation
         self.suspended = [left for left in self.suspended if left.occupation != occupation]
+        self.changed.emit()
 
     def _begin_run(self) -> None:
         if not self._is_continuing:
@@ -238,6 +245,7 @@ class Activities(QObject):
         """If one of these activities is the current one, note that its feature has closed it."""
         if self._begun.activity in activities:
             self._begun = Occupation(self._begun.activity)
+            self.changed.emit()
 
     def forget_run(self, session: Session) -> None:
         """Offer no way back to a suspended run, so that its memory can be freed."""

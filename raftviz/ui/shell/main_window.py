@@ -170,7 +170,7 @@ class MainWindow(WindowParts):
             self.home.toggled,
             self.context.arrangement.changed,
             self.controller.state_changed,
-            self.class_plans.changed,
+            self.activities.changed,
         ):
             signal.connect(self._show_title)
         self.opener.settings_wanted.connect(self.cluster_settings.ask_for_cluster)
