@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QFileDialog, QStackedWidget
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.branch_tree import nearest_branches
-from raftviz.core.session.selection import PickedEvent
-from raftviz.core.sim.history import Branch
+from raftviz.core.session.selection import Picked, PickedEvent, PickedMessage, PickedServer
+from raftviz.core.sim.history import Branch, Record
 from raftviz.files.scenario_files import UnreadableError, read_text
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -28,6 +28,14 @@ if TYPE_CHECKING:
 
 _OUTCOME_TIMEOUTS = 3
 """After this number of the longest election timeouts, a cluster has usually recovered from an action."""
+
+_FOUND = "found difference"
+
+
+def _parts_of(record: Record) -> frozenset[Picked]:
+    """Return the server of an event, and the messages that it sends."""
+    servers = [PickedServer(record.part)] if record.part > 0 else []
+    return frozenset((*servers, *(PickedMessage(flight.id) for flight in record.flights)))
 
 
 class CompareController(QObject):
@@ -197,10 +205,17 @@ class CompareController(QObject):
             )
 
     def go_to(self, index: int) -> None:
-        """Show both branches at the time of the difference with this index."""
+        """Show both branches at the time of the difference with this index, and outline it."""
         beside = self._comparing.beside
-        if beside is not None:
-            self._controller.travel(lambda: beside.go_to_difference(index))
+        if beside is None or self.view is None:
+            return
+        self._controller.travel(lambda: beside.go_to_difference(index))
+        sides = beside.comparison[index].kind
+        found = {side: beside.cursor(side).moment for side in self.view.panes if side & sides}
+        self.view.diagrams.outline([*found.values()])
+        for side, moment in found.items():
+            parts = _parts_of(moment.branch[moment.count - 1])
+            self.view.panes[side].stage.set_highlighted(parts, _FOUND)
 
     def go_to_divergence(self) -> None:
         """Go to the first difference between the branches."""
@@ -223,6 +238,8 @@ class CompareController(QObject):
         beside = self._comparing.beside
         if beside is not None and self.view is not None:
             self.view.show_moment(beside, self._controller.selected)
+            for pane in self.view.panes.values():
+                pane.stage.set_highlighted(frozenset(), _FOUND)
 
     def show_time(self) -> None:
         """Update the display of both branches when only the time has changed."""

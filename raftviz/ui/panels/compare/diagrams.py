@@ -2,11 +2,13 @@
 
 from collections.abc import Callable, Sequence
 
+import attrs
 from PySide6.QtCore import QTimer, Signal
 
+from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
+from raftviz.ui.stage.diagram.layout.hits import DiagramTarget, found_boxes
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
@@ -30,7 +32,8 @@ class BranchDiagrams(DiagramView):
     def __init__(self, scopes: Callable[[], Sequence[DiagramScope]]) -> None:
         super().__init__(LIGHT)
         self._current_scopes = scopes
-        self._is_outdated = False
+        self._is_outdated = self._follows_end = False
+        self._found: Sequence[Moment] = ()
         self._hold = QTimer(self, singleShot=True, interval=_HOLD_MS)
         self._hold.timeout.connect(self.redraw)
 
@@ -41,15 +44,36 @@ class BranchDiagrams(DiagramView):
             self._is_outdated = True
             self.update()
         elif not self._hold.isActive():
+            self._follows_end = True
             self._hold.start()
+
+    def outline(self, found: Sequence[Moment]) -> None:
+        """Outline the last event of these moments, for as long as their diagrams end there."""
+        self._found = found
+        self.redraw()
+
+    def _with_found(self, scope: DiagramScope) -> DiagramScope:
+        end = scope.end
+        is_found = any(it.branch is end.branch and it.count == end.count for it in self._found)
+        return attrs.evolve(scope, step=(end.count - 1,)) if is_found else scope
 
     @property
     def sheet(self) -> DiagramSheet | None:
         """The diagrams of both branches."""
         if self._is_outdated:
             self._is_outdated = False
-            self.show_scopes(self._current_scopes())
+            self.show_scopes([*map(self._with_found, self._current_scopes())])
+            self._scroll_to_news(super().sheet)
         return super().sheet
+
+    def _scroll_to_news(self, sheet: DiagramSheet | None) -> None:
+        """Bring the outlined difference into view, or the latest events during playback."""
+        if self._follows_end:
+            self._follows_end = False
+            self._side_bar.setValue(self._side_bar.maximum())
+        for panel in sheet.panels if sheet else ():
+            for box in found_boxes(panel.places):
+                self._scroll_to(box.grown(box.h, box.h))
 
     @property
     def _sizes(self) -> DiagramSizes:

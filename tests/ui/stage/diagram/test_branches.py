@@ -3,20 +3,42 @@
 import attrs
 import pytest
 
+from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.raft.messages import RequestVoteResponse
+from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.theme import LIGHT, THEMES, blend, contrast
+from raftviz.ui.stage.diagram.drawing.frame_glyphs import IN_BOTH
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.drawing.panel_drawing import grayed
 from raftviz.ui.stage.diagram.events.branches import forked
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.folding import columns_of
-from tests.ui.stage.diagram.sheets import after_script, sheet_of
+from tests.ui.stage.diagram.sheets import after_script, labels_of, sheet_of
 
 ELECTION = "raft 1\ncluster 5 latency=10ms disk=0ms\ntimeout S3\nrun 15ms\n"
 
 
+def branches(*rests):
+    scopes = (DiagramScope(after_script(ELECTION + rest).moment) for rest in rests)
+    return sheet_of(*forked(*scopes, after_script(ELECTION).count), width=1300)
+
+
 @pytest.fixture
 def places():
-    rests = "drop RequestVoteResponse S5 -> S3\nrun 40ms", "run 40ms"
-    scopes = (DiagramScope(after_script(ELECTION + rest).moment) for rest in rests)
-    return sheet_of(*forked(*scopes, after_script(ELECTION).count), width=1300).panels[0].places
+    return branches("drop RequestVoteResponse S5 -> S3\nrun 40ms", "run 40ms").panels[0].places
+
+
+def colored_marks(panel):
+    return [it.mark.kind for it in panel.places.marks if it.mark.spot not in panel.shared.marks]
+
+
+def x_of_win(panel):
+    return next(it.box.x for it in panel.places.marks if it.mark.kind is Kind.WIN)
+
+
+def with_late_votes(delay):
+    delays = (f"delay RequestVoteResponse S{it} -> S3 by {delay}\n" for it in (1, 2, 4, 5))
+    return branches("".join(delays) + "run 90ms", "run 90ms")
 
 
 def votes(places):
@@ -37,3 +59,54 @@ def test_no_comb_moves_an_event_before_the_fork(places):
     diagram = attrs.evolve(places.diagram, scope=attrs.evolve(places.diagram.scope, fork=fork))
     for column in columns_of(diagram, (), is_tight=False):
         assert len({station.spot[0] < fork for station in column}) == 1
+
+
+def test_only_the_lost_vote_and_its_replacement_have_color():
+    for panel in branches("drop RequestVoteResponse S1 -> S3\nrun 10ms", "run 10ms").panels:
+        arrows = (
+            it for it in panel.places.diagram.arrows if it.flight.id not in panel.shared.flights
+        )
+        assert {it.lanes for it in arrows} == {(1, 3), (4, 3)}
+        assert not colored_marks(panel)
+
+
+def test_equal_branches_have_no_color_of_a_term():
+    drawing = [
+        *sheet_drawing(
+            branches("request x=1 to S3\nrun 90ms", "request x=1 to S3\nrun 90ms"), LIGHT
+        )
+    ]
+    used = {it.color if isinstance(it, Label) else it.fill for it in drawing}
+    used |= {it.stroke.color for it in drawing if not isinstance(it, Label) and it.stroke}
+    assert used.isdisjoint({LIGHT.term(1).line, LIGHT.term(1).solid, LIGHT.term(1).fill})
+
+
+def test_a_slightly_later_win_is_gray_and_in_the_same_column():
+    upper, lower = with_late_votes("3ms").panels
+    assert Kind.WIN not in colored_marks(upper)
+    assert x_of_win(upper) == x_of_win(lower)
+
+
+def test_a_much_later_win_stands_further_right():
+    upper, lower = with_late_votes("60ms").panels
+    assert x_of_win(upper) > x_of_win(lower)
+
+
+def test_a_crash_at_another_time_has_color():
+    for panel in branches("crash S1\nrun 40ms", "run 1ms\ncrash S1\nrun 39ms").panels:
+        assert Kind.CRASH in colored_marks(panel)
+
+
+def test_only_branches_have_the_key_for_gray():
+    assert IN_BOTH in [it.text for it in labels_of(branches("run 9ms", "run 9ms"))]
+    scope = DiagramScope(after_script(ELECTION).moment)
+    assert IN_BOTH not in [it.text for it in labels_of(sheet_of(scope, scope))]
+
+
+@pytest.mark.parametrize("name", THEMES)
+def test_gray_text_is_legible(name):
+    theme = grayed(THEMES[name])
+    gray, refusal = theme.term(1), blend(theme.surface, theme.text, 0.12)
+    pairs = [(theme.text, ground) for ground in (theme.surface, theme.raised, refusal)]
+    pairs += (gray.on_fill, gray.fill), (gray.line, gray.fill), (gray.on_solid, gray.solid)
+    assert min(contrast(*pair) for pair in pairs) >= 4.5

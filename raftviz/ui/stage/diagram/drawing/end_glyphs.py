@@ -1,5 +1,7 @@
 """Draw the ends of a diagram's lanes."""
 
+from collections.abc import Mapping
+
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile
@@ -74,8 +76,10 @@ class EndDrawing(PanelDrawing):
             )
         for lane, y in servers.items():
             log = shown_log(now.state.hosts[lane])
+            others = self._other_tiles(lane)
             for index, look in log_tiles(now, lane, columns, harm, font).items():
-                yield from tile(cell(index, y), look, theme, self._sizes.typeface)
+                colors = self._colors(is_shared=look == others.get(index))
+                yield from tile(cell(index, y), look, colors, self._sizes.typeface)
                 is_compared = (lane, index, log.term_at(index)) in self._scope.cited.outlined
                 if is_compared and not now.secrecy.hides_marks:
                     yield symbols.halo(cell(index, y), theme.accent, theme)
@@ -100,6 +104,12 @@ class EndDrawing(PanelDrawing):
         if self._panel is self._sheet.panels[-1] and now.secrecy.shows_known_commits:
             yield from self._key()
 
+    def _other_tiles(self, lane: int) -> Mapping[int, TileLook]:
+        """Return the end of a lane in the other branch."""
+        if self._other is None or lane not in (scope := self._other.scope).end.state.hosts:
+            return {}
+        return log_tiles(scope.end, lane, self._sheet.log_columns, scope.harm, self._font)
+
     def _key(self) -> Drawing:
         font, x = self._font, self._panel.frame.right - 4
         for commit, text in _KEY.items():
@@ -113,7 +123,7 @@ class EndDrawing(PanelDrawing):
             yield from tile(
                 sample,
                 TileLook(1, has_term=False, commit=commit, is_sample=True),
-                self._theme,
+                self._colors(is_shared=self._other is not None),
                 self._sizes.typeface,
             )
             x = sample.x - font

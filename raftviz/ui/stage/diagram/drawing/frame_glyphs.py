@@ -21,6 +21,7 @@ from raftviz.ui.stage.diagram.layout.frame import LINE_HEIGHT, TITLE_SCALE, text
 from raftviz.ui.stage.ring import glyphs
 
 _TIME = "time →"
+IN_BOTH = "gray: in both runs"
 
 
 class FrameDrawing(PanelDrawing):
@@ -86,7 +87,10 @@ class FrameDrawing(PanelDrawing):
         if any(it.diagram.is_cut or it.diagram.scope.first > fork for it in places):
             return None
         later = (x for it in places for number, x in it.xs.items() if number >= fork)
-        return min((x - 1.1 * self._font for x in later), default=None)
+        last = max((x for it in places for x in it.xs.values()), default=self._places.edge)
+        has_parted = any(it.diagram.scope.end.count > fork for it in places)
+        after = min(last + 3 * self._font, self._area.x + self._area.w) if has_parted else None
+        return min((x - 1.1 * self._font for x in later), default=after)
 
     def _columns(self) -> dict[int, tuple[float, float]]:
         """Return where the past and each visible sentence begin and end."""
@@ -113,6 +117,8 @@ class FrameDrawing(PanelDrawing):
         notes = (box for placed in self._places.marks for _, box in placed.notes)
         if not any(map(heading.touches, (*taken, *numbers, *notes))):
             yield self._text(_TIME, heading, theme.muted, -1)
+        if self._other and not any(map(self._sheet.gray_key.touches, taken)):
+            yield self._text(IN_BOTH, self._sheet.gray_key, theme.muted, 1)
         has_clock = self.now.history.times.is_known and not self.now.network.is_whiteboard
         if has_clock and (self._scope.changes or self._scope.fork is not None):
             yield from self._times(max((heading, *taken), key=lambda box: box.x + box.w), y)
@@ -121,6 +127,7 @@ class FrameDrawing(PanelDrawing):
         """Draw the time of each broadcast that has room to the right of the ``last`` text."""
         xs, now = dict(self._past), self.now
         notes = [box for placed in self._places.marks for _, box in placed.notes]
+        notes += [self._sheet.gray_key] if self._other else []
         for number in sorted(xs.keys() & {it.broadcast for it in self._places.diagram.arrows}):
             text = now.history.times.text(now.branch[number].time_us, 0)
             box = self._sizes.pill(text).moved(xs[number], y)

@@ -5,6 +5,8 @@ from functools import partial
 from itertools import groupby, pairwise
 from typing import TypeVar
 
+import attrs
+
 from raftviz.core.explain.wordings.bug_text import badge_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.moment_counts import hides_rules
@@ -28,10 +30,12 @@ from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state
-from raftviz.ui.stage.diagram.events.model import NETWORK
+from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, MessageArrow
+from raftviz.ui.stage.diagram.events.twins import is_fault, mark_content
 from raftviz.ui.stage.diagram.layout.counted_lines import Route
 from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
 from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.hits import found_boxes
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.track import is_bold
@@ -138,6 +142,29 @@ class _LaneDrawing(PanelDrawing):
         ):
             yield left, max(left, right), state
 
+    def _mark_colors(self, mark: EventMark) -> Theme:
+        """Return gray for a mark of both branches. A fault has no term, so it is blue if it differs."""
+        theme, shared = self._theme, self._panel.shared
+        if not (shared and self._other):
+            return theme
+        if mark.number < self._places.diagram.since:
+            start = self._other.starts.get(mark.lane)
+            return self._colors(is_shared=bool(start and mark_content(start) == mark_content(mark)))
+        if is_fault(mark) and mark.spot not in shared.marks:
+            return attrs.evolve(theme, text=theme.accent, muted=theme.accent)
+        return self._colors(is_shared=mark.spot in shared.marks)
+
+    def _is_shared(self, arrow: MessageArrow) -> bool:
+        return self._panel.shared is not None and arrow.flight.id in self._panel.shared.flights
+
+    def _other_states(self, lane: int) -> list[object]:
+        """Return the states that a lane has in the other branch."""
+        if (other := self._other) is None:
+            return []
+        counts = other.since, *(it.number + 1 for it in other.marks if it.lane in (lane, NETWORK))
+        states = (lane_state(other.scope.end, lane, count) for count in counts)
+        return [(state.term, state.leads) for state in states if state]
+
     def lanes(self) -> Drawing:
         """Draw each lane in the colors of its server's terms."""
         theme, font = self._theme, self._font
@@ -150,10 +177,16 @@ class _LaneDrawing(PanelDrawing):
                 yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
             if lane < 0:
                 yield Figure(segment((self._area.x, y), (self._now_x, y)), Stroke(theme.faint, 1))
+            others = self._other_states(lane)
             for left, right, state in self._spans(lane, partial(lane_state, self.now, lane)):
                 if state is None:
                     continue
-                color = line_color(state.term, theme)
+                is_shared = (state.term, state.leads) in others
+                color = (
+                    blend(theme.surface, theme.faint, 0.7)
+                    if is_shared
+                    else line_color(state.term, theme)
+                )
                 stroke = Stroke(blend(theme.surface, color, 0.42), 0.22 * font)
                 if state.leads:
                     stroke = Stroke(color, 0.42 * font)
@@ -188,7 +221,8 @@ class _LaneDrawing(PanelDrawing):
                 yield from self._gap(fault)
                 continue
             x, top = fault.box.at(0.5, 0)[0], self._area.y
-            yield Figure(segment((x, top), (x, top + self._area.h)), Stroke(theme.muted, 1, (3, 3)))
+            stroke = Stroke(self._mark_colors(fault.mark).muted, 1, (3, 3))
+            yield Figure(segment((x, top), (x, top + self._area.h)), stroke)
         chosen = selected.arrow.flight if isinstance(selected, PlacedArrow) else None
         # A response is thick only once its result is shown, so that it does not tell the future.
         counted = {arrival for placed in marks for arrival in placed.mark.counted}
@@ -199,10 +233,13 @@ class _LaneDrawing(PanelDrawing):
         yield from (tie for placed in marks for tie in self._ties(placed))
         yield from self._marks(marks, [it.path for it in arrows if it.arrow.arrival in counted])
         for placed in arrows:
+            colors = self._colors(is_shared=self._is_shared(placed.arrow))
             for token, box in placed.notes:
-                yield from symbols.note_drawing(token, box, theme, self._sizes)
+                yield from symbols.note_drawing(token, box, colors, self._sizes)
             if placed.arrow.fate == "lost" and (placed.arrow.end or 0) < count:
-                yield symbols.cross(placed.path[-1], theme, self._font)
+                yield symbols.cross(placed.path[-1], colors, self._font)
+        for box in found_boxes(self._places) if self._other else ():
+            yield symbols.halo(box, theme.accent, theme)
         if isinstance(selected, PlacedMark) and selected in marks:
             yield symbols.halo(selected.box, theme.accent, theme)
 
@@ -210,10 +247,15 @@ class _LaneDrawing(PanelDrawing):
         """Draw the responses that the shown results have counted."""
         paths = {placed.arrow.arrival: placed.path for placed in arrows}
         links = {(link.result, link.arrival): link.path for link in self._places.links}
+        shared = {it.arrival for it in self._places.diagram.arrows if self._is_shared(it)}
         for mark in (placed.mark for placed in marks if placed.mark.counted):
             state = lane_state(self.now, mark.lane, mark.number + 1)
-            color = line_color(state.term if state else 0, self._theme)
-            for arrival in mark.counted:
+            own = line_color(state.term if state else 0, self._theme)
+            # Where lines converge, the colored ones lie on top.
+            for arrival in sorted(mark.counted, key=lambda it: it not in shared):
+                is_past = self._other and arrival[0] < self._places.diagram.since
+                is_gray = arrival in shared or (is_past and arrival[0] < (self._scope.fork or 0))
+                color = self._theme.faint if is_gray else own
                 for path in filter(None, (paths.pop(arrival, ()), links.get((mark.spot, arrival)))):
                     yield from counted_arrow(path, color, self._font)
 
@@ -235,11 +277,12 @@ class _LaneDrawing(PanelDrawing):
                 yield self._text(words, room, line_color(new.term, theme))
 
     def _arrow(self, placed: PlacedArrow, *, is_selected: bool) -> Drawing:
-        theme, end, until = self._theme, placed.arrow.end, None
-        color = line_color(placed.arrow.term, theme)
+        is_shared, end, until = self._is_shared(placed.arrow), placed.arrow.end, None
+        theme = self._colors(is_shared=is_shared)
+        color = theme.faint if is_shared else line_color(placed.arrow.term, theme)
         if end is not None and end >= self.now.count:
             until = max([self._now_x, *(box.at(0.5, 0)[0] for _, box in placed.notes)])
-        elif placed.is_pale:
+        elif placed.is_pale and (is_shared or not self._other):
             color = blend(theme.surface, color, 0.5)
         if is_selected:
             return symbols.arrow_line(placed, theme.accent, theme, 1.7 * self._font, until)
@@ -262,16 +305,19 @@ class _LaneDrawing(PanelDrawing):
             yield Figure(circle(*path[1], 0.28 * self._font), fill=self._theme.text)
 
     def _mark(self, placed: PlacedMark, detours: list[Route]) -> Drawing:
-        mark, theme, now = placed.mark, self._theme, self.now
+        mark, theme, now = placed.mark, self._mark_colors(placed.mark), self.now
         is_focus = self._scope.is_focus(*mark.spot) and not now.secrecy.hides_marks
+        shared = self._panel.shared
+        inks = self._theme if shared and mark.spot in shared.marks - shared.notes else theme
         for note, box in placed.notes:
             color = theme.broken if note.harmed_at < now.count else ""
             if note.form == "words" and (is_focus or mark.lane == NETWORK):
                 color = theme.accent if is_focus else theme.muted
             yield from symbols.note_drawing(
-                note, box, theme, self._sizes, color, bold=is_bold(mark, self._scope)
+                note, box, inks, self._sizes, color, bold=is_bold(mark, self._scope)
             )
-        if mark.signs and mark.number in self._scope.step and not now.secrecy.hides_marks:
+        is_step = mark.number in self._scope.step and not self._other
+        if mark.signs and is_step and not now.secrecy.hides_marks:
             yield symbols.halo(placed.box, theme.text, theme)
         compared = [it[1:] for it in self._scope.cited.outlined if it[0] == mark.lane]
         for sign, box in placed.signs:

@@ -205,9 +205,11 @@ class DiagramDraft:
             exchange = [request, *self._messages.responses(request)]
             attempt = request.source, request.target, _content(request), self._era_of(request)
             is_news = self._says_something(request) and attempt not in tried
-            if is_news or any(map(self._has_effect, exchange)):
+            endings = self._messages.endings
+            is_found = any(self.scope.is_in_step(it, endings.get(it.id)) for it in exchange)
+            if is_news or is_found or any(map(self._has_effect, exchange)):
                 tried.add(attempt)
-                is_routine_reply = not is_news and self._only_tells_commit(exchange)
+                is_routine_reply = not (is_news or is_found) and self._only_tells_commit(exchange)
                 exchanges[request.id] = [request] if is_routine_reply else exchange
         return exchanges
 

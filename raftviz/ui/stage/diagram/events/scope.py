@@ -13,6 +13,8 @@ from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhyStep
 from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
 from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.sim.actions.messages import MessageAction
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -129,7 +131,7 @@ class DiagramScope:
     changes: tuple[int, ...] = ()
     """In the panel *Diagram*, the events that change something. Silences lie between them."""
     step: tuple[int, ...] = ()
-    """The events of the present step, which get an outline."""
+    """The events of the present step, or the difference that the user has gone to. They get an outline."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""
@@ -197,6 +199,16 @@ class DiagramScope:
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
+
+    def is_in_step(self, flight: Flight, end: int | None) -> bool:
+        """Return whether the ``step`` of a compared branch sends a message, ends it, or acts on it."""
+        if self.fork is None:
+            return False
+        events = (self.end.branch[number].event for number in self.step)
+        return any(at in self.step for at in (flight.cause, end)) or any(
+            isinstance(act, MessageAction) and act.choice.id == flight.id
+            for act in (event.act for event in events if isinstance(event, Acted))
+        )
 
     def is_in_decisive_move(self, number: int) -> bool:
         """Return whether an event belongs to a move in which a story parts from Raft, does its harm or ends."""

@@ -9,6 +9,7 @@ from itertools import groupby, takewhile
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import Diagram
+from raftviz.ui.stage.diagram.events.twins import Twins
 from raftviz.ui.stage.diagram.layout.folding import Column
 from raftviz.ui.stage.diagram.layout.track import PlacedStation, Track
 
@@ -36,12 +37,15 @@ def _merged(diagrams: Sequence[Diagram], columns: list[list[Column]]) -> Iterato
         yield from ({0: column} for column in columns[0])
         return
     scope = diagrams[0].scope
+    upper_spots = {} if scope.fork is None else Twins(diagrams).upper_spots()
 
     def time_us(side: int, column: Column) -> int:
         return diagrams[side].scope.end.branch[column[0].spot[0]].time_us
 
     def signature(side: int, column: Column) -> object:
         (number, lane), mark = column[0].spot, column[0].mark
+        if scope.fork is not None:
+            return upper_spots.get((number, lane)) if side else (number, lane)
         if scope.focus is not None and number <= scope.focus:
             return number, lane
         if scope.story.awaited is not None:

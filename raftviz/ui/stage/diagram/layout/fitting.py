@@ -15,6 +15,7 @@ import attrs
 from raftviz.ui.stage.diagram.events.answer_draft import AnswerDraft
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import Diagram
+from raftviz.ui.stage.diagram.events.twins import Twins
 from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
 from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
 from raftviz.ui.stage.diagram.layout.frame import NARROW, PanelFrame, SheetFrame, frame_of
@@ -211,7 +212,8 @@ def _tight_fit(
     if not may_cut:
         del starts[bisect_left(starts, 1, lo=1, key=lambda at: _is_cut(_begun(drafts, at))) :]
     fit = fitter.shortened(drafts, starts)
-    if fit is None or _is_cut(fit.diagrams):
+    # The logs of two branches are their outcomes, so they stay.
+    if drafts[0].scope.fork is None and (fit is None or _is_cut(fit.diagrams)):
         bare, whole = with_ends(ends="none"), [draft.diagram(draft.scope.first) for draft in drafts]
         if saved := _Fitter(bare.panels, sizes).fit(whole, _Form.CROWDED):
             return bare, saved, _Form.TIGHT
@@ -292,8 +294,16 @@ def lay_out(
     if widest is _Form.OPEN and fit.form < _Form.CROWDED:  # Otherwise, the room is scarce.
         frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
     fit = _Fitter(frame.panels, sizes).spread(fit)
+    twins = None
+    if drafts[1:] and drafts[0].scope.fork is not None:
+        joins = fit.diagrams[0].joins_elections
+        twins = Twins([draft.diagram(joins_elections=joins) for draft in drafts])
     panels = (
-        DiagramPanel(room, Placement(drafts[side], fit.tracks[side], room.ys, room.area, sizes))
+        DiagramPanel(
+            room,
+            Placement(drafts[side], fit.tracks[side], room.ys, room.area, sizes),
+            twins.shared(side) if twins else None,
+        )
         for side, room in enumerate(frame.panels)
         if only in (None, side)
     )

@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items
-from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark, Placement
 from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
@@ -73,6 +73,27 @@ def targets_of(sheet: DiagramSheet, present: Moment | None) -> list[DiagramTarge
         items = *shown_items(panel.places, now), *panel.frame.roll_call
         targets += (DiagramTarget(item, index, scope, now) for item in items)
     return targets
+
+
+def found_boxes(places: Placement) -> list[Box]:
+    """Return the places of the ``step`` of a branch: its marks, or else its messages, or else its lane's end."""
+    scope, font = places.diagram.scope, places.sizes.font
+    if not scope.step or scope.end.secrecy.hides_marks:
+        return []
+    marks = [
+        it.box if it.mark.signs or not it.notes else it.notes[0][1]
+        for it in places.marks
+        if it.mark.number in scope.step
+    ]
+    tips = [
+        Box.around(*it.path[-1], 0.6 * font, 0.6 * font)
+        for it in places.arrows
+        if scope.is_in_step(it.arrow.flight, it.arrow.end)
+    ]
+    lanes = (scope.end.branch[number].part for number in scope.step)
+    right = places.area.at(1, 0)[0] - font
+    ends = [Box.around(right, places.ys[it], font, 0.6 * font) for it in lanes if it in places.ys]
+    return marks or tips or ends
 
 
 def target_at(targets: Sequence[DiagramTarget], x: float, y: float) -> DiagramTarget | None:

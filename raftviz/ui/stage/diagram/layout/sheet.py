@@ -5,6 +5,7 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.events.twins import SharedParts
 from raftviz.ui.stage.diagram.layout.chain import ChainLayout
 from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, ROLE_WIDTH, PanelFrame
 from raftviz.ui.stage.diagram.layout.placement import Placement
@@ -17,6 +18,8 @@ class DiagramPanel:
 
     frame: PanelFrame
     places: Placement
+    shared: SharedParts | None = None
+    """What is gray, if the diagram shows one of two branches."""
 
 
 @attrs.frozen
@@ -56,6 +59,12 @@ class DiagramSheet:
         places = self.panels[0].places
         roles = ROLE_WIDTH * self.sizes.font if places.diagram.scope.cited else 0
         return places.area.at(1, 0)[0] + roles
+
+    @property
+    def gray_key(self) -> Box:
+        """The place of the words that explain gray, at the end of the ruler."""
+        ruler, width = self.panels[0].frame.ruler, 10 * self.sizes.font
+        return ruler._replace(x=ruler.x + ruler.w - width, w=width)
 
     def log_cell(self, index: int, y: float) -> Box:
         """Return the place of an entry at the end of the lane at this height."""

@@ -6,7 +6,15 @@ from math import ceil
 
 import attrs
 from PySide6.QtCore import QEvent, QPointF, Qt, Signal
-from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QWheelEvent
+from PySide6.QtGui import (
+    QColor,
+    QKeyEvent,
+    QMouseEvent,
+    QPainter,
+    QPaintEvent,
+    QRegion,
+    QWheelEvent,
+)
 from PySide6.QtWidgets import QScrollBar, QWidget
 
 from raftviz.core.sim.history import Moment
@@ -22,6 +30,7 @@ from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, rounded
 from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
+from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.drawing.words import explained_event, item_name, item_reason
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
@@ -204,6 +213,8 @@ class DiagramView(QWidget):
     def _reason_top(self) -> float:
         """Where the reason is drawn. It follows a low diagram directly."""
         sheet = self.sheet
+        if self._pinned_width:
+            return self._row_top  # The scroll bar lies between them.
         return min(sheet.height, self._row_top) if sheet and sheet.panels else 0
 
     def _lay_out(self) -> None:
@@ -223,9 +234,9 @@ class DiagramView(QWidget):
         bar.setVisible(excess > 0)
 
     def _sheet_in(self, width: int, height: float, bar_width: int) -> DiagramSheet:
-        """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
+        """Let two runs or an answer scroll sideways, because they begin with the fork or the root."""
         scope, fit = self._drafts[0].scope, partial(lay_out, self._drafts, only=self._only)
-        if (scope.other.end and scope.story.stops) or scope.cited:
+        if (scope.other.end and scope.story.stops) or scope.cited or scope.fork is not None:
             plain = attrs.evolve(self._sizes, most_growth=1)
             wider = ((factor * width, height - bar_width, plain) for factor in _WIDER)
             for room in ((width, height, self._sizes), *wider):
@@ -260,12 +271,22 @@ class DiagramView(QWidget):
         self._point_at(target.section if target else 0)
         self.update()
         if target:
-            box = target.box.grown(0, 4)
-            least = ceil(box.y + box.h - self._row_top)
-            self._bar.setValue(min(max(self._bar.value(), least), int(box.y)))
-            least = ceil(box.x + box.w - self.width())
-            self._side_bar.setValue(min(max(self._side_bar.value(), least), int(box.x)))
+            self._scroll_to(target.box.grown(0, 4))
             say_selected(self, target.key)
+
+    def _scroll_to(self, box: Box) -> None:
+        least = ceil(box.y + box.h - self._row_top)
+        self._bar.setValue(min(max(self._bar.value(), least), int(box.y)))
+        least = ceil(box.x + box.w - self.width() + self._pinned_width)
+        self._side_bar.setValue(min(max(self._side_bar.value(), least), int(box.x)))
+
+    @property
+    def _pinned_width(self) -> int:
+        """The width of the logs of two branches, which stay in view while their lanes scroll."""
+        sheet, hidden = self._sheet, self._side_bar.maximum()
+        if not (sheet and hidden and sheet.panels and sheet.panels[0].shared):
+            return 0
+        return ceil(self.width() + hidden - sheet.logs_left)
 
     def _choose(self, target: DiagramTarget | None) -> None:
         if target and not target.is_gap and (sheet := self.sheet):
@@ -322,6 +343,8 @@ class DiagramView(QWidget):
     def _target_at(self, at: QPointF) -> DiagramTarget | None:
         if at.y() > self._row_top and self.selected:
             return self.selected
+        if self._pinned_width and at.x() > self.width() - self._pinned_width:
+            return None
         return target_at(self.targets, at.x() + self._offset.x(), at.y() + self._offset.y())
 
     @guarded
@@ -410,15 +433,33 @@ class DiagramView(QWidget):
                 item = selected.item if selected else None
                 section = self._pointed_section or self._marked_section
                 painter.translate(-self._offset)
-                drawing = sheet_drawing(
+                (*drawing,) = sheet_drawing(
                     sheet, self._theme, self._present, item, section, names_rules=self._names_rules
                 )
                 paint_primitives(painter, drawing)
                 painter.translate(self._offset)
+                if self._pinned_width:
+                    self._paint_pinned(painter, sheet, drawing)
             paint_primitives(painter, self._row_drawing(margin))
             if self.hasFocus() and not selected:
                 frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), 0)
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
+
+    def _paint_pinned(self, painter: QPainter, sheet: DiagramSheet, drawing: Drawing) -> None:
+        """Paint the logs and the key of a wide sheet at the right edge."""
+        font, left, region = sheet.sizes.font, sheet.logs_left, QRegion()
+        logs = (it.frame.area.grown(0, 0.4 * font)._replace(x=left) for it in sheet.panels)
+        key = Box(sheet.width - KEY_WIDTH * font, _lanes_end(sheet), sheet.width, 2 * font)
+        for box in (*logs, key, sheet.gray_key._replace(w=sheet.width)):
+            region += QRegion(*map(int, box))
+        painter.save()
+        painter.translate(-self._side_bar.maximum(), -self._bar.value())
+        painter.setClipRegion(region)
+        painter.fillRect(
+            0, 0, ceil(2 * sheet.width), ceil(sheet.height), QColor(self._theme.surface)
+        )
+        paint_primitives(painter, drawing)
+        painter.restore()
 
     def _row_lines(self, width: float) -> list[str]:
         sizes = self._sizes

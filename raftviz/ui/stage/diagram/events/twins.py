@@ -1,0 +1,134 @@
+"""Find what two compared branches both have, even if it happens at slightly different times."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import TypeVar
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.ui.stage.diagram.events.model import (
+    NETWORK,
+    Diagram,
+    EventMark,
+    LaneNote,
+    LaneSign,
+    MessageArrow,
+    Spot,
+)
+
+_Thing = TypeVar("_Thing")
+
+_SAME_COLUMN_US = 30_000
+"""Equal things share a column only if they are at most this far apart. A longer delay must be visible."""
+
+
+@attrs.frozen
+class SharedParts:
+    """The spots of the marks and the ids of the flights that the other branch has, too."""
+
+    marks: frozenset[Spot]
+    notes: frozenset[Spot]
+    """The marks whose words are equal, too. Equal results can have counted different servers."""
+    flights: frozenset[int]
+
+
+def is_fault(mark: EventMark) -> bool:
+    """Return whether a mark stops a server or changes the network."""
+    return mark.kind in (Kind.CRASH, Kind.PAUSE) or (mark.lane == NETWORK and not mark.covered)
+
+
+def mark_content(mark: EventMark) -> object:
+    """Return what a mark says, without the words of a result."""
+    return mark.lane, mark.kind, _timeless(mark.signs), mark.is_result or _timeless(mark.notes)
+
+
+def _timeless(parts: Iterable[LaneSign | LaneNote]) -> object:
+    return tuple(it._replace(harmed_at=it.harmed_at < NEVER) for it in parts)
+
+
+class Twins:
+    """The pairs of equal marks and of equal messages in two diagrams.
+
+    The times of a pair differ by less than the shortest election timeout.
+    """
+
+    def __init__(self, diagrams: Sequence[Diagram]) -> None:
+        self._diagrams = diagrams
+        self._longest_us = diagrams[0].scope.end.history.settings.election_timeout_us[0]
+        self._marks = [*self._pairs(self._described_marks)]
+        self._arrows = [*self._pairs(_described_arrows)]
+
+    def _pairs(
+        self, described: Callable[[Diagram], Iterable[tuple[object, int, _Thing]]]
+    ) -> Iterator[tuple[_Thing, _Thing]]:
+        """Pair equal things, the nearest in time first."""
+        above, below = (it.scope.end for it in self._diagrams)
+        upper, lower = ([*described(it)] for it in self._diagrams)
+        places = defaultdict[object, list[int]](list)
+        for place, (content, _, _) in enumerate(lower):
+            places[content].append(place)
+        candidates = sorted(
+            (abs(above.branch[number].time_us - below.branch[lower[other][1]].time_us), own, other)
+            for own, (content, number, _) in enumerate(upper)
+            for other in places[content]
+        )
+        taken = set[tuple[int, int]]()
+        for delay_us, own, other in candidates:
+            if delay_us < self._longest_us and taken.isdisjoint(pair := ((0, own), (1, other))):
+                taken.update(pair)
+                yield upper[own][2], lower[other][2]
+
+    @staticmethod
+    def _described_marks(diagram: Diagram) -> Iterator[tuple[object, int, EventMark]]:
+        """On the clock, the time of a fault is part of it, because it can be the only cause."""
+        end = diagram.scope.end
+        for mark in diagram.marks:
+            is_timed = is_fault(mark) and not end.network.is_whiteboard
+            time_us = end.branch[mark.number].time_us if is_timed else None
+            yield (mark_content(mark), time_us), mark.number, mark
+
+    def shared(self, side: int) -> SharedParts:
+        """Return what one diagram shares. A message must also end alike, and be counted in both or in neither."""
+        counted = [{at for mark in it.marks for at in mark.counted} for it in self._diagrams]
+        flights = (
+            pair[side].flight.id
+            for pair in self._arrows
+            if len({(it.fate, it.note, it.arrival in counted[at]) for at, it in enumerate(pair)})
+            == 1
+        )
+        marks = frozenset(pair[side].spot for pair in self._marks)
+        alike = (it for it in self._marks if _timeless(it[0].notes) == _timeless(it[1].notes))
+        return SharedParts(marks, frozenset(pair[side].spot for pair in alike), frozenset(flights))
+
+    def upper_spots(self) -> dict[Spot, Spot]:
+        """Return for spots of the lower diagram the spots that belong above them."""
+        pairs: list[tuple[Spot | None, Spot | None]] = [
+            *((upper.spot, lower.spot) for upper, lower in self._marks),
+            *((upper.start, lower.start) for upper, lower in self._arrows),
+            *((upper.goal, lower.goal) for upper, lower in self._arrows),
+            *self._pairs(_described_spots),
+        ]
+        spots, taken = dict[Spot, Spot](), set[Spot]()
+        above, below = (it.scope.end.branch for it in self._diagrams)
+        for upper, lower in pairs:
+            if not (upper and lower) or upper in taken or lower in spots:
+                continue
+            if abs(above[upper[0]].time_us - below[lower[0]].time_us) <= _SAME_COLUMN_US:
+                spots[lower] = upper
+                taken.add(upper)
+        return spots
+
+
+def _described_arrows(diagram: Diagram) -> Iterator[tuple[object, int, MessageArrow]]:
+    for arrow in diagram.arrows:
+        message = arrow.flight.message
+        index = message.match_index if isinstance(message, AppendEntriesResponse) else 0
+        yield (arrow.lanes, type(message), arrow.label, arrow.term, index), arrow.origin, arrow
+
+
+def _described_spots(diagram: Diagram) -> Iterator[tuple[object, int, Spot]]:
+    for number, lane in diagram.spots:
+        yield (lane, diagram.scope.end.branch[number].time_us), number, (number, lane)
