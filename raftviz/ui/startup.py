@@ -87,7 +87,6 @@ def show_home_page() -> MainWindow:
     Clicks and keys wait in Qt's queue until the cluster of the page runs.
     """
     window = _window(None)
-    window.setWindowTitle("raftviz")
     HomePage(window.preferences, window.progress, window.theme).cover(window)
     window.show()
     deadline = QDeadlineTimer(_EXPOSURE_MS)

@@ -164,6 +164,8 @@ def test_without_a_file_the_window_opens_a_new_cluster(
     started: Callable[[str | None, See], None],
 ) -> None:
     def see(window: MainWindow) -> None:
+        assert window.windowTitle() == "raftviz"
+        window.home.leave()
         assert window.windowTitle() == "New cluster[*] — raftviz"
         assert not window.isWindowModified()
 
