@@ -71,6 +71,7 @@ class CompareView(QWidget):
         """The sentence about both runs, and the warning that they have several causes."""
         self.sentence = text_label(scale=PROSE_SCALE, bold=True)
         self.warning = text_label()
+        self._causes_row = QWidget()
         self.causes = tool_button("List actions", tip="List what only one run has.")
         self.causes.setMenu(QMenu(self.causes))
         self.causes.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
@@ -105,9 +106,10 @@ class CompareView(QWidget):
         panes = row_layout(None, *sides, spacing=GAP)
         column_layout(self._stages, (panes, 1), tools, margins=0, spacing=4)
         self._stages.hide()
-        causes = row_layout(None, self.causes, (self.warning, 1), spacing=6)
-        words = column_layout(None, self.sentence, causes, margins=(8, 0, 8, 0), spacing=2)
-        parts = self._top_band(actions), words, (self.diagrams, 1), (self._stages, 1)
+        self.sentence.setContentsMargins(8, 0, 8, 0)
+        row_layout(self._causes_row, self.causes, (self.warning, 1), margins=(8, 0, 8, 0))
+        words = self.sentence, self._causes_row
+        parts = self._top_band(actions), *words, (self.diagrams, 1), (self._stages, 1)
         column_layout(self, *parts, margins=0, spacing=GAP)
 
     def _top_band(self, actions: Mapping[str, QAction]) -> QFrame:
@@ -249,8 +251,7 @@ class CompareView(QWidget):
         self._show_causes(runs)
 
     def _show_causes(self, runs: RunNames) -> None:
-        self.causes.setVisible(bool(self.words[1]))
-        self.warning.setVisible(bool(self.words[1]))
+        self._causes_row.setVisible(bool(self.words[1]))
         self.warning.setText(self.words[1])
         menu = self.causes.menu()
         menu.clear()
