@@ -110,3 +110,8 @@ def test_gray_text_is_legible(name):
     pairs = [(theme.text, ground) for ground in (theme.surface, theme.raised, refusal)]
     pairs += (gray.on_fill, gray.fill), (gray.line, gray.fill), (gray.on_solid, gray.solid)
     assert min(contrast(*pair) for pair in pairs) >= 4.5
+
+
+def test_color_does_not_reveal_the_differences_during_a_question(monkeypatch):
+    monkeypatch.setattr("raftviz.core.sim.secrecy.rules.Secrecy.hides_explanations", True)
+    assert [panel.shared for panel in branches("crash S1", "run 9ms").panels] == [None, None]

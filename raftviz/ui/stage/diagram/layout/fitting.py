@@ -295,7 +295,8 @@ def lay_out(
         frame, fit, sizes = _enlarged(fit, frame, framed, height, sizes)
     fit = _Fitter(frame.panels, sizes).spread(fit)
     twins = None
-    if drafts[1:] and drafts[0].scope.fork is not None:
+    is_asking = any(draft.scope.end.secrecy.hides_explanations for draft in drafts)
+    if drafts[1:] and drafts[0].scope.fork is not None and not is_asking:
         joins = fit.diagrams[0].joins_elections
         twins = Twins([draft.diagram(joins_elections=joins) for draft in drafts])
     panels = (
