@@ -115,3 +115,39 @@ def test_gray_text_is_legible(name):
 def test_color_does_not_reveal_the_differences_during_a_question(monkeypatch):
     monkeypatch.setattr("raftviz.core.sim.secrecy.rules.Secrecy.hides_explanations", True)
     assert [panel.shared for panel in branches("crash S1", "run 9ms").panels] == [None, None]
+
+
+def forked_sheet(past, *rests, width=1450):
+    scopes = (DiagramScope(after_script(past + rest).moment) for rest in rests)
+    return sheet_of(*forked(*scopes, after_script(past).count), width=width)
+
+
+def test_responses_that_a_partition_comes_too_late_for_are_gray():
+    for panel in branches("partition S3\nrun 6ms", "run 6ms").panels:
+        assert {it.arrow.flight.id for it in votes(panel.places).values()} <= panel.shared.flights
+
+
+def test_equal_failed_elections_are_joined_alike_and_gray():
+    past = "raft 1\ncluster 3 seed=1 disk=0ms\ncrash S3\npartition S1\n"
+    rests = "run 2800ms", "run 700ms\ncut S3 -> S1\nrun 2100ms"
+    for panel in forked_sheet(past, *rests, width=1100).panels:
+        assert any("failed elections" in it.mark.words for it in panel.places.marks)
+        assert Kind.ELECTION not in colored_marks(panel)
+
+
+def test_an_event_at_the_same_time_has_one_column_although_only_one_comb_could_hold_it():
+    past = (
+        "raft 1\ncluster 5 seed=8699 machine=seats disk=0ms\nuntil leader\nrun 103ms\n"
+        "request book Ann to S2 wait from C1\nrun 42ms\ncrash S2\nrun 35ms\n"
+        "request book Bob to S3 wait from C2\nrun 16ms\n"
+    )
+    sheet = forked_sheet(past, "cut S3 -> S4\nrun 900ms", "run 900ms")
+    upper, lower = (
+        [
+            it.box.x
+            for it in panel.places.marks
+            if it.mark.lane == 4 and it.mark.signs[0].text == "no-op"
+        ]
+        for panel in sheet.panels
+    )
+    assert upper[-1] == lower[-1]

@@ -71,6 +71,7 @@ class DiagramDraft:
     """The marks and arrows of a scope, from the event ``since`` on."""
 
     _ticks_each_term = False
+    _compared: "DiagramDraft | None" = None
 
     def __init__(self, scope: DiagramScope) -> None:
         self.scope, self._branch = scope, scope.end.branch
@@ -128,9 +129,17 @@ class DiagramDraft:
         """Whether joining elections changes the diagram."""
         return self._joined != (self.marks, self.arrows)
 
+    def join_like(self, compared: "DiagramDraft") -> None:
+        """Join the elections that a compared branch has, too, only as far as that branch can."""
+        if compared is not self._compared:
+            self._compared = compared
+            vars(self).pop("_joined", None)
+
     @cached_property
     def _joined(self) -> tuple[list[EventMark], list[MessageArrow]]:
-        return with_joined_elections(self.scope, self.marks, self.arrows)
+        other = self._compared
+        compared = (other.scope, other.marks, other.arrows) if other else None
+        return with_joined_elections(self.scope, self.marks, self.arrows, compared)
 
     # Marks
 

@@ -1,6 +1,8 @@
 """Join the failed elections of several terms, so that each lane has one mark for them."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 import attrs
 
@@ -35,17 +37,26 @@ class _Attempt:
     """All from a server's timeout up to its next one. Without an election after its pre-votes, ``term`` is 0."""
 
     timeout: EventMark
+    name: object
+    """What the same attempt in a compared branch has, too."""
     term: int = 0
     spots: set[Spot] = attrs.Factory(set)
     arrows: list[MessageArrow] = attrs.Factory(list)
 
 
+_Run = tuple[DiagramScope, Sequence[EventMark], Sequence[MessageArrow]]
+
+
 def with_joined_elections(
-    scope: DiagramScope, marks: Sequence[EventMark], arrows: Sequence[MessageArrow]
+    scope: DiagramScope,
+    marks: Sequence[EventMark],
+    arrows: Sequence[MessageArrow],
+    compared: _Run | None = None,
 ) -> tuple[list[EventMark], list[MessageArrow]]:
     """Return the marks and arrows after joining. The rivals of a winner, or of a single term, stay apart."""
     joined, folded = {mark.spot: mark for mark in marks}, set[MessageArrow]()
-    for series in _series(scope, [*_failed(scope, marks, arrows)], marks, arrows):
+    all_series = _series(scope, marks, arrows)
+    for series in _divided_alike(all_series, compared) if compared else all_series:
         if len({attempt.term or attempt.timeout.spot for attempt in series}) < 2:
             continue
         folded.update(arrow for attempt in series for arrow in attempt.arrows)
@@ -56,6 +67,23 @@ def with_joined_elections(
                 scope, mark, [it for it in series if it.timeout.lane == lane]
             )
     return [joined[spot] for spot in sorted(joined)], [it for it in arrows if it not in folded]
+
+
+def _divided_alike(
+    all_series: Iterator[list[_Attempt]], compared: _Run
+) -> Iterator[list[_Attempt]]:
+    """Divide series so that attempts which both branches have are joined in both or in neither."""
+    shared = {attempt.name for attempt in _attempts(*compared)}
+    links = {(it.name, after.name) for own in _series(*compared) for it, after in pairwise(own)}
+    for series in all_series:
+        part = series[:1]
+        for attempt, following in pairwise(series):
+            link = attempt.name, following.name
+            if link not in links and not shared.isdisjoint(link):
+                yield part
+                part = []
+            part.append(following)
+        yield part
 
 
 def _summary(scope: DiagramScope, last: EventMark, own: list[_Attempt]) -> EventMark:
@@ -76,9 +104,12 @@ def _attempts(
     scope: DiagramScope, marks: Sequence[EventMark], arrows: Sequence[MessageArrow]
 ) -> list[_Attempt]:
     attempts, latest = list[_Attempt](), dict[int, _Attempt]()
+    tries = Counter[tuple[int, int]]()
     for mark in marks:
         if mark.kind in ELECTIONS and not mark.is_result:
-            latest[mark.lane] = _Attempt(mark)
+            start = mark.lane, _term_after(scope, mark)
+            tries[start] += 1
+            latest[mark.lane] = _Attempt(mark, (start, tries[start]))
             attempts.append(latest[mark.lane])
         elif mark.kind is Kind.WIN:
             latest.pop(mark.lane, None)
@@ -127,12 +158,10 @@ def _failed(
 
 
 def _series(
-    scope: DiagramScope,
-    failed: list[_Attempt],
-    marks: Sequence[EventMark],
-    arrows: Sequence[MessageArrow],
+    scope: DiagramScope, marks: Sequence[EventMark], arrows: Sequence[MessageArrow]
 ) -> Iterator[list[_Attempt]]:
-    """Group the attempts between which nothing else happens to their servers or to the network."""
+    """Group the failed attempts between which nothing else happens to their servers or to the network."""
+    failed = [*_failed(scope, marks, arrows)]
     marked = {mark.spot for mark in marks}
     others = {*marked, *(arrow.start for arrow in arrows)}.difference(*(it.spots for it in failed))
     borders = [*scope.story.stops, *filter(None, [scope.focus])]

@@ -9,6 +9,7 @@ import attrs
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.ui.stage.diagram.events.messages import SENT_BEFORE
 from raftviz.ui.stage.diagram.events.model import (
     NETWORK,
     Diagram,
@@ -96,8 +97,7 @@ class Twins:
         flights = (
             pair[side].flight.id
             for pair in self._arrows
-            if len({(it.fate, it.note, it.arrival in counted[at]) for at, it in enumerate(pair)})
-            == 1
+            if len({(_ending(it), it.arrival in counted[at]) for at, it in enumerate(pair)}) == 1
         )
         marks = frozenset(pair[side].spot for pair in self._marks)
         alike = (it for it in self._marks if _timeless(it[0].notes) == _timeless(it[1].notes))
@@ -120,6 +120,11 @@ class Twins:
                 spots[lower] = upper
                 taken.add(upper)
         return spots
+
+
+def _ending(arrow: MessageArrow) -> object:
+    """Return what has happened to a message. A cut behind it has not changed it."""
+    return arrow.fate, "" if arrow.note == SENT_BEFORE else arrow.note
 
 
 def _described_arrows(diagram: Diagram) -> Iterator[tuple[object, int, MessageArrow]]:

@@ -8,7 +8,7 @@ from difflib import SequenceMatcher
 from itertools import groupby, takewhile
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.ui.stage.diagram.events.model import Diagram
+from raftviz.ui.stage.diagram.events.model import Diagram, Spot
 from raftviz.ui.stage.diagram.events.twins import Twins
 from raftviz.ui.stage.diagram.layout.folding import Column
 from raftviz.ui.stage.diagram.layout.track import PlacedStation, Track
@@ -24,20 +24,44 @@ Abreast = dict[int, Column]
 
 def aligned(diagrams: Sequence[Diagram], columns: Sequence[list[Column]]) -> list[list[Abreast]]:
     """Return the columns of the past and of each sentence, in order."""
+    upper_spots = {}
+    if diagrams[1:] and diagrams[0].scope.fork is not None:
+        upper_spots = Twins(diagrams).upper_spots()
+        columns = [*_combed_alike(diagrams, columns, upper_spots)]
     sections = range(max(1, *(len(diagram.scope.story.stops) for diagram in diagrams)))
     parts = [[list[Column]() for _ in diagrams] for _ in sections]
     for side, diagram in enumerate(diagrams):
         for column in columns[side]:
             parts[diagram.scope.story.section_of(column[0].spot[0])][side].append(column)
-    return [[*_merged(diagrams, part)] for part in parts]
+    return [[*_merged(diagrams, part, upper_spots)] for part in parts]
 
 
-def _merged(diagrams: Sequence[Diagram], columns: list[list[Column]]) -> Iterator[Abreast]:
+def _combed_alike(
+    diagrams: Sequence[Diagram], columns: Sequence[list[Column]], upper_spots: dict[Spot, Spot]
+) -> Iterator[list[Column]]:
+    """Take an event out of its comb if the other branch has it elsewhere. It would seem to be earlier."""
+    heads = [{it.spot: column[0].spot for column in own for it in column} for own in columns]
+    unlike = [
+        (upper, lower)
+        for lower, upper in upper_spots.items()
+        if upper in heads[0] and lower in heads[1]
+        if upper_spots.get(heads[1][lower]) != heads[0][upper]
+    ]
+    for side, diagram in enumerate(diagrams):
+        apart, divided = {pair[side] for pair in unlike}, dict[Spot, Column]()
+        for head, *branches in columns[side]:
+            divided[head.spot] = [head, *(it for it in branches if it.spot not in apart)]
+            divided |= {it.spot: [it] for it in branches if it.spot in apart}
+        yield [divided[spot] for spot in diagram.spots if spot in divided]
+
+
+def _merged(
+    diagrams: Sequence[Diagram], columns: list[list[Column]], upper_spots: dict[Spot, Spot]
+) -> Iterator[Abreast]:
     if len(diagrams) == 1:
         yield from ({0: column} for column in columns[0])
         return
     scope = diagrams[0].scope
-    upper_spots = {} if scope.fork is None else Twins(diagrams).upper_spots()
 
     def time_us(side: int, column: Column) -> int:
         return diagrams[side].scope.end.branch[column[0].spot[0]].time_us

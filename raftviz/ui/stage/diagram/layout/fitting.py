@@ -8,7 +8,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Container, Sequence
 from enum import IntEnum, auto
 from functools import cache, partial
-from itertools import takewhile
+from itertools import permutations, takewhile
 
 import attrs
 
@@ -277,6 +277,9 @@ def lay_out(
     Its text has at least the given ``sizes``. Unless it ``may_cut``, it omits only the past.
     A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
     """
+    are_branches = len(drafts) > 1 and drafts[0].scope.fork is not None
+    for draft, compared in permutations(drafts) if are_branches else ():
+        draft.join_like(compared)
     diagrams = [draft.diagram() for draft in drafts]
     framed = partial(frame_of, diagrams, width, height, only=only)
     with_ends = partial(framed, sizes)
@@ -296,7 +299,7 @@ def lay_out(
     fit = _Fitter(frame.panels, sizes).spread(fit)
     twins = None
     is_asking = any(draft.scope.end.secrecy.hides_explanations for draft in drafts)
-    if drafts[1:] and drafts[0].scope.fork is not None and not is_asking:
+    if are_branches and not is_asking:
         joins = fit.diagrams[0].joins_elections
         twins = Twins([draft.diagram(joins_elections=joins) for draft in drafts])
     panels = (
