@@ -151,3 +151,10 @@ def test_an_event_at_the_same_time_has_one_column_although_only_one_comb_could_h
         for panel in sheet.panels
     )
     assert upper[-1] == lower[-1]
+
+
+def test_a_tick_that_the_other_diagram_omits_is_gray():
+    upper, _ = branches("run 190ms", "run 90ms\nrequest x=1 to S3\nrun 100ms").panels
+    assert Kind.KNOWN_COMMIT in [it.mark.kind for it in upper.places.marks]
+    assert not colored_marks(upper)
+    assert {it.flight.id for it in upper.places.diagram.arrows} <= upper.shared.flights

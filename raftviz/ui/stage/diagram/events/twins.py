@@ -7,9 +7,11 @@ from typing import TypeVar
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.sim.history import Record
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesResponse
-from raftviz.ui.stage.diagram.events.messages import SENT_BEFORE
+from raftviz.ui.stage.diagram.events.messages import SENT_BEFORE, ended_flight
 from raftviz.ui.stage.diagram.events.model import (
     NETWORK,
     Diagram,
@@ -99,9 +101,22 @@ class Twins:
             for pair in self._arrows
             if len({(_ending(it), it.arrival in counted[at]) for at, it in enumerate(pair)}) == 1
         )
+        ticks = {*self._shared_ticks(side)}
+        heartbeats = (it.flight.id for it in self._diagrams[side].arrows if it.goal in ticks)
         marks = frozenset(pair[side].spot for pair in self._marks)
         alike = (it for it in self._marks if _timeless(it[0].notes) == _timeless(it[1].notes))
-        return SharedParts(marks, frozenset(pair[side].spot for pair in alike), frozenset(flights))
+        notes = frozenset(pair[side].spot for pair in alike)
+        return SharedParts(marks | ticks, notes | ticks, frozenset((*flights, *heartbeats)))
+
+    def _shared_ticks(self, side: int) -> Iterator[Spot]:
+        """Yield the ticks that happen in both branches. A diagram omits one that a later tick outdates."""
+        own, other = self._diagrams[side], self._diagrams[1 - side].scope.end
+        for mark in (it for it in own.marks if it.kind is Kind.KNOWN_COMMIT):
+            record = own.scope.end.branch[mark.number]
+            first, stop = (other.branch.count_at(record.time_us - back) for back in (1, 0))
+            numbers = range(first, min(stop, other.count))
+            if any(_delivery(other.branch[at]) == _delivery(record) for at in numbers):
+                yield mark.spot
 
     def upper_spots(self) -> dict[Spot, Spot]:
         """Return for spots of the lower diagram the spots that belong above them."""
@@ -120,6 +135,11 @@ class Twins:
                 spots[lower] = upper
                 taken.add(upper)
         return spots
+
+
+def _delivery(record: Record) -> object:
+    flight = ended_flight(record)
+    return record.part, kinds_of(record), flight and (flight.source, flight.message)
 
 
 def _ending(arrow: MessageArrow) -> object:
