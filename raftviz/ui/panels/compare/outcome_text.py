@@ -1,7 +1,7 @@
 """Says in one sentence how two compared runs differ. It tells only what both runs have recorded."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import TypeVar
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
@@ -23,7 +23,7 @@ _LONGEST_QUOTE = 40
 """A run with a longer name is called “the first run” or “the second run”."""
 
 _TICKET, _RESPONSE, _WAITS = "has a ticket", "has a response", "waits"
-_PLURALS = {"has": "have", "waits": "wait", "is": "are", "lacks": "lack"}
+_PLURALS = {"has": "have", "waits": "wait", "is": "are", "lacks": "lack", "asks": "ask"}
 
 _Key = TypeVar("_Key")
 
@@ -120,29 +120,41 @@ class RunOutcome:
         return found
 
 
-def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int) -> str:
-    """Tell a violation, or else leaders and tickets, or else delays, majorities and single servers."""
+def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int, original: int | None) -> str:
+    """Tell a violation, or else leaders and tickets, or else delays, majorities and single servers.
+
+    Clients that only the run at the position ``original`` has are no outcome, so they are told apart.
+    """
     one, other = outcomes
     if one.moment.secrecy.hides_explanations or other.moment.secrecy.hides_explanations:
         return ""
-    is_short = max(len(one.name), len(other.name)) <= _LONGEST_QUOTE
-    names = [f"“{it.name}”" for it in outcomes] if is_short else ["the first run", "the second run"]
+    names = [
+        f"“{it.name}”" if len(it.name) <= _LONGEST_QUOTE else f"the {place} run"
+        for it, place in zip(outcomes, ("first", "second"), strict=True)
+    ]
     if one.harms or other.harms:
         harms = [one.violation(), other.violation()]
         if harms[0] == harms[1]:
             return f"In both runs, {harms[0]}."
         order = 1 if one.harms else -1
         return "I" + _each(names[::order], harms[::order])[1:] + "."
-    return _harmless_sentence(outcomes, names, fork_us)
+    apart = {}
+    if original is not None:
+        lone = outcomes[original].clients.keys() - outcomes[1 - original].clients.keys()
+        apart = dict.fromkeys(sorted(lone), f"asks only in {names[original]}")
+    sentence = _harmless_sentence(outcomes, names, fork_us, apart.keys())
+    return " ".join([sentence, *(f"{clause}." for clause in _grouped(apart))])
 
 
-def _harmless_sentence(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) -> str:
+def _harmless_sentence(
+    outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int, apart: Set[str]
+) -> str:
     one, other = outcomes
     leaders = [it.leaders() for it in outcomes]
     if leaders[0] == leaders[1] and not one.moment.secrecy.precedes_terms:
         with_terms = [it.leaders(has_terms=True) for it in outcomes]
         leaders = with_terms if with_terms[0] != with_terms[1] else leaders
-    alike, *own = _client_clauses(one, other)
+    alike, *own = _client_clauses(one, other, apart)
     if leaders[0] != leaders[1]:
         clauses = [_clauses([leader, *more]) for leader, more in zip(leaders, own, strict=True)]
         return (
@@ -153,12 +165,13 @@ def _harmless_sentence(outcomes: Sequence[RunOutcome], names: Sequence[str], for
         return f"Either way, {same}, but {_each(names, map(_clauses, own))}."
     if delay := next(_delays(outcomes, names, fork_us), ""):
         return f"Either way, {same}, but {delay}."
-    rest = _other_difference(one, other, names)
+    # The requests of the clients that are told apart would decide which run commits more.
+    rest = ("" if apart else _commit_difference(one, other, names)) or _troubles(one, other, names)
     if replaced := next(_replacements(one, other, names[0]), ""):
         return f"{replaced}{f'; {rest}' if rest else ''}."
-    return (
-        f"Either way, {same}, but {rest}." if rest else f"The outcome is the same so far: {same}."
-    )
+    if rest:
+        return f"Either way, {same}, but {rest}."
+    return f"Either way, {same}." if apart else f"The outcome is the same so far: {same}."
 
 
 def _listed(parts: Iterable[str]) -> str:
@@ -180,7 +193,8 @@ def _grouped(states: Mapping[str, str]) -> list[str]:
     """Return a clause for each state, such as “Ann and Bob wait”."""
     groups, clauses = defaultdict(list), []
     for name, state in states.items():
-        groups[state].append(name)
+        if state:
+            groups[state].append(name)
     for state, names in groups.items():
         verb, *rest = state.split(" ")
         if names[1:] and state in (_TICKET, _RESPONSE):
@@ -191,11 +205,11 @@ def _grouped(states: Mapping[str, str]) -> list[str]:
     return clauses[:_MOST_NAMED]
 
 
-def _client_clauses(one: RunOutcome, other: RunOutcome) -> list[list[str]]:
+def _client_clauses(one: RunOutcome, other: RunOutcome, apart: Set[str]) -> list[list[str]]:
     """Return what holds for clients in both runs, only in the one, and only in the other."""
     alike, left, right = dict[str, str](), dict[str, str](), dict[str, str]()
-    for name in sorted(one.clients | other.clients):
-        here, there = (it.clients.get(name, "has not asked") for it in (one, other))
+    for name in sorted((one.clients | other.clients).keys() - apart):
+        here, there = (it.clients.get(name, "") for it in (one, other))
         if here != there:
             left[name], right[name] = here, there
         elif here in (_TICKET, _RESPONSE) and one.values[name] != other.values[name]:
@@ -213,6 +227,7 @@ def _delays(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) 
     gaps = {
         f"{name} gets the ticket {{}} ms later": ticket.time_us - other.tickets[name].time_us
         for name, ticket in one.tickets.items()
+        if name in other.tickets
     }
     here, there = (it.results.leaderless.between(fork_us, it.moment.time_us) for it in outcomes)
     gaps["the cluster is {} ms longer without a working leader"] = here - there
@@ -246,29 +261,36 @@ def _replacements(one: RunOutcome, other: RunOutcome, run: str) -> Iterator[str]
             yield f"Both runs commit {what}: {replaced('copy', here, there)}"
 
 
-def _other_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:
+def _commit_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:
     if one.moment.secrecy.shows_commits and set(one.committed) != set(other.committed):
         counts = [len(it.committed) for it in (one, other)]
         if counts[0] == counts[1]:
             return "the runs commit different entries"
         return f"{names[counts[0] < counts[1]]} has committed more entries"
+    return ""
+
+
+def _troubles(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:
     here, there = one.troubles().items(), other.troubles().items()
     own = sorted(here - there), sorted(there - here)
     return _each(names, (_clauses(_grouped(dict(states))) for states in own))
 
 
-def violation_text(violation: Violation, branch: str) -> Text:
+def violation_text(violation: Violation, branch: str, *, is_told: bool) -> Text:
     """Explain how a property is violated, and what this property means.
 
-    ``branch`` is the name of the branch, in quotation marks.
+    ``branch`` is the name of the branch, in quotation marks. With ``is_told``, the sentence about
+    both runs already tells the violation, so only the meaning remains.
     """
     title, when = violation.property.title, ms_text(violation.time_us)
+    meaning = say("{title} means: {statement}", title=title, statement=violation.property.meaning)
+    if is_told:
+        return meaning
     return say(
-        "{heading} in {branch} at {when} ms: {explanation} {title} means: {statement}",
-        title=title,
+        "{heading} in {branch} at {when} ms: {explanation} {meaning}",
         branch=branch,
         when=when,
         heading=violation.heading,
         explanation=violation.account,
-        statement=violation.property.meaning,
+        meaning=meaning,
     )

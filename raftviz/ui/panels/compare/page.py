@@ -67,6 +67,7 @@ class CompareView(QWidget):
         self._picked: Picked | None = None
         self._results: dict[Side, BranchResults] = {}
         self._names = dict.fromkeys(BOTH_SIDES, "")
+        self._titles = dict(self._names)
         self.words = "", ""
         """The sentence about both runs, and the warning that they have several causes."""
         self.sentence = text_label(scale=PROSE_SCALE, bold=True)
@@ -232,16 +233,18 @@ class CompareView(QWidget):
         beside = self._beside
         if beside is None or not beside.is_open:
             return
-        runs, comparison, outcomes = RunNames(beside), beside.comparison, []
+        runs = RunNames([cursor.moment for cursor in beside.cursors])
+        comparison, outcomes = beside.comparison, []
+        self._titles = dict(zip(BOTH_SIDES, runs.titles, strict=True))
         self._names = dict(zip(BOTH_SIDES, runs.names, strict=True))
         for side, name in self._names.items():
             cursor = beside.cursor(side)
-            self.panes[side].show_name(name, cursor.branch.label.color)
+            self.panes[side].show_name(self._titles[side], cursor.branch.label.color)
             if side not in self._results or self._results[side].branch is not cursor.branch:
                 self._results[side] = BranchResults(cursor.history, cursor.branch)
             outcomes.append(RunOutcome(cursor, self._results[side], name, comparison.shared))
         fork_us = comparison.time_us(0) if beside.passed_differences else beside.session.time_us
-        sentence = outcome_sentence(outcomes, fork_us)
+        sentence = outcome_sentence(outcomes, fork_us, runs.original)
         words = sentence, runs.warning if sentence else ""
         if words != self.words and not beside.session.playback.playing:
             announce(self, " ".join(words))
@@ -276,22 +279,33 @@ class CompareView(QWidget):
         end = cursor.moment
         is_broken = harmful(cursor.violations) and not end.secrecy.hides_harm
         text = " ".join(_note(cursor, beside.move_times).split())
-        heading = DiagramHeading(self._names[side], text, "broken" if is_broken else "")
+        heading = DiagramHeading(self._titles[side], text, "broken" if is_broken else "")
         return DiagramScope(end, violations=tuple(cursor.violations), heading=heading)
 
     def _show_violation(self, beside: LinkedCursors) -> None:
         """Explain a violated property above the stages. In a recording, also announce the next one."""
-        texts = [
-            violation_text(violation, f"“{name}”")
+        found = [
+            (violation, f"“{name}”", self._tells(cursor))
             for cursor, name in zip(beside.cursors, self._names.values(), strict=True)
             if (cursor.is_recording or self.has_stages)
             and (violation := _violation_to_explain(cursor)) is not None
         ]
-        self.violation.setText(shown_text(joined("\n", texts), beside.session.moment))
-        self.violation.setVisible(bool(texts))
+        moment = beside.session.moment
+        texts = (
+            shown_text(violation_text(it, run, is_told=told), moment) for it, run, told in found
+        )
+        self.violation.setText("\n".join(dict.fromkeys(texts)))
+        whole = joined("\n", [violation_text(it, run, is_told=False) for it, run, _ in found])
+        self.violation.setToolTip(shown_text(whole, moment))
+        self.violation.setVisible(bool(found))
         set_style_property(
             self._band, "broken", "true" if harmful(beside.all_violations) else "false"
         )
+
+    def _tells(self, cursor: HistoryCursor) -> bool:
+        """Return whether the sentence tells enough about a side's violation. A recording needs more."""
+        needs_more = cursor.is_recording or cursor.moment.secrecy.hides_harm
+        return bool(self.words[0] and harmful(cursor.violations)) and not needs_more
 
     def take_focus(self) -> None:
         """Give the keyboard focus to the diagrams, or to the stage that the user's actions change."""

@@ -1,20 +1,21 @@
 """Names two compared runs after the actions and the settings that only one of them has."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from raftviz.core.compare.action_differences import action_differences
-from raftviz.core.compare.event_differences import Comparison, Side
+from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.history.branch_titles import action_words, branch_title
 from raftviz.core.explain.wordings.bug_text import bug_words
-from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
+from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import duration_words, ms_text
 from raftviz.raft.sentences import capitalized
+from raftviz.system.plurals import counted
 
 AS_IT_WAS, NO_ACTION = "As it was", "No action"
 
@@ -22,10 +23,14 @@ _OPTIONS = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
 
 
 class RunNames:
-    """The ``names`` of the left and the right run, and their own ``causes`` up to the displayed time."""
+    """The ``names`` of the left and the right run, and their own ``causes`` up to the displayed time.
 
-    def __init__(self, beside: LinkedCursors) -> None:
-        comparison, moments = beside.comparison, [cursor.moment for cursor in beside.cursors]
+    ``original`` is the position of the run in whose past the other one begins, or None. Its name is
+    “As it was”, and its entry in ``titles`` adds its causes.
+    """
+
+    def __init__(self, moments: Sequence[Moment]) -> None:
+        comparison = Comparison(*(ComparedBranch(it.history, it.branch) for it in moments))
         self.causes: list[list[str]] = []
         keys = []
         for side, moment in zip(BOTH_SIDES, moments, strict=True):
@@ -34,19 +39,40 @@ class RunNames:
             keys.append(Counter(key for key, _ in own))
         self.cause_count = (keys[0] | keys[1]).total()
         older = int(moments[1].branch.number < moments[0].branch.number)
+        old, new = moments[older], moments[1 - older]
+        self.original = older if _descends(new.branch, old.branch) else None
+        self._lacked = 0 if self.original is None else (keys[older] - keys[1 - older]).total()
         self.names = [
-            _given_name(moment) or _name(causes) or (AS_IT_WAS if at == older else NO_ACTION)
+            _given_name(moment)
+            or (AS_IT_WAS if at == self.original else _name(causes))
+            or (AS_IT_WAS if at == older else NO_ACTION)
             for at, (moment, causes) in enumerate(zip(moments, self.causes, strict=True))
         ]
         if self.names[0] == self.names[1]:
             self.names = [f"{self.names[0]} (first run)", f"{self.names[1]} (second run)"]
+        self.titles = [
+            f"{name} · only here: {_name(causes)}" if name == AS_IT_WAS and causes else name
+            for name, causes in zip(self.names, self.causes, strict=True)
+        ]
 
     @property
     def warning(self) -> str:
         """A sentence if the runs have several causes. One setting, or one action at two times, counts once."""
         if self.cause_count <= 1:
             return ""
-        return f"The runs differ in {self.cause_count} actions or settings, so the outcome can have several causes."
+        total = f"The runs differ in {self.cause_count} actions or settings"
+        if self.original is None or not self._lacked:
+            return f"{total}, so the outcome can have several causes."
+        name, actions = self.names[self.original], counted(self._lacked, "later action")
+        lacked = f"Only “{name}” has {actions}, which can also change the outcome."
+        return f"{lacked} {total} in all." if self.cause_count > self._lacked + 1 else lacked
+
+
+def _descends(branch: Branch, ancestor: Branch) -> bool:
+    parent = branch.parent
+    while parent is not None and parent.label is not ancestor.label:
+        parent = parent.parent
+    return parent is not None
 
 
 def _given_name(moment: Moment) -> str:

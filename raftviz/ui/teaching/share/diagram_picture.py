@@ -13,6 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.sharing.shared_run import ShareError, sides_of
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.panels.compare.run_names import RunNames
 from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
@@ -70,7 +71,8 @@ def period_sheet(
         raise ShareError(ENDS_TOO_EARLY)
     scopes = [_scope(side, from_us, to_us) for side in sides_of(session)]
     if len(scopes) > 1:
-        scopes = [attrs.evolve(it, heading=DiagramHeading(it.end.branch.name)) for it in scopes]
+        titled = zip(scopes, RunNames([it.end for it in scopes]).titles, strict=True)
+        scopes = [attrs.evolve(it, heading=DiagramHeading(title)) for it, title in titled]
     sheet = exported_sheet(scopes, theme, size)
     if not sheet.panels:
         raise ShareError(NO_ROOM)

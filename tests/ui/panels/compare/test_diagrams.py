@@ -8,7 +8,9 @@ from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.compare.page import CompareView
+from raftviz.ui.teaching.share import diagram_picture
 from tests.ui.user import Person, SharedWindow
 
 
@@ -24,6 +26,9 @@ def person(shared_window: SharedWindow) -> Person:
     return person
 
 
+TITLES = ["S2 crashes", "As it was · only here: S1 crashes"]
+
+
 def outcomes(person: Person) -> CompareView:
     assert person.window.play_bar.outcomes.isVisible()
     person.window.play_bar.outcomes.click()
@@ -32,14 +37,26 @@ def outcomes(person: Person) -> CompareView:
 
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     view = outcomes(person)
-    assert [scope.heading.title for scope in view.scopes()] == ["S2 crashes", "S1 crashes"]
-    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads; in “S1 crashes”, S")
+    assert [scope.heading.title for scope in view.scopes()] == TITLES
+    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads; in “As it was”, S")
 
 
 def test_the_page_says_that_the_runs_have_two_causes(person: Person) -> None:
     warning = outcomes(person).warning
     assert warning.isVisible()
-    assert warning.text().startswith("The runs differ in 2 actions")
+    assert (
+        warning.text() == "Only “As it was” has 1 later action, which can also change the outcome."
+    )
+
+
+def test_an_exported_picture_has_the_titles_of_the_page(person: Person, monkeypatch) -> None:
+    outcomes(person)
+    scopes, export = [], diagram_picture.exported_sheet
+    monkeypatch.setattr(
+        diagram_picture, "exported_sheet", lambda it, *rest: scopes.extend(it) or export(it, *rest)
+    )
+    diagram_picture.period_sheet(person.session, 0, person.session.time_us, LIGHT)
+    assert [scope.heading.title for scope in scopes] == TITLES
 
 
 def test_a_copied_diagram_has_the_sentence(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -97,6 +114,16 @@ def test_a_violation_replaces_the_leader_in_the_outcome(person: Person) -> None:
     broken, correct = person.window.compare.prepared_view().scopes()
     assert "Linearizability is violated: C1 read x=1" in person.window.compare.view.words[0]
     assert (broken.heading.tone, correct.heading.tone) == ("broken", "")
+
+
+@pytest.mark.slow
+def test_the_stages_name_a_violation_once(person: Person) -> None:
+    person.window.controller.open(Session.of_scenario(read_scenario("stale-read")))
+    person.window.controller.seek(ms(1500))
+    view = person.window.compare.prepared_view()
+    view.show_stages()
+    assert view.violation.text().startswith("Linearizability means")
+    assert "C1 received “1” from S1" in view.violation.toolTip()
 
 
 @pytest.mark.slow

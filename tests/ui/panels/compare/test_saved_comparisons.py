@@ -177,7 +177,8 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_shipped(person, "returning-server")
     person.window.controller.seek(1_560_000)
-    causes = RunNames(person.window.controller.comparing.beside).causes
+    cursors = person.window.controller.comparing.beside.cursors
+    causes = RunNames([it.moment for it in cursors]).causes
     assert [*map(bool, causes)] == [
         False,
         True,

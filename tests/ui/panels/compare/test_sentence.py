@@ -54,7 +54,7 @@ def sentence_of(beside):
         RunOutcome(cursor, BranchResults(cursor.history, cursor.branch), name, shared)
         for cursor, name in zip(beside.cursors, "AB", strict=True)
     ]
-    return outcome_sentence(outcomes, beside.session.branch.forked_us)
+    return outcome_sentence(outcomes, beside.session.branch.forked_us, original=1)
 
 
 class RawRun:
@@ -132,6 +132,9 @@ def faults(sentence, beside):
                 for name in re.findall(NAME, names)
                 if not all(run.holds(name, claim) for run in runs)
             ]
+        if lone := re.search(r"([^.]*) asks? only in “([AB])”", part):
+            here, there = both if lone[2] == "A" else both[::-1]
+            found += sorted({*re.findall(NAME, lone[1])} - (here.asked - there.asked))
         if "no server leads" in part and any(run.leaders for run in runs):
             found.append(part)
         if later := re.search(r"(\w+) gets the ticket (\d+) ms later", part):
@@ -185,5 +188,17 @@ def test_the_run_without_an_own_action_is_as_it_was():
     old = session.branch
     session.seek(ms(300))
     session.dispatch(acts.Crash(2))
-    names = RunNames(LinkedCursors(session, old))
+    names = RunNames([it.moment for it in LinkedCursors(session, old).cursors])
     assert (names.names, names.warning) == (["S2 crashes", "As it was"], "")
+
+
+def test_a_passenger_of_the_original_alone_is_told_apart():
+    text = "raft 1\ncluster 3 machine=seats\nrun 600ms\nrequest book Ann from C1\nrun 400ms\n"
+    session = Session.of_scenario(parse_scenario(text))
+    old = session.branch
+    session.seek(ms(500))
+    session.dispatch(acts.Cut(1, 2))
+    session.advance_to(ms(900))
+    sentence = sentence_of(LinkedCursors(session, old))
+    assert sentence.endswith(". Ann asks only in “B”.")
+    assert sentence.count("Ann") == 1
