@@ -64,7 +64,7 @@ def test_a_diagram_tells_an_own_snapshot_from_a_received_one(run, is_own):
 
 def test_why_names_the_majority_that_has_confirmed_a_leader_for_a_read():
     texts = [*texts_of(play(*RUNS["read index"]))]
-    answers = [str(text) for place, text in texts if place == "Why?" and "answered 1" in str(text)]
+    answers = [str(text) for place, text in texts if place == "Why?" and "answered" in str(text)]
     assert any("a majority (S1 and S2) had confirmed" in answer for answer in answers)
     assert not any("nothing new" in answer for answer in answers)
 
