@@ -337,9 +337,10 @@ def figure_8(window: MainWindow) -> QWidget:
     window.controller.end()
     frame, view = QWidget(), DiagramView(window.looks.theme)
     view.setParent(frame)
-    view.resize(1400, 400)
+    view.resize(1900, 470)
     view.show_scopes([DiagramScope(window.controller.session.moment)])
     assert view.sheet.is_whole
+    assert view.sheet.log_columns
     frame.resize(view.width(), round(view.sheet.height) + 6)
     return frame
 
