@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
-from math import copysign
+from math import copysign, dist
 
 import attrs
 
@@ -111,6 +111,7 @@ class Placement:
             for arrow in self.diagram.arrows
             if arrow in drawn
         }
+        self._uncover_crosses()
         self.links = [*self._links(events)]
         self._routes = [route for placed in events for route in placed.routes.values()]
         self._open_ends = [path[-1] for it, path in self._paths.items() if it.fate != "arrived"]
@@ -190,7 +191,19 @@ class Placement:
         notes = (box for it in self._stations.values() for box in it.notes.values())
         return not any(map(Box.around(*point, radius, radius).touches, notes))
 
-    def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
+    def _uncover_crosses(self) -> None:
+        """Move a cross that lies under a note half a lane away from its receiver, unless another one is there."""
+        lost = [arrow for arrow in self._paths if arrow.fate == "lost"]
+        for arrow in (it for it in lost if not self._is_free(self._paths[it][-1])):
+            path = self._path(arrow, ends_early=True)
+            others = (self._paths[other][-1] for other in lost if other is not arrow)
+            is_alone = all(
+                dist(other, path[-1]) > CROSS_WIDTH * self.sizes.font * 1.5 for other in others
+            )
+            if is_alone and self._is_free(path[-1]):
+                self._paths[arrow] = path
+
+    def _path(self, arrow: MessageArrow, *, ends_early: bool = False) -> tuple[Point, ...]:
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
         x = self.edge  # An earlier message begins where the starting states end.
@@ -210,15 +223,13 @@ class Placement:
             shift = (
                 -CROSS_WIDTH * font if goal.station.mark and goal.station.mark.signs else first.w
             )
-            tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
+            tip = first.x + shift / 2, goal_y - (half if ends_early else _CROSS_DISTANCE * toward)
             early = tip[0], y + half
             is_movable = (
                 arrow.is_response and not self.diagram.scope.cited.steps
             )  # A step has its number there.
             if is_movable and self._is_among_responses(arrow) and self._is_free(early):
                 return (x, y), early
-            if not self._is_free(tip) and self._is_free(farther := (tip[0], goal_y - half)):
-                tip = farther
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
         else:
