@@ -109,7 +109,8 @@ class CompareView(QWidget):
         self._stages.hide()
         self.sentence.setContentsMargins(8, 0, 8, 0)
         row_layout(self._causes_row, self.causes, (self.warning, 1), margins=(8, 0, 8, 0))
-        words = self.sentence, self._causes_row
+        play = self._button(actions["play-from-start"])
+        words = row_layout(None, (self.sentence, 1), play, margins=(0, 0, 8, 0)), self._causes_row
         parts = self._top_band(actions), *words, (self.diagrams, 1), (self._stages, 1)
         column_layout(self, *parts, margins=0, spacing=GAP)
 
@@ -120,7 +121,7 @@ class CompareView(QWidget):
         column_layout(band, row, self.violation, margins=(8, 4, 8, 4), spacing=2)
         for button in (self.switch, self.why, self.causes):
             button.setProperty("small", "true")
-        for command in ("play-from-start", "last-difference", "next-difference"):
+        for command in ("last-difference", "next-difference"):
             row.addWidget(self._button(actions[command]))
         leave = actions["leave-counterexample"]
         back = self._button(leave)
