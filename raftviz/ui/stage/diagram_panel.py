@@ -16,6 +16,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import only_saves, wave_at
 from raftviz.core.sim.history import History, Moment
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -37,7 +38,8 @@ STEADY_S = 3.0
 _MOST_FOLLOWING = 127
 """*Later* tries to fit at most this number of changes."""
 
-_CHOOSE, _HINT = "Choose a period", "Drag to zoom in, or use Shift+arrows and Enter."
+_CHOOSE = "Choose a period"
+_HINT = native_keys("Drag to zoom in, or use Shift+Left, Shift+Right and Enter.")
 
 
 class RecentDiagram(View):

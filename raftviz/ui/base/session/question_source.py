@@ -35,6 +35,11 @@ class QuestionSource(QObject):
         self._listed: list[WhyQuestion] = []
         self._next_slice = QTimer(self, singleShot=True)
         self._next_slice.timeout.connect(self.slice_due)
+        controller.session_changed.connect(self._forget)
+
+    def _forget(self) -> None:
+        """Let go of a closed run, which can be large."""
+        self._indexed = self._listed_for = None
 
     def indexes(self, history: History) -> Indexes[CausalityIndex]:
         """Return the indexes of a history. Only those of the last history are kept."""
