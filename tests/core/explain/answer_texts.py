@@ -20,7 +20,7 @@ def answer_lines(answer):
         answer.question,
         *(part.text for part in (*answer.sentences, *answer.steps)),
         *(text for line in lines for text in (line.text, line.cause)),
-        answer.outlook,
+        answer.what_follows,
     )
     return [str(text) for text in texts if text]
 

@@ -118,7 +118,7 @@ class WhyAnswer:
     """What stands beside the diagram instead of a roll call."""
     blamed: tuple[int, ...] = ()
     """The actions that the sentences or the steps name as causes."""
-    outlook: Phrase = NOTHING_SAID
+    what_follows: Phrase = NOTHING_SAID
     """What would end the situation, or what happens next, if this is certain."""
     idle_client: Address = 0
     """A waiting client that will not ask again by itself."""

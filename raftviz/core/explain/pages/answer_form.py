@@ -21,7 +21,9 @@ def extended(answer: WhyAnswer, *sentences: WhySentence) -> WhyAnswer:
         if not answer.sentences or has_room(answer, sentence):
             answer = attrs.evolve(answer, sentences=(*answer.sentences, sentence))
         elif answer.roll_call:
-            answer = attrs.evolve(answer, outlook=paragraph(sentence.text, answer.outlook))
+            answer = attrs.evolve(
+                answer, what_follows=paragraph(sentence.text, answer.what_follows)
+            )
         else:
             step = WhyStep(sentence.text.clause, sentence.events or (answer.event,))
             answer = attrs.evolve(answer, steps=(*answer.steps, step))

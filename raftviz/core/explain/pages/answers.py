@@ -97,7 +97,7 @@ def _with_differences(past: RunPast, answer: WhyAnswer, number: int) -> WhyAnswe
     if number < 0:
         return answer
     if advice := paragraph(*lost_entries_words(past.index, number, past.record(number))):
-        answer = attrs.evolve(answer, outlook=advice)
+        answer = attrs.evolve(answer, what_follows=advice)
     causes = setting_causes(past.index, number)
     return extended(answer, *(WhySentence(text, (at,) if at >= 0 else ()) for text, at in causes))
 
@@ -144,5 +144,5 @@ def _as_shown(answer: WhyAnswer, moment: Moment) -> WhyAnswer:
         sentences=(*filter(None, sentences),),
         roll_call=roll_call,
         steps=tuple(step for step in steps if step.text),
-        outlook=shown_phrase(answer.outlook, moment),
+        what_follows=shown_phrase(answer.what_follows, moment),
     )

@@ -324,7 +324,7 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
         RequestFinding(course.say(template, **values), (repeat.event,), rule="execute-once"),
         delay.as_earlier if delay and delay.setback is not Setback.NONE else None,
     ]
-    steps, outlook, moment = [], NOTHING_SAID, past.moment
+    steps, what_follows, moment = [], NOTHING_SAID, past.moment
     if (
         stored := past.appended_at(repeat.leader, first.entry.index, first.entry.term)
     ) > first.event:
@@ -338,17 +338,17 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
     host = max(holders, key=lambda holder: holder.server.last_applied)
     applied, values["server"] = past.applied_at(host.id, repeat.entry.index), host.id
     if repeat.entry.index in skipped_with_compacted(moment, host) and applied >= 0:
-        outlook = course.say(
+        what_follows = course.say(
             "{server} knew its serial number, and skipped {index:entry}.", **values
         )
         steps.append(
             WhyStep(course.say("{server} skipped #{index}, a repeat", **values), (applied,))
         )
     elif applied >= 0 and (bug := _changed_rule(course, host.id, "execute", applied)):
-        outlook = course.say("{server} also executed {index:entry}{bug}.", bug=bug, **values)
+        what_follows = course.say("{server} also executed {index:entry}{bug}.", bug=bug, **values)
     elif not (moment.variants or moment.history.is_recording) and moment.secrecy.shows_outlook:
-        outlook = course.say(
+        what_follows = course.say(
             "The serial numbers are equal, so the <servers> execute it at most once."
         )
     page = request_page(course, _repeat_title(past, course.request, copies), findings, steps)
-    return attrs.evolve(page, outlook=outlook)
+    return attrs.evolve(page, what_follows=what_follows)

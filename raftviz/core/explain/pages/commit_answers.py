@@ -106,7 +106,7 @@ def _tell_uncommitted(page: EntryPage) -> None:
     if leadership and leadership[1] == past.moment.count:
         _tell_waiting(page, leadership[0])
         if leaders[0] is not leadership[0] and not facts.has_entry(leaders[0], entry):
-            page.outlook = NOTHING_SAID
+            page.what_follows = NOTHING_SAID
             page.add("{leader} leads a later <term> without it.", leader=leaders[0].id)
         return
     if facts.committed_rival(past.moment, entry):
@@ -139,7 +139,7 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
             page.add(
                 "{me} {has} no such entry yet.", me=leader, has="had" if past.is_over else "has"
             )
-            page.outlook = page.say(
+            page.what_follows = page.say(
                 "The next command that {me} appends can <commit> it.", me=leader
             )
             return
@@ -339,7 +339,7 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
         )
     host, fates = past.host(leader), {line.fate for line in page.lines}
     if fates == {Fate.NEVER_SENT} and (when := next_heartbeat(past, host)):
-        page.outlook = page.say("{me} sends its next <heartbeat>{when}.", me=leader, when=when)
+        page.what_follows = page.say("{me} sends its next <heartbeat>{when}.", me=leader, when=when)
 
 
 def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool = False) -> None:

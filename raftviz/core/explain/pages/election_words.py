@@ -32,7 +32,7 @@ def page(
     *sentences: RollSummary,
     rule: Reason,
     roll_call: RollCall | None = None,
-    outlook: Phrase = NOTHING_SAID,
+    what_follows: Phrase = NOTHING_SAID,
 ) -> WhyAnswer:
     """Return an answer without its question. It has the first sentence, and the further ones that fit."""
     kept: list[RollSummary] = []
@@ -51,7 +51,7 @@ def page(
         rule.rule,
         roll_call=roll_call,
         blamed=blamed_by(each.blamed for each in kept),
-        outlook=outlook,
+        what_follows=what_follows,
     )
 
 

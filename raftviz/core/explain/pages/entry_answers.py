@@ -80,7 +80,7 @@ def _lacking(page: EntryPage) -> bool:
         page.add(template, deleted, me=me, when=past.when(deleted))
         last = event if event >= 0 else past.last_change("status", me)
         if last >= 0:
-            page.outlook = paragraph(*lost_entries_words(past.index, last, past.record(last)))
+            page.what_follows = paragraph(*lost_entries_words(past.index, last, past.record(last)))
     elif leadership is None:
         page.add(UNTOLD)
     else:
@@ -155,7 +155,7 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
             if is_next
             else "{leader} repeats the copy with the <heartbeat> after its next one, or earlier."
         )
-        page.outlook = page.say(template, leader=leader.id, when=when)
+        page.what_follows = page.say(template, leader=leader.id, when=when)
 
 
 def _tell_repetition(page: EntryPage) -> bool:
@@ -188,7 +188,9 @@ def _deletion(page: EntryPage) -> bool:
         )
         page.parts += retry
         tell_failed_copies(page)
-        page.outlook = page.say("A server deletes {entry} when the <leader>'s entries reach it.")
+        page.what_follows = page.say(
+            "A server deletes {entry} when the <leader>'s entries reach it."
+        )
         return True
     page.event = event = facts.last_deletion(past, entry, page.picked.who)
     if event < 0:

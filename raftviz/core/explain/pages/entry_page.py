@@ -44,7 +44,7 @@ class EntryPage:
     rule: str = ""
     parts: list[RollSummary] = attrs.Factory(list)
     roll_call: RollCall | None = None
-    outlook: Phrase = NOTHING_SAID
+    what_follows: Phrase = NOTHING_SAID
 
     @property
     def count(self) -> QuorumCount | None:
@@ -122,7 +122,7 @@ class EntryPage:
             frozenset((host.id, entry.index) for host in holders if facts.has_entry(host, entry)),
             roll_call=self.roll_call,
             blamed=blamed_by(part.blamed for part in parts),
-            outlook=NOTHING_SAID if self.past.is_over else self.outlook,
+            what_follows=NOTHING_SAID if self.past.is_over else self.what_follows,
         )
 
 

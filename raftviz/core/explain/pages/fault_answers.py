@@ -113,7 +113,9 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
         next((effect.reason.rule for effect in told if effect.reason), ""),
         steps=tuple(sorted(steps, key=lambda step: step.events[0])),
         blamed=blamed_by([(fault.number,), *(effect.blamed for effect in told)]),
-        outlook=next((effect.outlook for effect in told if effect.outlook), NOTHING_SAID),
+        what_follows=next(
+            (effect.what_follows for effect in told if effect.what_follows), NOTHING_SAID
+        ),
     )
 
 

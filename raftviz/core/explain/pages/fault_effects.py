@@ -62,7 +62,7 @@ class FaultEffect:
     reason: Reason | None = None
     """The reason whose rule has decided."""
     blamed: Blame = ()
-    outlook: Phrase = NOTHING_SAID
+    what_follows: Phrase = NOTHING_SAID
 
 
 def states_rules(past: RunPast) -> bool:

@@ -155,15 +155,15 @@ def _say_timer(past: RunPast, silence: _Silence, template: str, now_us: int, whe
 
 
 def _running_timer(past: RunPast, silence: _Silence) -> FaultEffect:
-    host, outlook = past.host(silence.host.id), NOTHING_SAID
+    host, what_follows = past.host(silence.host.id), NOTHING_SAID
     template = "{me} has not timed out yet: only {gap} ms of its <election> <timeout> of {timeout} ms have passed."
     text = _say_timer(past, attrs.evolve(silence, host=host), template, past.moment.time_us, "")
     if concludes(past.moment):
         when = past.moment.history.times.when("at", host.timer_us, 0)
         template = "Unless a message resets its <timer>, {me} times out{when}."
-        outlook = past.say(template, me=host.id, when=when)
+        what_follows = past.say(template, me=host.id, when=when)
     events = host.timer_cause, silence.missed
-    return FaultEffect(EffectRank.RUNNING_TIMER, text, events, why.START_ELECTION, (), outlook)
+    return FaultEffect(EffectRank.RUNNING_TIMER, text, events, why.START_ELECTION, (), what_follows)
 
 
 def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffect]:

@@ -93,7 +93,7 @@ def two_leaders(past: RunPast, old: int, new: int) -> WhyAnswer:
         tell(past, "{me} cannot <commit> new entries", me=old) if is_powerless else UNSAID,
         rule=why.STEP_DOWN,
         roll_call=roll_call,
-        outlook=NOTHING_SAID
+        what_follows=NOTHING_SAID
         if past.moment.variants
         else past.say(
             "{me} steps down when a <heartbeat> of {leader} reaches it.", me=old, leader=new

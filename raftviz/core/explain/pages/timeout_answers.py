@@ -194,7 +194,7 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
             whole=duration_words(host.timer_us - host.timer_from_us),
         )
     if not leader:
-        return page(waiting, rule=why.START_ELECTION, outlook=next_timeout(past, me))
+        return page(waiting, rule=why.START_ELECTION, what_follows=next_timeout(past, me))
     sent = heartbeat_roll_call(past, leader, me)
     is_open = past.host(leader).is_up and not past.moment.network.is_cut(leader, me)
     if is_open and sent.lines[0].fate is Fate.ARRIVED and not removal(past, leader, me):
@@ -218,7 +218,9 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
             earlier = tell(past, "before that, {lost}", lost=lost)
     missed = UNSAID if sent.lines[0].fate is Fate.ARRIVED else sum_up(past, sent)
     missed = removal(past, leader, me) or missed
-    return page(waiting, missed, earlier, rule=rule, roll_call=sent, outlook=next_timeout(past, me))
+    return page(
+        waiting, missed, earlier, rule=rule, roll_call=sent, what_follows=next_timeout(past, me)
+    )
 
 
 def _stopped(past: RunPast, roll_call: RollCall) -> RollSummary:

@@ -64,7 +64,7 @@ def violation_answer(past: RunPast, violation: Violation) -> WhyAnswer:
     )
     while rest and has_room(answer, WhySentence(rest[0])):
         answer = extended(answer, WhySentence(rest.pop(0)))
-    return attrs.evolve(answer, outlook=paragraph(*rest))
+    return attrs.evolve(answer, what_follows=paragraph(*rest))
 
 
 def _evidence(past: RunPast, events: list[int]) -> Iterator[int]:

@@ -205,7 +205,7 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
         UNSAID if term else _unaware_leader(past, me),
         rule=extensions.COUNT_PRE_VOTE if is_pre_vote else why.COUNT_VOTE,
         roll_call=roll_call,
-        outlook=NOTHING_SAID if term else next_timeout(past, me),
+        what_follows=NOTHING_SAID if term else next_timeout(past, me),
     )
 
 
@@ -247,7 +247,7 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
         tell(past, "last time, {missed}", missed=sum_up(then, roll_call)) if roll_call else UNSAID,
         rule=why.START_ELECTION,
         roll_call=roll_call,
-        outlook=next_timeout(past, me),
+        what_follows=next_timeout(past, me),
     )
 
 
@@ -320,7 +320,7 @@ def _no_election(past: RunPast) -> WhyAnswer:
         fact or tell(past, "all <servers> begin as <followers>, and no election is running"),
         tell(past, waiting),
         rule=why.START_ELECTION,
-        outlook=next_timeout(past, min(running, key=lambda host: host.timer_us).id),
+        what_follows=next_timeout(past, min(running, key=lambda host: host.timer_us).id),
     )
 
 

@@ -61,17 +61,17 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
         findings.append(_choice_of_server(course))
         findings.append(idle if is_idle and moment.is_free_play and not is_pending else None)
     page = request_page(course, title, findings)
-    outlook = NOTHING_SAID
+    what_follows = NOTHING_SAID
     if is_idle and moment.is_free_play and idle.sentence not in page.sentences:
-        outlook = idle.text
+        what_follows = idle.text
     elif has_timeout and moment.secrecy.shows_outlook and not moment.history.is_recording:
         settings = moment.grown_settings
         retrying, _ = clients.time_out(client, settings.servers, client.wake_us, settings)
         assert retrying.operation is not None
         when = moment.history.times.when("at", client.wake_us, 0)
         template = "If no response arrives, {client} asks {server}{when}."
-        outlook = course.say(template, server=retrying.operation.asked, when=when)
-    return attrs.evolve(page, outlook=outlook, idle_client=client.id if is_idle else 0)
+        what_follows = course.say(template, server=retrying.operation.asked, when=when)
+    return attrs.evolve(page, what_follows=what_follows, idle_client=client.id if is_idle else 0)
 
 
 def _uncommitted(course: RequestCourse) -> list[RequestFinding]:

@@ -98,9 +98,9 @@ class WhyPage(IndexedView[CausalityIndex]):
         for row in self.sentences:
             row.event_chosen.connect(self._ask_on)
             row.label.word_wanted.connect(self.word_wanted)
-        self.outlook = text_label(scale=READING_SCALE)
-        self.outlook.setTextFormat(Qt.TextFormat.PlainText)
-        self.outlook.setMinimumWidth(1)
+        self.what_follows = text_label(scale=READING_SCALE)
+        self.what_follows.setTextFormat(Qt.TextFormat.PlainText)
+        self.what_follows.setMinimumWidth(1)
         self._repetition: Offer | None = None
         self.ask_again = small_button(
             "ask-again", "Ask again", self._ask_again, "Send the request again."
@@ -130,7 +130,7 @@ class WhyPage(IndexedView[CausalityIndex]):
             None,
             *self.sentences,
             (self.diagram, 1),
-            self.outlook,
+            self.what_follows,
             self.rule,
             FlowRow(self.ask_again, self.steps, self.go, self.likely, spacing=12),
         )
@@ -288,8 +288,8 @@ class WhyPage(IndexedView[CausalityIndex]):
 
     @property
     def words(self) -> tuple[str, str]:
-        """The question, and its answer with the outlook."""
-        texts = *(row.label.words for row in self.sentences), self.outlook.text()
+        """The question, and its answer with what follows."""
+        texts = *(row.label.words for row in self.sentences), self.what_follows.text()
         return self.title.words, " ".join(filter(None, texts))
 
     @property
@@ -308,9 +308,16 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.back.setVisible(self.can_turn(-1))
         for row in self.sentences:
             row.show_sentence("", None)
-        self.outlook.clear()
+        self.what_follows.clear()
         self._show_list([])
-        for widget in (self.outlook, self.ask_again, self.rule, self.steps, self.go, self.likely):
+        for widget in (
+            self.what_follows,
+            self.ask_again,
+            self.rule,
+            self.steps,
+            self.go,
+            self.likely,
+        ):
             widget.hide()
 
     def _show_notice(self, text: str) -> None:
@@ -340,8 +347,8 @@ class WhyPage(IndexedView[CausalityIndex]):
             row.show_sentence(
                 str(sentence.text) if sentence else "", cause, is_numbered=is_numbered
             )
-        self.outlook.setText(str(answer.outlook))
-        self.outlook.setVisible(bool(answer.outlook))
+        self.what_follows.setText(str(answer.what_follows))
+        self.what_follows.setVisible(bool(answer.what_follows))
         self._offer_repetition(answer.idle_client)
         self._show_rule(answer.rule, moment_after(moment, answer.event + 1))
         self.back.setVisible(self.can_turn(-1))

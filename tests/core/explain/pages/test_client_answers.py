@@ -45,11 +45,11 @@ def test_a_booking_that_is_redirected_to_a_crashed_leader_blames_the_crash():
     assert answer.idle_client == -1
 
 
-def test_the_outlook_names_the_server_that_a_client_really_asks_next():
+def test_the_page_names_the_server_that_a_client_really_asks_next():
     lines = "crash S1", "request book Ann to S1 from C1", "run 80ms"
     answer = ask(past_of(*lines), WAITS)
     later = ask(past_of(*lines, "run 221ms"), WAITS)
-    assert answer.outlook.servers == later.steps[1].text.servers
+    assert answer.what_follows.servers == later.steps[1].text.servers
     assert not answer.idle_client
 
 

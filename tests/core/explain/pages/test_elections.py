@@ -67,7 +67,7 @@ def test_check_quorum_counts_too_few_responses():
 def test_cut_off_follower_has_not_waited_long_enough():
     answer, text, _ = ask(LED + "partition S2\nrun 80ms", Kind.NO_TIMEOUT, 2)
     assert text.startswith("Only ")
-    assert answer.outlook
+    assert answer.what_follows
 
 
 def test_short_partition_causes_no_timeout():

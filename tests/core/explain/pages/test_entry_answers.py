@@ -79,7 +79,7 @@ def test_an_entry_of_an_earlier_term_says_so_first():
 def test_followers_wait_for_the_next_heartbeat_to_learn_of_a_commit():
     answer = ask(after(WRITE, "until S1.commit_index >= 2"), QuestionKind.UNKNOWN_COMMIT)
     assert {*fates(answer).values()} == {Fate.NEVER_SENT}
-    assert answer.outlook
+    assert answer.what_follows
 
 
 def test_a_crash_after_a_commit_keeps_the_followers_from_learning_of_it():
@@ -100,7 +100,7 @@ def test_a_dropped_copy_is_sent_again_at_the_announced_heartbeat():
     later = after(*lines, "run 100ms")
     again = next(it for it, _ in about_events(later) if it.kind is QuestionKind.LACKS_ENTRY)
     assert blamed(past, answer) == ["Partition"]
-    assert later.when(again.event) in str(answer.outlook)
+    assert later.when(again.event) in str(answer.what_follows)
 
 
 def test_a_repeated_copy_blames_only_what_happened_to_its_own_follower():

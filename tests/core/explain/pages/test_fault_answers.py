@@ -143,7 +143,7 @@ def test_a_paused_follower_is_not_said_to_have_a_longer_timeout():
 def test_a_page_on_the_whiteboard_has_no_times():
     script = "whiteboard on; elect S1 with S2 S3; partition S1 | S2 S3; elect S2 with S3; crash S2; heal; elect S3 with S1"
     for page in pages_of(past_of("3 seed=1", script)):
-        assert " ms" not in f"{page.question} {words_of(page)} {page.outlook}"
+        assert " ms" not in f"{page.question} {words_of(page)} {page.what_follows}"
         assert "reset" not in words_of(page)
 
 

@@ -143,7 +143,7 @@ class TestAskingOn:
         person.press("Alt+Up")
         qtbot.waitUntil(lambda: bool(spoken))
         texts = page.answer.question, *(sentence.text for sentence in page.answer.sentences)
-        assert spoken == [" ".join(map(str, (*texts, page.answer.outlook))).strip()]
+        assert spoken == [" ".join(map(str, (*texts, page.answer.what_follows))).strip()]
 
 
 @pytest.mark.slow
