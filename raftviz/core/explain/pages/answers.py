@@ -5,6 +5,7 @@ from itertools import takewhile
 import attrs
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.entry_facts import commit_event
 from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.selected_event import event_of
@@ -113,7 +114,7 @@ def _value_answer(past: RunPast, picked: selection.PickedValue, number: int) -> 
         return attrs.evolve(event_answer(past, number), question=question)
     template = "{server} applied {index:entry}, and no later entry has changed this value."
     sentences = [WhySentence(past.say(template, server=server, index=entry.index), (number,))]
-    committed = moment.committed.event_of(entry.index, entry.term)
+    committed = commit_event(moment, entry)
     if committed is not None and committed >= 0:
         template = "{leader} had <committed> this entry."
         text = past.say(template, leader=moment.branch[committed].part)

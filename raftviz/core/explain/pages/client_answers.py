@@ -6,6 +6,7 @@ from heapq import nlargest
 import attrs
 
 from raftviz.core.explain.causes.blames import blamed_by
+from raftviz.core.explain.causes.entry_facts import commit_event
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     AppendedRequest,
@@ -199,7 +200,7 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
         return request_page(course, title, [*_read_result(course, server, responded), delay], steps)
     entry = receipt.entry
     appended = next((it for it in course.entries if it.entry == entry), None)
-    commit = past.moment.committed.event_of(entry.index, entry.term)
+    commit = commit_event(past.moment, entry)
     values = {"server": server, "index": entry.index, "result": receipt.result}
     if commit is not None and commit >= 0:
         text = course.say(

@@ -9,6 +9,7 @@ from raftviz.core.explain.causes.blames import action_words, blamed_by
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.entry_questions import entry_name
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, line_of, sum_up
 from raftviz.core.explain.wordings.bug_text import bug_words
@@ -20,8 +21,6 @@ from raftviz.core.sim.server_cluster import replaced_rules
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, capitalized, paragraph
 from raftviz.raft.state_machine import passenger_of
-
-_MOST_WORDS, _MOST_SENTENCES = 45, 3
 
 UNTOLD = "The recorded events do not show what became of the copies of {entry}."
 
@@ -78,7 +77,7 @@ class EntryPage:
     def add_summary(self, template: str, then: RunPast, spare: int = 0, **values: object) -> bool:
         """Add a sentence in which ``{summary}`` sums up the roll call. Keep ``spare`` words for later ones."""
         room = (
-            _MOST_WORDS
+            MOST_WORDS
             - spare
             - _words([*self.parts, RollSummary(self.say(template, summary="", **values))])
         )
@@ -107,8 +106,8 @@ class EntryPage:
 
     def finished(self) -> WhyAnswer:
         """Return the answer, without the sentences that exceed its length."""
-        parts = [part for part in self.parts if part][:_MOST_SENTENCES]
-        while parts[1:] and _words(parts) > _MOST_WORDS:
+        parts = [part for part in self.parts if part][:MOST_SENTENCES]
+        while parts[1:] and _words(parts) > MOST_WORDS:
             parts.pop()
         moment, entry = self.past.moment, self.entry
         event = self.picked.event if self.picked.event >= 0 else self.event

@@ -7,6 +7,7 @@ from itertools import groupby
 import attrs
 
 from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
+from raftviz.core.explain.causes.entry_facts import commit_event
 from raftviz.core.explain.causes.fates import Exchange, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
@@ -81,7 +82,7 @@ class RequestCourse:
 
     def commit_of(self, appended: AppendedRequest) -> int:
         """Return the event in which an entry was committed, or -1."""
-        event = self.past.moment.committed.event_of(appended.entry.index, appended.entry.term)
+        event = commit_event(self.past.moment, appended.entry)
         return -1 if event is None else event
 
     def deletion_of(self, appended: AppendedRequest) -> int:
