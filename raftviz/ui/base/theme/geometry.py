@@ -3,7 +3,6 @@
 Lengths are in logical pixels, and y grows downwards.
 """
 
-from collections.abc import Iterable
 from functools import lru_cache
 from math import hypot
 from typing import NamedTuple
@@ -66,11 +65,6 @@ class Box(NamedTuple):
         The left and the right edge move by ``by_x``, and the top and the bottom edge by ``by_y``.
         """
         return Box(self.x - by_x, self.y - by_y, self.w + 2 * by_x, self.h + 2 * by_y)
-
-    def including(self, points: Iterable[tuple[float, float]]) -> "Box":
-        """Return the smallest box that contains this box and the points."""
-        xs, ys = zip(*self.corners, *points, strict=True)
-        return Box(min(xs), min(ys), max(xs) - min(xs), max(ys) - min(ys))
 
     def moved(self, dx: float, dy: float) -> "Box":
         """Return a box of the same size, moved to the right by ``dx`` and down by ``dy``."""

@@ -173,7 +173,7 @@ diagram:roles | Timeout, win, step down | The server starts an election, becomes
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
 diagram:count | Commit, count | The leader commits entries. A commit or a win names the servers that it has
     counted, or says their number. Their responses are thick arrows.
-diagram:tick | Small tick | A follower learns that entries are committed. Only its last such message is drawn.
+diagram:tick | Small tick | A follower learns that entries are committed. Not every such message is drawn.
 diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
     than it needs.
 diagram:ticket | Ticket | The server sends this result to a client. If it is “resent”, it is no second ticket.

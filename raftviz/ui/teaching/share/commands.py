@@ -45,7 +45,7 @@ def _export_diagram(*, saves: bool) -> Run:
 
         views = (view for view in context.window.findChildren(DiagramView) if view.can_export)
         view = max(views, key=lambda view: view.export_priority, default=None)
-        if view is None or (sheet := view.exported_sheet) is None:
+        if view is None or (sheet := view.sheet) is None:
             _export("diagram")(context)
             return
         why = context.panels[PanelId.WHY].view

@@ -105,6 +105,7 @@ class TestBesideThePage:
         )
         told = page.answer.question, *(sentence.text for sentence in page.answer.sentences)
         assert all(word in text for phrase in told for word in str(phrase).split())
+        assert text.count("Why") == 1
 
 
 class TestAskingAgain:

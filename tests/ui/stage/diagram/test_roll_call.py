@@ -173,14 +173,6 @@ def test_a_click_on_a_line_chooses_its_event_and_one_on_the_tally_none(qtbot, vi
     assert chosen == [election().cited.lines[-1].events[-1]]
 
 
-def test_only_the_export_has_the_question_and_the_sentences(view):
-    shown, exported = (
-        {it.text for it in labels_of(sheet)} for sheet in (view.sheet, view.exported_sheet)
-    )
-    assert answers.QUESTION not in shown
-    assert exported >= {answers.QUESTION, answers.SENTENCE, answers.LOST}
-
-
 def test_a_win_whose_round_is_partly_drawn_has_its_votes():
     end = after_script("raft 1\ncluster 3 latency=10ms disk=0ms\ntimeout S1\nrun 35ms\n").moment
     ends = [

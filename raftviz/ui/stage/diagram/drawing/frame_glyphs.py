@@ -49,9 +49,7 @@ class FrameDrawing(PanelDrawing):
         yield write(scope.heading.title, row, color=theme.text)
         for number, line in enumerate(self._panel.frame.lines):
             x = row.x if number else text_start(scope, self._sizes)
-            yield write(
-                line, row._replace(x=x).moved(0, number * row.h), color=color, bold=not scope.cited
-            )
+            yield write(line, row._replace(x=x).moved(0, number * row.h), color=color, bold=True)
 
     def sections(self, marked: int) -> Drawing:
         """Draw the past, the columns of the sentences, the line at the focus, and the bracket of a delay."""

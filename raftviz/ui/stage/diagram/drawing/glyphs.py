@@ -106,12 +106,9 @@ def _changed_rules(sheet: DiagramSheet, present: Moment | None) -> Iterator[str]
     """Yield the badge of each run with a changed rule, unless it is secret or a title bar tells the story."""
     for scope in (panel.places.diagram.scope for panel in sheet.panels):
         now = present or scope.end
-        is_told = scope.heading.text and not scope.cited
-        if now.named_variants and not (hides_rules(now) or is_told):
+        if now.named_variants and not (hides_rules(now) or scope.heading.text):
             badge = badge_words(now.named_variants, are_named=True)[0]
-            yield " – ".join(
-                filter(None, (scope.heading.title * (not scope.cited), "Not Raft", badge))
-            )
+            yield " – ".join(filter(None, (scope.heading.title, "Not Raft", badge)))
 
 
 class _LaneDrawing(PanelDrawing):

@@ -226,14 +226,6 @@ class DiagramScope:
         """Return this scope up to an earlier moment, or with another secrecy."""
         return self if present is self.end else attrs.evolve(self, end=present)
 
-    @property
-    def exported(self) -> "DiagramScope":
-        """The scope for a picture that stands alone. An answer has its question and its sentences as a heading."""
-        if (answer := self.cited.answer) is None:
-            return self
-        text = " ".join(str(sentence.text) for sentence in answer.sentences)
-        return attrs.evolve(self, heading=DiagramHeading(str(answer.question), text))
-
     def words_of(self, flight: Flight) -> MessageWords:
         """Return what a message says. Only the run that has sent a response knows its reason."""
         moment, secrecy = self.end, self.end.secrecy

@@ -120,12 +120,6 @@ class Placement:
             for arrow, path in self._paths.items()
             for line in pairwise(path[:2] if self._is_branch(arrow) else path)
         ]
-        radius = CROSS_WIDTH * sizes.font / 2
-        self._crosses = [
-            Box.around(*path[-1], radius, radius)
-            for arrow, path in self._paths.items()
-            if arrow.fate == "lost"
-        ]
         for placed in events:
             self._improve_tokens(placed)
         for placed in reversed(events):
@@ -327,7 +321,6 @@ class Placement:
             for box in notes
             if box.x - margin < right and box.x + box.w + margin > left
         ]
-        taken += (box for box in self._crosses if box.x < right and box.x + box.w > left)
         radius = CROSS_WIDTH * self.sizes.font / 2
         taken += (Box.around(*tip, radius, radius) for tip in self._open_ends)
         kind = (key.broadcast, content_of(key)) if isinstance(key, MessageArrow) else None

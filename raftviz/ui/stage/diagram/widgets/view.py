@@ -151,14 +151,6 @@ class DiagramView(QWidget):
         )
 
     @property
-    def exported_sheet(self) -> DiagramSheet | None:
-        """The sheet for *Copy* and *Save…*. That of an answer also has the question and the sentences."""
-        if (sheet := self.sheet) is None or not self._drafts[0].scope.cited:
-            return sheet
-        draft = draft_of(self._drafts[0].scope.exported)
-        return lay_out([draft], sheet.width, sheet.height + 5 * sheet.sizes.font, self._sizes)
-
-    @property
     def export_priority(self) -> tuple[bool, bool, int]:
         """If several diagrams are visible, the commands take the one with the highest value."""
         is_clicked = self._buttons is not None and self._buttons.is_clicked
