@@ -40,6 +40,8 @@ from raftviz.teaching.lessons.library.source import (
     LessonNotFoundError,
     LessonSource,
 )
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import todays_number
 from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -171,7 +173,7 @@ class RunSource:
             if self.kind is DocumentKind.CLASS_PLAN:
                 return self._slide_session()
             run = LessonRun(catalog.read_with_pictures(self.generated or path))
-            for _ in begin_steps(run, range(self._chosen(len(run.lesson.steps)).stop)):
+            for _ in begin_steps(run, range(self._chosen_steps(run.lesson).stop)):
                 run.solve(run.current.step)
             run.session.history.hidden_variants = hidden_variants(run.lesson, run.steps)
             return run.session
@@ -183,12 +185,10 @@ class RunSource:
             if self.kind is DocumentKind.LESSON:
                 lesson = catalog.read_with_pictures(self.generated or path)
                 title = lesson.title
-                runs = [
-                    shared_step(lesson, at, self.level) for at in self._chosen(len(lesson.steps))
-                ]
+                runs = [shared_step(lesson, at, self.level) for at in self._chosen_steps(lesson)]
             else:
                 plan, shared = self._plan(), SharedSlides()
-                for at in self._chosen(len(plan.slides)):
+                for at in self._chosen(len(plan.slides), self.step):
                     shared.add(plan.slides[at], self._prepared(plan.slides[at]))
                 title, runs = plan.title, shared.runs
         if not runs:
@@ -215,7 +215,7 @@ class RunSource:
         if self.kind is not DocumentKind.CLASS_PLAN:
             return False
         slides = self._plan().slides
-        return picture_of(slides[self._chosen(len(slides))[0]].directives) != "stage"
+        return picture_of(slides[self._chosen(len(slides), self.step)[0]].directives) != "stage"
 
     def stop_pages(self) -> tuple[str, list["StopPage"]]:
         """Return the title of a class plan, and the pages of the chosen slides."""
@@ -226,7 +226,7 @@ class RunSource:
                 f"{self.name} is {self.kind.about}, but only a class plan has stops; remove --stops"
             )
         plan, pages = self._plan(), []
-        for at in self._chosen(len(plan.slides)):
+        for at in self._chosen(len(plan.slides), self.step):
             with _as_unreadable(Path(self.file)):
                 slide = plan.slides[at]
                 pages += result_of(stop_pages(slide.title, self._prepared(slide)))
@@ -234,15 +234,18 @@ class RunSource:
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages
 
-    def _chosen(self, count: int) -> range:
-        """Return the indexes of the chosen steps or slides."""
-        if self.step is None:
+    def _chosen_steps(self, lesson: Lesson) -> range:
+        return self._chosen(len(lesson.steps), self.step and todays_number(lesson, self.step))
+
+    def _chosen(self, count: int, number: int | None) -> range:
+        """Return the index of the step or slide with this number, or all indexes."""
+        if number is None:
             return range(count)
-        if self.step > count:
+        if number > count:
             raise UnreadableError(
-                f"{self.name} has no step {self.step}; choose a step from 1 to {count}"
+                f"{self.name} has no step {number}; choose a step from 1 to {count}"
             )
-        return range(self.step - 1, self.step)
+        return range(number - 1, number)
 
     def _plan(self) -> ClassPlan:
         with _as_unreadable(Path(self.file)):
@@ -275,7 +278,7 @@ class RunSource:
 
     def _slide_session(self) -> "Session":
         slides = self._plan().slides
-        chosen = self._chosen(len(slides))
+        chosen = self._chosen(len(slides), self.step)
         if len(chosen) > 1:
             raise UnreadableError(
                 f"{self.name} is a class plan, whose slides have different runs; choose a slide from 1 to "

@@ -60,16 +60,20 @@ def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[
     return lesson.steps[-1] in done and any(
         stored >= {*order[:at]} and missing <= {*lesson.steps_passed_over(order[at], order)}
         for name in (lesson.name, *lesson.former_names)
-        for order in _archived_orders(name)
+        for order in archived_orders(name)
         for at in range(1, len(order))
     )
 
 
 @cache
-def _archived_orders(name: str) -> set[tuple[str, ...]]:
-    """Return the ids of a lesson's steps in each archived edition. The first edition stored no places."""
-    texts = {archived_text(edition, name) for edition in (*ARCHIVED[1:], *UNNAMED_EDITIONS)}
-    return {lesson_summary(Path(name), text).ids.steps for text in texts if text}
+def archived_orders(name: str) -> tuple[tuple[str, ...], ...]:
+    """Return the ids of a lesson's steps in each archived edition, the latest first.
+
+    The first edition is omitted, because it stored no places.
+    """
+    editions = *UNNAMED_EDITIONS, *reversed(ARCHIVED[1:])
+    texts = dict.fromkeys(archived_text(edition, name) for edition in editions)
+    return tuple(lesson_summary(Path(name), text).ids.steps for text in texts if text)
 
 
 def texts_with_own_clients() -> list[str]:

@@ -10,7 +10,13 @@ from functools import lru_cache
 from hashlib import blake2b
 from typing import TYPE_CHECKING
 
-from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, first_edition
+from raftviz.compat.archived_lessons import (
+    ARCHIVED,
+    UNNAMED_EDITIONS,
+    archived_orders,
+    archived_text,
+    first_edition,
+)
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.markup.window_marks import in_window
 from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, number_of_test
@@ -97,6 +103,18 @@ def archived_edition(name: str, edition: str) -> bytes:
     archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
     texts = (archived_text(archive, name).encode() for archive in archives)
     return next((data for data in texts if edition_of(data) == edition), b"")
+
+
+def todays_number(lesson: "Lesson", number: int) -> int:
+    """Return the number of the step that a user means, counted from 1.
+
+    If only an earlier edition has so many steps, this is the step that has inherited from the one with that number.
+    """
+    if number <= len(lesson.steps):
+        return number
+    former = (order[number - 1] for order in archived_orders(lesson.name) if number <= len(order))
+    heirs = map(lesson.ids.step_index, former)
+    return next((heir + 1 for heir in heirs if heir is not None), number)
 
 
 def work_keys(lesson: "Lesson") -> WorkKeys:
