@@ -3,7 +3,7 @@
 A feature passes it to ``SessionController.ask_on_picture``. The value never changes, so to mark an object or
 to show the result, the feature passes a changed copy.
 
-The candidates get rings, and a click chooses one instead of selecting it. In the ring and in the
+The candidates get outlines, and a click chooses one instead of selecting it. In the ring and in the
 logs, the arrow keys move between the candidates, and Space or Enter chooses one.
 """
 

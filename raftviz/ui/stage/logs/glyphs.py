@@ -2,7 +2,7 @@
 
 from itertools import starmap
 
-from raftviz.ui.base.theme.answer_mark import BADGE, answer_ring
+from raftviz.ui.base.theme.answer_mark import BADGE, answer_glyph
 from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, fill_and_ink, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -47,7 +47,7 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield Figure(contour, outline)
         case pieces.AnswerLook(mark):
             inner = box.grown(-BADGE, -BADGE)
-            yield from answer_ring(inner, mark, theme, min(corner_of(inner), 10))
+            yield from answer_glyph(inner, mark, theme, min(corner_of(inner), 10))
         case pieces.BadgeLook(words, size):
             yield from draw_rules_mark(
                 RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5)

@@ -83,7 +83,7 @@ def answer_marks(
 
     A deciding server can also choose a free place in its log. A fold has the marks of its entries.
     """
-    rings = []
+    pieces = []
     for picked, mark in marks.items():
         box = box_of(picked, table, grid)
         if isinstance(picked, PickedEntry) and picked.server == table.you:
@@ -92,11 +92,11 @@ def answer_marks(
             box = grid.card(table.place_of(picked.id)).grown(-2, -2)
         box = box or fold_of(picked, table, grid)
         if box and picked == pointed:
-            rings.append(Piece(SUBJECT, box.grown(2 * OUTLINE, 2 * OUTLINE)))
+            pieces.append(Piece(SUBJECT, box.grown(2 * OUTLINE, 2 * OUTLINE)))
         if box:
-            rings.append(Piece(AnswerLook(mark), box.grown(BADGE + 1, BADGE + 1)))
-    # The sign on a ring reaches into the next column.
-    return sorted(dict.fromkeys(rings), key=lambda ring: (-ring.box.x, ring.box.y))
+            pieces.append(Piece(AnswerLook(mark), box.grown(BADGE + 1, BADGE + 1)))
+    # A tick or a cross reaches into the next column.
+    return sorted(dict.fromkeys(pieces), key=lambda piece: (-piece.box.x, piece.box.y))
 
 
 def fold_of(picked: Picked, table: LogsTable, grid: LogGrid) -> Box | None:

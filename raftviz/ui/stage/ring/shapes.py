@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple
 
 from raftviz.core.session.selection import Picked
 from raftviz.core.sim.host import Status
-from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_ring
+from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_glyph
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -198,13 +198,13 @@ def outline(
 
 
 def answer_mark(sign: Sign, mark: AnswerMark) -> Placed:
-    """Return the ring around an object that can answer a question."""
+    """Return the mark of an object that can answer a question."""
     is_round = isinstance(sign, ServerSign)
     wide, high = (half + 4 for half in ((sign.reach,) * 2 if is_round else sign.half))
     box, corner = Box.around(0, 0, wide, high), high if is_round else min(high, 10)
 
     def draw(theme: Theme, _: Typeface) -> Drawing:
-        return answer_ring(box, mark, theme, corner)
+        return answer_glyph(box, mark, theme, corner)
 
     size = 2 * (wide + BADGE), 2 * (high + BADGE)
     return Shape(("answer", wide, high, corner, mark), *size, draw), sign.x, sign.y

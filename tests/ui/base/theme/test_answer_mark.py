@@ -1,15 +1,23 @@
-"""The rings around the objects that can answer a question."""
+"""The marks of the objects that can answer a question."""
 
 from typing import get_args
 
 import pytest
 
-from raftviz.ui.base.theme.answer_mark import AnswerMark, answer_ring
+from raftviz.ui.base.theme.answer_mark import BADGE, CROSS, TICK, AnswerMark, answer_glyph
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import circle, polylines
 from raftviz.ui.base.theme.theme import LIGHT
 
 
 @pytest.mark.parametrize("mark", get_args(AnswerMark))
 def test_only_an_unmarked_candidate_is_dashed(mark):
-    figures = answer_ring(Box(0, 0, 40, 40), mark, LIGHT, 6)
+    figures = answer_glyph(Box(0, 0, 40, 40), mark, LIGHT, 6)
     assert any(it.stroke and it.stroke.dashes for it in figures) == (mark == "candidate")
+
+
+@pytest.mark.parametrize(("mark", "sign"), [("right", TICK), ("missed", TICK), ("wrong", CROSS)])
+def test_a_verdict_is_only_a_tick_or_a_cross_on_a_disc(mark, sign):
+    figures = answer_glyph(Box(0, 0, 40, 40), mark, LIGHT, 20)
+    contours = [circle(34, 6, BADGE), polylines(*sign, size=BADGE, at=(34, 6))]
+    assert [figure.contour for figure in figures] == contours
