@@ -92,13 +92,7 @@ where: value(it, "x") == "1"
 ```
 """
 
-HIDDEN_KEY = {
-    "commits are hidden for now",
-    "commits hidden",
-    "hidden: who knows of a commit",
-    "known commits hidden",
-    "committed: hidden",
-}
+HIDDEN_KEY = {"commits are hidden"}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(

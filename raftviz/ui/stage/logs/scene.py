@@ -32,8 +32,9 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
-from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.heads import HIDDEN, HIDDEN_COMMITS, RowHead
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
 
 _KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
 _OPEN = replace(_KNOWN, commit="open")
@@ -43,14 +44,9 @@ _HIDDEN_VALUES = TextLook("", 12)
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
-    _HIDDEN: ("commits are hidden for now", "commits hidden"),
+    _HIDDEN: (HIDDEN_COMMITS,),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
-}
-
-_KEY_WORDS_WITH_COMMITS: dict[Look, tuple[str, ...]] = {
-    **_KEY_WORDS,
-    _HIDDEN: ("hidden: who knows of a commit", "known commits hidden"),
 }
 
 _KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
@@ -157,15 +153,16 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS
+    words = _KEY_WORDS
     if known and table.hidden_values:
         groups.append((_HIDDEN_VALUES,))
-        words = {**words, _HIDDEN_VALUES: (f"{table.hidden_values}: hidden",)}
+        things = table.hidden_values if table.hidden_values == MACHINE_TITLES["seats"] else "values"
+        words = {**words, _HIDDEN_VALUES: (HIDDEN.format(things),)}
     has_heartbeats = has_ring and table.has_heartbeats and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
-    if is_mixed:
-        words = {**words, _HIDDEN: ("not shown",)}
+    if is_mixed and any("commit_index" in row.body.unknown for row in table.rows):
+        words = {**words, _HIDDEN: ("commits are unknown",)}
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
         stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
         words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}

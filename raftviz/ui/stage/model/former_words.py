@@ -34,6 +34,15 @@ REWORDED = (
     ("{count} confirmations", "confirmations"),
     ("commits: {count} copies", "commits {entry}"),
     ("commits {entry}: {count} copies", "commits {entry}"),
+    ("{things}: hidden", "{things} are hidden"),
+    ("counter: hidden", "values are hidden"),
+    ("lock: hidden", "values are hidden"),
+    ("vote hidden", "votes are hidden"),
+    ("commits are hidden for now", "commits are hidden"),
+    ("known commits hidden", "commits are hidden"),
+    ("hidden: who knows of a commit", "commits are hidden"),
+    ("committed: hidden", "commits are hidden"),
+    ("not shown", "commits are {state}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

@@ -423,11 +423,11 @@ def test_a_question_after_a_decision_hides_commits_on_all_cards(phase):
     assert [row.body.known for row in after_a_decision(phase).table.rows] == [None] * 5
 
 
-def test_the_key_says_only_that_knowledge_is_hidden_below_the_committed_log():
+def test_the_key_has_its_usual_words_for_neutral_tiles_below_the_committed_log():
     offers = after_a_decision()
     looks = [piece.look for piece in logs_pieces(offers.table, offers.grid)]
-    texts = [look.text for look in looks if isinstance(look, TextLook) and "know" in look.text]
-    assert texts == ["hidden: who knows of a commit"]
+    texts = [look.text for look in looks if isinstance(look, TextLook) and "hid" in look.text]
+    assert texts == ["commits are hidden"]
 
 
 def test_the_plus_does_not_cover_a_missing_entry():

@@ -8,7 +8,10 @@ from raftviz.core.sim.secrecy.viewpoint import asked_flight, named_index
 from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
 from raftviz.ui.stage.model.state import StageState
 
-HIDDEN_VOTE = "vote hidden"
+HIDDEN = "{} are hidden"
+"""The one wording for what a question or an author hides."""
+
+HIDDEN_COMMITS, HIDDEN_VOTE = HIDDEN.format("commits"), HIDDEN.format("votes")
 
 
 class RowHead(msgspec.Struct, frozen=True, gc=False):
