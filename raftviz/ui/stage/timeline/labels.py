@@ -217,6 +217,10 @@ def _places(
             yield Box(pill.box.x + pill.box.w + 4 * unit, y - high / 2, wide, high)
     if fits_between_lines:
         yield Box(start, y + 6 * unit, wide, high)
+    if lanes.pitch >= 2 * high:
+        # These places avoid a pill on the server's line, and are still nearer to it than to the next line.
+        yield Box(start, y - 1.5 * high, wide, high)
+        yield Box(start, y + 0.5 * high, wide, high)
     yield above_all
 
 

@@ -12,7 +12,10 @@ from numpy.typing import NDArray
 
 from raftviz.core.session.int_columns import Ints
 from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import AppendEntriesRequest, ClientRequest
 from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.base.theme.time_axis import TimeScale
@@ -82,14 +85,19 @@ def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
 
     These are vote requests, granted votes, and messages that change a term or a role, or end a drawn timer.
     A client keeps its first request and its result, which show how long it has waited.
+    The way to the result also stays: the request that a leader accepts, the copies, and the deciding response.
     """
     changes = {timer.event for timer in index.timers}
     changes.update(*(spans.column("event").tolist() for spans in index.spans.values()))
+    is_result = index.legs.column("kind") == MessageCode.CLIENT_ANSWER
+    changes.update(index.legs.column("event")[is_result].tolist())
 
     def is_needed(row: int) -> bool:
         kind, sent, ended = (index.legs.value(row, field) for field in ("kind", "event", "ended"))
+        if ended < NEVER and _appends_command(index.branch[ended]):
+            return True
         if kind == MessageCode.CLIENT_REQUEST:
-            return isinstance(index.branch[sent].event, Acted)
+            return isinstance(index.branch[sent].event, Acted) or ended in changes
         end = index.branch[ended].event if ended < NEVER else None
         if isinstance(end, Lost) and end.why == "crashed":
             return False
@@ -98,6 +106,19 @@ def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
         return kind in _ALWAYS_NEEDED or ended in changes
 
     return np.array([*filter(is_needed, rows.tolist())], dtype=np.int64)
+
+
+def _appends_command(record: Record) -> bool:
+    """Return whether a message has added a client's command to its receiver's log in this event."""
+    event, before, after = record.event, record.before, record.after
+    if not (isinstance(event, Delivered) and isinstance(before, Host) and isinstance(after, Host)):
+        return False
+    message = event.flight.message
+    has_command = isinstance(message, ClientRequest) or (
+        isinstance(message, AppendEntriesRequest)
+        and any(entry.command for entry in message.entries)
+    )
+    return has_command and before.server.log != after.server.log
 
 
 def _is_changed(index: TimelineIndex, rows: Ints, known_count: int) -> NDArray[np.bool_]:

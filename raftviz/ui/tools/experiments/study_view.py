@@ -178,7 +178,7 @@ def timeline_key(study: SliderStudy) -> str:
     results = "tickets" if sells_seats else "responses to clients"
     key = f"Slanted lines are messages, and green dots are {results}."
     if study.is_about_elections:
-        key += " Most heartbeats, entries, refusals and retries are not drawn."
+        key += " Most heartbeats, refusals and retries are not drawn."
     if study.scenario.settings.options.reads == "lease":
         key += " Crosses are lost messages. A pale green bar above a leader is its lease."
     bars = "Gray bars are timers while no heartbeat arrives, striped bars candidates, and colored bars leaders."

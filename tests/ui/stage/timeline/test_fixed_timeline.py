@@ -9,10 +9,13 @@ from raftviz.tools.experiments.studies import shipped_study, with_lines
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Figure, Primitive
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.theme.time_axis import Lanes
 from raftviz.ui.stage.timeline import fixed_timeline
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
+from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, Saying, placed_words
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.chart_recorder import recorded
 from tests.tools.experiments.lease_study import EXACT, SLOW, lease_run
@@ -143,12 +146,41 @@ def drawn_kinds(monkeypatch, line: str = "timers") -> list[int]:
 
 
 @pytest.mark.slow
-def test_a_story_about_elections_draws_only_the_election_and_the_wait(monkeypatch) -> None:
+def test_a_story_about_elections_draws_only_the_election_and_the_booking(monkeypatch) -> None:
     election = [MessageCode.VOTE_REQUEST, MessageCode.VOTE_GRANTED, MessageCode.ENTRIES] * 2
+    first_and_accepted = [MessageCode.CLIENT_REQUEST] * 2
+    copies = [MessageCode.ENTRIES, MessageCode.ENTRIES, MessageCode.ENTRIES_ANSWER]
 
     assert drawn_kinds(monkeypatch) == sorted(
-        [*election, MessageCode.CLIENT_REQUEST, MessageCode.CLIENT_ANSWER]
+        [*election, *first_and_accepted, *copies, MessageCode.CLIENT_ANSWER]
     )
+
+
+def distant_servers(actions: str) -> FixedTimeline:
+    simulation = raftviz.Simulation(
+        servers=3, latency="100ms", election_timeout="2s..3s", client_timeout="2s"
+    )
+    simulation.do(f"{actions}\nrun 1500ms")
+    moment = simulation._session.moment
+    return FixedTimeline(moment.history, moment.branch, 0, ms(1500), only_elections=True)
+
+
+def test_a_result_comes_from_a_server_that_a_drawn_request_has_reached(monkeypatch) -> None:
+    pictures = []
+    monkeypatch.setattr(fixed_timeline, "paint_chart", lambda *given: pictures.append(given[1]))
+    painted(distant_servers("timeout S2\nrun 300ms\nrequest x=1 to S1 from C1"))
+    arrows = pictures[0].arrows
+    (answering,) = arrows.y0[arrows.kind == MessageCode.CLIENT_ANSWER]
+
+    assert answering in arrows.y1[arrows.kind == MessageCode.CLIENT_REQUEST]
+
+
+def test_a_pill_does_not_push_the_label_of_a_server_to_the_clients() -> None:
+    lanes, sizes = Lanes(3, top=20, height=260, strip=20), LabelSizes(lambda _: 90, 20, 1)
+    pill = Pill(1, "term 1", 1, plain=False, box=Box(2, lanes.y(1) - 9, 50, 18))
+    (word,) = placed_words([Saying(0, 1, "S1 times out")], lanes, 600, sizes, [pill])
+
+    assert abs(word.box.y + word.box.h / 2 - lanes.y(1)) <= sizes.height
 
 
 @pytest.mark.slow
