@@ -112,6 +112,14 @@ def test_a_place_opens_at_the_step_to_which_its_id_leads(work, tmp_path, lessons
     assert opened in (left.number, left.following)
 
 
+@pytest.mark.parametrize("student", ["Fay", "Kim"])
+def test_a_step_with_another_cluster_keeps_no_moves(work, student):
+    """Step 5.3 has another run, to which the stored moves do not apply."""
+    text = installed("election-timeouts")
+    assert text.parse().steps[left_step(progress(work, student), text).number].id == "a-late-vote"
+    assert stored_meaning.resumed_work(progress(work, student), text) is None
+
+
 @with_places
 def test_a_place_keeps_its_moves_as_long_as_its_step_exists(work, student, lesson):
     text, expected = installed(lesson), stored("places")[student][lesson]

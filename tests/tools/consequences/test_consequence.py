@@ -2,14 +2,12 @@
 
 import re
 
-import pytest
-
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, find_consequence
 from raftviz.tools.consequences.result_text import NO_HARM_FOUND, RECOVERS
-from tests.teaching.lessons.lesson_steps import step_of
-from tests.tools.consequences.decisions import HEAD, consequence
+from tests.tools.consequences.campaign import session_after
+from tests.tools.consequences.decisions import HEAD, consequence, decisions_in
 
 OUTDATED = """timeout S1\nrun 50ms\npartition S1 S2\nrequest x=1 to S1\nrun 50ms
 partition S2 S3\ntimeout S3\nrun 5ms"""
@@ -71,9 +69,13 @@ def test_an_unsafe_answer_that_only_delays_says_why_it_is_unsafe() -> None:
     assert "Entry 1 had no conflict, so deleting it is a risk" in found.yours.ending
 
 
-@pytest.mark.usefixtures("shipped")
+LATE_VOTE = """timeout S1\nrun 50ms\nlatency 100ms for S2\ntimeout S2\nrun 105ms
+drop RequestVoteResponse S1 -> S2\ntimeout S1\ntimeout S2\nrun 96ms"""
+"""S1 has won term 3, and S3's vote for term 2 has just reached S2, which is a candidate in term 3."""
+
+
 def test_raft_s_ending_says_if_a_candidate_has_since_become_a_follower() -> None:
-    run = step_of("election-timeouts", "elections-in-a-slow-network")
-    session = run.session
-    found = result_of(find_consequence(session.checker, session.cursor, run.shown_decision, YES))
+    session = session_after(HEAD + LATE_VOTE)
+    *_, (start, decision) = decisions_in(session)
+    found = result_of(find_consequence(session.checker, start, decision, YES))
     assert found.rafts.ending.endswith("one leader. You became a follower only later.")

@@ -1,6 +1,7 @@
 """Find words of the glossary that a lesson of the course uses before a later lesson introduces them.
 
 The first lesson that links to a word, or has it among its goals, introduces this word.
+Students can skip an optional lesson, so no other lesson can rely on its words.
 Teachers' lessons have no place in the course, so no word is too early for them.
 """
 
@@ -15,7 +16,7 @@ from raftviz.teaching.lessons.markup.markdown import references, without_markup
 from raftviz.teaching.lessons.model.blocks import Block, Hint, PlayedAction, Prose, Task
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
-from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers, main_path, shipped_summaries
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
@@ -64,19 +65,23 @@ class LaterWords:
 
 
 def _later_words(lesson: Lesson) -> dict[GlossaryEntry, int]:
-    """Return each word that a later lesson introduces, with the number of that lesson."""
+    """Return each word that students may not know yet, with the number of the lesson that introduces it."""
     is_shipped = bool(lesson.folder) and catalog.is_bundled(Path(lesson.folder))
     numbers = lesson_numbers() if is_shipped else {}
     if lesson.name not in numbers:
         return {}
-    first: dict[GlossaryEntry, int] = {}
-    for name, number in numbers.items():
+    main = main_path()
+    offered_by = {found.name: found.optional_after for found in shipped_summaries()}[lesson.name]
+    reached = numbers.get(offered_by, numbers[lesson.name])
+    known = [name for name in main if numbers[name] <= reached] + [lesson.name]
+    first: dict[GlossaryEntry, str] = {}
+    for name in dict.fromkeys((*known, *numbers)):
         path = catalog.find_lesson(name)
         assert isinstance(path, Path)
         other = lesson if name == lesson.name else catalog.read_listed_file(path).lesson
         for entry in _introduced_words(other) if other else ():
-            first.setdefault(entry, number)
-    return {entry: number for entry, number in first.items() if number > numbers[lesson.name]}
+            first.setdefault(entry, name)
+    return {entry: numbers[name] for entry, name in first.items() if name not in known}
 
 
 def _introduced_words(lesson: Lesson) -> Iterator[GlossaryEntry]:

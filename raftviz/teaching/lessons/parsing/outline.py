@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
     "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide", "needs",
-    "former_links", "count", "about",
+    "former_links", "count", "about", "optional_after",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
@@ -313,6 +313,8 @@ class LessonSummary:
     """For a case or a hunt, the name of the last lesson that teaches a rule which it needs."""
     former_links: tuple[str, ...] = ()
     """Links such as ``lesson#step`` to steps that have moved here. Unlike ``former_names``, they share no progress."""
+    optional_after: str = ""
+    """For a numbered lesson that students can skip, the name of the lesson whose end offers it."""
 
     @property
     def steps(self) -> int:
@@ -340,7 +342,7 @@ def shipped_summaries() -> list[LessonSummary]:
 
 
 def lesson_numbers(summaries: Sequence[LessonSummary] = ()) -> dict[str, int]:
-    """Return the names and numbers of the lessons of the course. What is optional has no number.
+    """Return the names and numbers of the lessons of the course. Challenges and optional chapters have none.
 
     A caller that has the ``shipped_summaries`` can pass them to save time.
     """
@@ -350,6 +352,13 @@ def lesson_numbers(summaries: Sequence[LessonSummary] = ()) -> dict[str, int]:
         if not found.is_challenge and found.part not in _OPTIONAL_PARTS
     )
     return {name: number for number, name in enumerate(lessons, 1)}
+
+
+def main_path(summaries: Sequence[LessonSummary] = ()) -> list[str]:
+    """Return the names of the numbered lessons that are not optional, in order."""
+    summaries = summaries or shipped_summaries()
+    numbers = lesson_numbers(summaries)
+    return [found.name for found in summaries if found.name in numbers and not found.optional_after]
 
 
 @cache
@@ -381,4 +390,5 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
         head.counts_moves,
         head.words("needs", ""),
         head.several("former_links", "[split-votes#summary]"),
+        head.words("optional_after", ""),
     )

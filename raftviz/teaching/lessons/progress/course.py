@@ -27,6 +27,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     LessonSummary,
     lesson_numbers,
     lesson_summary,
+    main_path,
     shipped_summaries,
 )
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
@@ -35,7 +36,8 @@ from raftviz.teaching.lessons.progress.student_progress import LessonProgress, P
 class CourseItem(NamedTuple):
     """A lesson or a test with the student's progress. ``name`` opens it.
 
-    ``step`` is the index of the step at which the lesson resumes. Optional lessons have no ``number``.
+    ``step`` is the index of the step at which the lesson resumes. Only the lessons of the course have a ``number``.
+    If such a lesson is optional, ``best_after`` is the number of the lesson whose end offers it.
     """
 
     name: str
@@ -47,6 +49,7 @@ class CourseItem(NamedTuple):
     number: int = 0
     is_challenge: bool = False
     counts_moves: bool = False
+    best_after: int = 0
 
     @property
     def numbered_title(self) -> str:
@@ -78,7 +81,11 @@ class CourseItem(NamedTuple):
             return f"{progress.correct_answers} of {progress.answered_questions}"
         if self.is_finished or self.is_challenge:
             return ""
-        return f"Step {self.step + 1}/{len(self.ids.steps)}" if self.done else f"{self.minutes} min"
+        if self.done:
+            return f"Step {self.step + 1}/{len(self.ids.steps)}"
+        return (
+            f"optional,\nbest after {self.best_after}" if self.best_after else f"{self.minutes} min"
+        )
 
     @property
     def state(self) -> str:
@@ -91,6 +98,8 @@ class CourseItem(NamedTuple):
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
             return f"Step {self.step + 1} of {steps} · about {minutes} left"
+        if self.best_after:
+            return f"Optional, best after lesson {self.best_after} · about {minutes}"
         return f"About {minutes}"
 
 
@@ -141,8 +150,9 @@ class Course:
         self._unlisted = unlisted_hunts(store, summaries)
         self._shipped = [found for found in summaries if found.name not in self._unlisted]
         self._numbers = lesson_numbers(self._shipped)
-        self.lessons = [self._item(found) for found in self._shipped if found.name in self._numbers]
-        """The numbered lessons. All others are optional."""
+        self._main = main_path(self._shipped)
+        self.lessons = [self._item(found) for found in self._shipped if found.name in self._main]
+        """The lessons of the main path. All others are optional."""
 
     @property
     def challenges(self) -> list[CourseItem]:
@@ -164,6 +174,11 @@ class Course:
         return {
             found.name: lessons[found.needs] for found in self._shipped if found.needs in lessons
         }
+
+    def optional_after(self, name: str) -> list[CourseItem]:
+        """Return the unfinished optional lessons that the end of this lesson offers."""
+        items = (self._item(found) for found in self._shipped if found.optional_after == name)
+        return [item for item in items if not item.is_finished]
 
     def next_step(self, last_opened: str, *, is_leaving: bool = False) -> CourseItem | None:
         """Return what the student should do next, or None if nothing is left.
@@ -188,7 +203,7 @@ class Course:
         optional = (
             self._item(found)
             for found in self._shipped
-            if not found.is_challenge and found.name not in self._numbers
+            if not found.is_challenge and found.name not in self._main
         )
         return (item for item in chain(self.lessons, optional) if item.done)
 
@@ -196,6 +211,7 @@ class Course:
         """Return the lessons after a lesson, or the other challenges, first those of the same chapter.
 
         A student who has finished this chapter's last lesson gets later lessons before other chapters' challenges.
+        An optional lesson with a number has no successors, so the first unfinished lesson follows it.
         """
         listed = [
             found for found in all_summaries(self._folders) if found.name not in self._unlisted
@@ -212,15 +228,15 @@ class Course:
             chapter = [found for found in challenges if found.part == last.part]
             if last in own:
                 return chapter + lessons + challenges
-            earlier = [found for found in listed[:at] if found.name in self._numbers]
+            earlier = [found for found in listed[:at] if found.name in self._main]
             follows_course = earlier and self._item(earlier[-1]).has_reached_end
-            coming = [found for found in lessons if follows_course and found.name in self._numbers]
+            coming = [found for found in lessons if follows_course and found.name in self._main]
             return chapter + coming + challenges
         if last.part == BUG_HUNTS and last not in own:
             return (found for found in lessons if found.part in (BUG_HUNTS, CASES))
-        if name in self._numbers:
-            return (found for found in lessons if found.name in self._numbers or found in own)
-        return lessons
+        if name in self._main:
+            return (found for found in lessons if found.name in self._main or found in own)
+        return () if name in self._numbers else lessons
 
     def _item(self, summary: LessonSummary) -> CourseItem:
         path = summary.path
@@ -232,6 +248,7 @@ class Course:
             number=self._numbers.get(name, 0),
             is_challenge=summary.is_challenge,
             counts_moves=summary.counts_moves,
+            best_after=self._numbers.get(summary.optional_after, 0) if name in self._numbers else 0,
         )
 
     def _item_of(self, file: str) -> CourseItem | None:

@@ -1,10 +1,14 @@
 """The warning about words that a later lesson of the course introduces."""
 
+from functools import partial
+
+import attrs
 import pytest
 
+from raftviz.teaching.lessons.authoring import early_words
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.library.catalog import shipped_folder
-from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers, shipped_summaries
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -63,6 +67,19 @@ def test_the_target_of_a_pointer_is_no_word():
 
 def test_a_word_of_an_earlier_lesson_is_known():
     assert not warnings("S1 has a snapshot.", at=-1)
+
+
+def test_a_word_of_an_optional_lesson_stays_unknown(monkeypatch):
+    summaries = [
+        attrs.evolve(found, optional_after="clients") if found.name == "snapshots" else found
+        for found in shipped_summaries()
+    ]
+    monkeypatch.setattr(early_words, "main_path", partial(early_words.main_path, summaries))
+    assert "“snapshot”" in warnings("S1 has a snapshot.", at=-1)
+
+
+def test_an_optional_lesson_knows_the_words_of_the_lesson_that_offers_it():
+    assert not warnings("The entry is committed.", at=4)
 
 
 def test_a_teachers_copy_of_a_lesson_may_use_all_words(tmp_path):

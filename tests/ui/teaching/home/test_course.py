@@ -140,8 +140,8 @@ def test_the_first_frame_imports_no_simulation_and_no_controller() -> None:
 
 
 @pytest.mark.usefixtures("shipped")
-def test_the_course_has_18_lessons() -> None:
-    assert len(Course(ProgressStore()).lessons) == 18
+def test_the_main_path_has_17_lessons() -> None:
+    assert len(Course(ProgressStore()).lessons) == 17
 
 
 @pytest.mark.usefixtures("shipped")
@@ -156,8 +156,8 @@ def test_challenges_follow_the_lessons_of_their_chapter() -> None:
 @pytest.mark.usefixtures("shipped")
 def test_the_next_chapter_does_not_wait_for_the_challenges() -> None:
     store = ProgressStore()
-    complete_steps(store, "election-timeouts", 99)
-    assert suggested(store, find_lesson("election-timeouts")) == ("replicating-a-command", 0)
+    complete_steps(store, "split-votes", 99)
+    assert suggested(store, find_lesson("split-votes")) == ("replicating-a-command", 0)
 
 
 def test_the_last_challenge_of_a_chapter_leads_to_an_unsolved_one() -> None:

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.model.ids import LessonIds
-from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.parsing.outline import main_path
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import push_button, small_button
@@ -27,7 +27,7 @@ def _ending(lesson: LessonIds, store: ProgressStore) -> str:
     skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
     if skipped and not store.problem:
         return SKIPPED.format(steps=f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}")
-    ends_course = lesson.name in [*lesson_numbers()][-1:]
+    ends_course = lesson.name in main_path()[-1:]
     return f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
 
 

@@ -361,13 +361,19 @@ class StepWidgets:
                     yield from belief_cards(run.current.answers[at], run, self._lessons)
 
     def for_closing(self, run: LessonRun) -> list[QWidget]:
-        """Return the closing screen: the student's result, and the challenges that follow."""
+        """Return the closing screen: the student's result, and the optional lessons and challenges that follow."""
         self.hint, card = None, self._result(run)
         card.remove_box()
-        challenges = [] if self._lessons.homework_item else self._lessons.following_challenges()
-        if links := "\n\n".join(f"[{found.title}](lesson:{found.name})" for found in challenges):
-            return [card, StepCard("Optional challenges", self._prose(links, run))]
-        return [card]
+        cards: list[QWidget] = [card]
+        if self._lessons.homework_item:
+            return cards
+        for title, offers in (
+            ("Optional lesson", self._lessons.optional_lessons()),
+            ("Optional challenges", self._lessons.following_challenges()),
+        ):
+            if links := "\n\n".join(f"[{found.title}](lesson:{found.name})" for found in offers):
+                cards.append(StepCard(title, self._prose(links, run)))
+        return cards
 
     def _result(self, run: LessonRun) -> StepCard:
         """Return the result of a test, or the topics and the mistakes of a lesson."""

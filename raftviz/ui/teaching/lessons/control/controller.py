@@ -407,11 +407,18 @@ class LessonController(QObject):
             course = Course(self.progress.store, self._context.preferences.lesson_folders)
             return course.next_step(str(self.source), is_leaving=True)
 
+    def optional_lessons(self) -> list[CourseItem]:
+        """Return the optional lessons that the end of the open lesson offers."""
+        with self.progress.store.reading():
+            return (
+                Course(self.progress.store).optional_after(self.run.lesson.name) if self.run else []
+            )
+
     def following_challenges(self) -> list[LessonSummary]:
-        """Return the challenges between the open lesson and the next one."""
+        """Return the challenges between the open lesson and the next one that is not optional."""
         from raftviz.teaching.lessons.library.catalog import is_bundled, read_listed_file
 
-        later = self._lessons_from_here()[1:]
+        later = (found for found in self._lessons_from_here()[1:] if not found.optional_after)
         valid = (
             found
             for found in later

@@ -1,0 +1,120 @@
+"""The course leads past its optional lesson, and offers it after a later lesson."""
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers, main_path, shipped_summaries
+from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.progress_tables import FINISHED
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.ui.teaching.home.tiles import ProgressDots
+from tests.teaching.lessons.sample_lessons import complete_steps
+from tests.ui.user import Person, SharedWindow
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+BEFORE, OPTIONAL, OFFERING = "split-votes", "election-timeouts", "replicating-a-command"
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings()))
+
+
+def finish(store: ProgressStore, *numbers: int) -> ProgressStore:
+    for name, number in lesson_numbers().items():
+        if number in numbers:
+            store.step_done(name, FINISHED)
+    return store
+
+
+def suggested_after(store: ProgressStore, name: str = "") -> int:
+    return Course(store).next_step(str(find_lesson(name)) if name else "").number
+
+
+def end_of(person: Person, name: str) -> tuple[str, str]:
+    """Return the main button and the texts of the closing screen of a lesson."""
+    lessons = person.window.lessons
+    lessons.open(name)
+    panel = person.window.panels["lessons"].view
+    lessons.steps.go(len(lessons.run.lesson.steps) - 1)
+    panel.buttons.on.click()
+    labels = (label for label in panel.findChildren(QLabel) if label.isVisibleTo(panel))
+    return panel.buttons.on.accessibleName(), " ".join(label.text() for label in labels)
+
+
+def test_only_lesson_5_is_not_on_the_main_path():
+    numbers = lesson_numbers()
+    assert [numbers[name] for name in numbers if name not in main_path()] == [5]
+
+
+@pytest.mark.parametrize(
+    ("finished", "last", "following"),
+    [
+        ((1, 2, 3, 4), BEFORE, 6),
+        ((1, 2, 3, 4), "", 6),
+        ((1, 2, 3, 4, 6), OFFERING, 7),
+        ((1, 2, 3, 4, 5), OPTIONAL, 6),
+        ((1, 2, 3, 4, 5, 6), OPTIONAL, 7),
+        ((1, 2, 4, 5, 6), OPTIONAL, 3),
+        ((1, 2, 3, 4, *range(6, 19)), "batching-and-pipelining", 5),
+    ],
+)
+def test_the_main_path_comes_first(finished, last, following):
+    assert suggested_after(finish(ProgressStore(), *finished), last) == following
+
+
+@pytest.mark.parametrize(("last", "following"), [(OPTIONAL, 5), (BEFORE, 6)])
+def test_a_begun_optional_lesson_continues_until_the_student_opens_another(last, following):
+    store = finish(ProgressStore(), 1, 2, 3, 4)
+    complete_steps(store, OPTIONAL)
+    assert suggested_after(store, last) == following
+
+
+def test_the_challenges_of_its_chapter_lead_past_it():
+    store = finish(ProgressStore(), 4)
+    for item in Course(store).chapters["Elections"]:
+        if item.is_challenge:
+            store.step_done(item.name, FINISHED)
+    assert suggested_after(store, "leaderless") == 6
+
+
+def test_a_finished_optional_lesson_is_not_offered():
+    assert Course(finish(ProgressStore(), 5)).optional_after(OFFERING) == []
+
+
+def test_no_case_and_no_topic_of_practice_needs_an_optional_lesson():
+    needed = {found.needs or found.optional_after for found in shipped_summaries()} - {""}
+    needed.update(*(topic.place.lessons for topic in TOPICS.values()))
+    assert needed & lesson_numbers().keys() <= {*main_path()}
+
+
+@pytest.mark.long
+def test_the_main_path_alone_completes_the_count(person):
+    finish(person.window.lessons.progress.store, 1, 2, 3, 4, *range(6, 19))
+    person.home("")
+    dots = person.window.home.page.sheet.findChild(ProgressDots)
+    assert dots.accessibleName() == "17 of 17 lessons"
+
+
+@pytest.mark.long
+def test_the_course_says_when_to_take_it(person):
+    description = person.home("learn")[OPTIONAL].accessibleDescription()
+    assert description.startswith("Optional, best after lesson 6")
+
+
+@pytest.mark.long
+def test_the_lesson_before_it_offers_the_challenges_of_the_chapter(person):
+    _, texts = end_of(person, BEFORE)
+    assert ("lesson:leaderless" in texts, f"lesson:{OPTIONAL}" in texts) == (True, False)
+
+
+@pytest.mark.long
+def test_a_later_lesson_offers_it_beside_the_next_lesson(person):
+    button, texts = end_of(person, OFFERING)
+    assert button.endswith(read_file(find_lesson("partitions")).title)
+    assert f"lesson:{OPTIONAL}" in texts
