@@ -29,7 +29,8 @@ CROSS = ((-0.36, -0.36), (0.36, 0.36)), ((0.36, -0.36), (-0.36, 0.36))
 def answer_glyph(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
     """Draw the mark of a box with round corners. A mere candidate is dashed, like a possible move."""
     if mark in ("right", "wrong", "missed"):
-        inset = max(0.3 * corner, 0.3 * BADGE)
+        is_card = box.w > 3 * box.h  # It reaches the edge of the picture.
+        inset = BADGE if is_card else 0.3 * max(corner, BADGE)
         yield from _verdict(box.moved(-inset, inset).at(1, 0), mark, theme)
         return
     width = (1.8 if mark == "candidate" else 3.0) * theme.stroke
