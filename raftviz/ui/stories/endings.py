@@ -81,6 +81,7 @@ class EndingsView(Overlay):
         cards = QWidget()
         column_layout(cards, top, (middle, 1), bottom, margins=(0, 2, 0, 0), spacing=10)
         self.view = DiagramSwitch(cards)
+        self.view.diagram.has_buttons = False
         self.view.diagram.set_theme(stage.theme)
         scopes = [side.titled_scope for side in endings]
         self.view.show_scopes(scopes)

@@ -1,9 +1,9 @@
-"""The buttons that copy and save a diagram. They run commands of the window, which knows the file formats."""
+"""The buttons and the menu that copy and save a diagram. They run commands of the window, which knows the file formats."""
 
 from functools import partial
 
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
@@ -13,12 +13,13 @@ _TEXTS = {"copy-diagram": "Copy", "save-diagram": "Save…"}
 
 
 class ExportButtons(QWidget):
-    """Has a button for each of these commands that the window of the ``diagram`` offers."""
+    """Has a button and an item of its ``menu`` for each of these commands that the window of the ``diagram`` offers."""
 
     def __init__(self, diagram: QWidget) -> None:
         super().__init__(diagram)
         self.is_clicked = False
-        """True while a button runs its command, which must choose among the visible diagrams."""
+        """True while a button or an item runs its command, which must choose among the visible diagrams."""
+        self.menu = QMenu(diagram)
         row = row_layout(self, margins=2, spacing=4)
         previous = diagram
         for action in _export_actions(diagram):
@@ -27,6 +28,7 @@ class ExportButtons(QWidget):
             button.setObjectName(command)
             button.setProperty("compact", "true")
             button.clicked.connect(partial(self._run, action))
+            self.menu.addAction(action.text(), partial(self._run, action))
             row.addWidget(button)
             self.setTabOrder(previous, button)
             previous = button

@@ -25,7 +25,7 @@ class StagedDiagramView(DiagramView):
 
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
-        self.empty_text = ""
+        self.empty_text, self.has_buttons = "", False
         self.bug_words: tuple[str, ...] = ()
         """The texts for the badge of the covered ring."""
         self._violations: tuple[Violation, ...] = ()

@@ -8,6 +8,7 @@ import attrs
 from PySide6.QtCore import QEvent, QPointF, Qt, Signal
 from PySide6.QtGui import (
     QColor,
+    QContextMenuEvent,
     QKeyEvent,
     QMouseEvent,
     QPainter,
@@ -92,6 +93,8 @@ class DiagramView(QWidget):
         """The width that the row for the reason leaves free at its right end."""
         self.uses_enter = False
         """Whether Enter chooses the selection, as it does in an answer. Otherwise it continues a lesson."""
+        self.has_buttons = True
+        """Whether buttons export the diagram. Its context menu always does."""
         self._buttons: ExportButtons | None = None
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
@@ -170,7 +173,7 @@ class DiagramView(QWidget):
         if not self.selected and self._row_top + below - font > buttons.y():
             has_room = self.underMouse()  # They cover the end of a lane.
         is_on_slide = self.font_px != FONT_PX
-        buttons.setVisible(has_room and not is_on_slide and self.can_export)
+        buttons.setVisible(self.has_buttons and has_room and not is_on_slide and self.can_export)
         return buttons.width() if buttons.isVisible() else 0
 
     # Layout
@@ -352,6 +355,11 @@ class DiagramView(QWidget):
             if event.position().y() <= self._row_top:
                 self._choose(target)
         event.setAccepted(target is not None)
+
+    @guarded
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        if self._buttons and self.can_export:
+            self._buttons.menu.popup(event.globalPos())
 
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
