@@ -305,13 +305,12 @@ class StepView {
 
   playOwnStory(at, goOn) {
     const part = this.parts[at];
-    const { text, reason } = part.question;
     const lead = (column, label, run) => {
       this.showColumn(element("div", column, leadButton(label, run)));
       this.textCard.scrollTop = this.textCard.scrollHeight;
       this.offer(this.links.nextText, null);
     };
-    playWrongDecision(this.stage, this.ownStory(part), { question: text, explanation: [element("p.reason", reason)], lead, goOn });
+    playWrongDecision(this.stage, this.ownStory(part), { question: part.question.text, lead, goOn });
   }
 
   /** Lead through what another answer to the part `at` causes: a decision's `consequence`, or a `belief`. */
@@ -367,10 +366,10 @@ class StepView {
   }
 
   decisionReasons(part) {
-    const { right, reason, because } = part.question;
+    const { right, because } = part.question;
     const words = this.ownStory(part)?.words?.resumed ?? "The picture follows Raft's answer, not yours.";
     const note = !right.includes(this.answerTo(part)) && element("p", words);
-    return [note, element("p.reason", reason), prose(because)];
+    return [note, element("p.reason", this.choiceIn(part).reason), prose(because)];
   }
 
   predictionReasons(part) {

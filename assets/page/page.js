@@ -623,8 +623,7 @@
       playAnswer(passage);
       textCard.focus({ preventScroll: true });
     };
-    const explanation = [element("p.reason", story.words.reason), story.rule && element("p.rule", story.rule)];
-    playWrongDecision(ownStage, story, { question: passage.question, explanation, lead, goOn });
+    playWrongDecision(ownStage, story, { question: passage.question, lead, goOn });
     main.focus({ preventScroll: true });
   }
 

@@ -7,8 +7,8 @@ const mistakeLine = (line, { isUnsafe }) => element(isUnsafe ? "p.judged.broken"
 
 /** Play a story on a `PictureStage`.
  * `lead` shows an element in the column, and gives the main button a text and a function.
- * The elements of the `explanation` appear with Raft's ending. After that, the button calls `goOn`. */
-function playWrongDecision(stage, story, { question, explanation, lead, goOn }) {
+ * The missing rule appears with Raft's ending. After that, the button calls `goOn`. */
+function playWrongDecision(stage, story, { question, lead, goOn }) {
   const { playback, endings, hasPremise, words } = story;
   const [opening, ...moves] = playback.map(({ caption }) => caption);
   const column = (told, showsEndings = false) => {
@@ -21,7 +21,7 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
       isOver && !showsEndings && element("p.outcome", endings[0].caption),
       isOver && words.verdict && mistakeLine(words.verdict, story),
-      showsEndings && words.verdict && element("div.explanation", ...explanation),
+      showsEndings && story.rule && element("div.explanation", element("p.rule", story.rule)),
     );
   };
   const compare = () => {

@@ -120,7 +120,10 @@ def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     page.press(Keys.ENTER)
     assert page.texts(".ending-diagram canvas")
     page.click("[name=cards-or-diagram]")
-    assert len(page.texts(".endings canvas, .reason")) == 3
+    assert len(page.texts(".endings canvas")) == 2
+    assert not page.texts(".reason")
+    page.click(".lead")
+    assert page.text(".reason").startswith("In Raft, you would ")
 
 
 def test_a_careful_decision_is_not_red(page):

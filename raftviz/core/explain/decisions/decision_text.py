@@ -115,10 +115,11 @@ def verdict_line(decision: OpenDecision, answer: int) -> str:
     return line if is_right else f"{line} {verdict_title(decision, answer)}."
 
 
-def verdict_text(decision: OpenDecision) -> Phrase:
-    """Return Raft's answer and its reason, with the values of this decision."""
+def verdict_text(decision: OpenDecision, answer: int | None = None) -> Phrase:
+    """Return Raft's answer and its reason. If the student's ``answer`` is the same, tell it as a fact."""
     return say(
-        "In Raft, you would {deed}, because {reason}.",
+        "{you} {deed}, because {reason}.",
+        you="You" if answer == decision.right else "In Raft, you would",
         deed=decision.deed(decision.right),
         reason=decision.reason(),
     )

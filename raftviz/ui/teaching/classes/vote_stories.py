@@ -5,14 +5,13 @@ from itertools import count
 import attrs
 
 from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
-from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
+from raftviz.teaching.classes.slide_text import slide_frame
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.teaching.lessons.running.answers import answer_prose, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -49,7 +48,7 @@ def following_answer(
     else:
         found = yield from find_consequence(home.checker, asked.start, decision, int(value))
         story = of_decision(home, asked.start, decision, found, answer_name, details)
-        story = _judged(story, decision, int(value), home.moment)
+        story = _judged(story, asked, int(value))
         suppose = "Suppose" if asked.is_open else "We go back, and suppose"
         opening = story.opening if found.yours.past else f"{suppose} that the answer is “{answer}”."
     story.run.spoilers.is_slide = True
@@ -89,13 +88,24 @@ def _numbered(number: int, text: Text) -> Phrase:
     return paragraph(Phrase((f"{number}. ", first)), *others)
 
 
-def _judged(story: SideStory, decision: OpenDecision, answer: int, moment: Moment) -> SideStory:
-    """Add what the column of a lesson says: the numbers of the moves, the verdict, the reason and the rule."""
+def _is_explained(asked: ClassQuestion) -> bool:
+    """Return whether a stop of the slide gives the reason for the right answer."""
+    texts = slide_frame(asked.slide, asked.place[0]).texts
+    at = asked.place[1]
+    return any(
+        it.explains and it.question == at and it.step and at in it.step.answers for it in texts
+    )
+
+
+def _judged(story: SideStory, asked: ClassQuestion, answer: int) -> SideStory:
+    """Add the numbers of the moves, the verdict and the rule. Add Raft's reason unless the slide has it."""
+    decision, moment = asked.decision, asked.slide.session.moment
+    assert decision is not None
     assert story.endings is not None
     numbers = count(1)
     story.run.phrases = [text and _numbered(next(numbers), text) for text in story.run.phrases]
     sentences = (
-        str(verdict_text(decision)),
+        "" if _is_explained(asked) else str(verdict_text(decision)),
         missing_rule_text(change_of(decision, answer), moment),
         GOES_ON if story.has_bad_luck else "",
     )

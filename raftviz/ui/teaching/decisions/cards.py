@@ -154,7 +154,7 @@ class VerdictCard(QWidget):
     ) -> None:
         super().__init__()
         self.title = decision_verdict(decision, answer)
-        reason = str(words.verdict_text(decision)) if explains else ""
+        reason = str(words.verdict_text(decision, answer)) if explains else ""
         self.reason = text_label(reason, scale=EXPLANATION_SCALE)
         notes = [text_label(note, tone="accent", scale=READING_SCALE)] if note else []
         column_layout(self, self.title, *notes, self.reason, margins=0, spacing=10)

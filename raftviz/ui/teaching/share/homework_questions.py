@@ -132,6 +132,7 @@ class HomeworkQuestions:
                 "value": value,
                 "text": str(decision_text.answer_text(decision, value)),
                 "verdict": decision_text.verdict_line(decision, value),
+                "reason": str(decision_text.verdict_text(decision, value)),
                 "words": entries and entries.words(value),
             }
             if not decision.is_right(value):
@@ -142,7 +143,6 @@ class HomeworkQuestions:
         return {
             "choices": choices,
             "right": [decision.right, *decision.equal],
-            "reason": str(decision_text.verdict_text(decision)),
             "tempting": other_answer(decision),
             "you": f"You are {session.history.naming.name(decision.server.id)}",
             "premises": " ".join(map(str, decision_text.unseen_facts(decision, question.servers))),

@@ -68,7 +68,6 @@ def wrong_decision(
         "given": decision_text.answer_line(str(decision_text.answer_text(decision, answer))),
         "verdict": f"✗ {decision_text.verdict_title(decision, answer)}.",
         "judged": decision_text.verdict_line(decision, answer),
-        "reason": str(decision_text.verdict_text(decision)),
         "skip": SKIP,
         "compare": SAME_BAD_LUCK if story.has_bad_luck else BOTH_ENDINGS,
         "goOn": CONTINUE_WITH_RAFT,

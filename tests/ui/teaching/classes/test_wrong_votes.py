@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.decisions.decision_text import verdict_text
 from raftviz.core.sim.actions.types import Crash
+from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING
 from tests.teaching.classes.decision_slides import INTRODUCTION, deciding
 from tests.teaching.lessons.sample_ideas import CURE
@@ -56,15 +56,31 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
 
 
 @pytest.mark.long
-def test_the_verdict_precedes_the_endings_with_the_reason(person: Person, tmp_path: Path) -> None:
+def test_the_verdict_precedes_the_endings(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
-    player, decision = show.wrong_answer.player, person.window.lessons.run.current.question.decision
+    player = show.wrong_answer.player
     decide(person, right=1, wrong=2)
     skip_to_endings(person, show)
-    assert str(verdict_text(decision)) in player.endings.accessibleDescription()
     show.back()
     assert player.endings is None
     assert player.sentence == f"Unsafe. {player.story.endings[0].text}"
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+@pytest.mark.parametrize("has_sentence", [False, True])
+def test_the_endings_give_the_reason_only_if_the_slide_does_not(
+    person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_sentence: bool
+) -> None:
+    if has_sentence:  # The teacher's sentence replaces the explanation.
+        monkeypatch.setattr(PreparedSlide, "sentences_at", lambda *_: "Look at the logs.")
+    show = ask(person, tmp_path, DECISION, presents=True)
+    reason = str(person.window.lessons.run.current.question.decision.reason())
+    decide(person, right=1, wrong=2)
+    skip_to_endings(person, show)
+    assert (reason in show.wrong_answer.player.endings.accessibleDescription()) == has_sentence
+    next_stop(person)
+    assert (reason in projected(person)) != has_sentence
 
 
 @pytest.mark.long

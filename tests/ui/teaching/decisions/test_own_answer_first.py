@@ -2,8 +2,9 @@
 
 import pytest
 from PySide6.QtCore import QEvent, Qt
+from PySide6.QtGui import QContextMenuEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu
 
 from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
 from raftviz.core.reason_words.table import reason_sentence
@@ -196,7 +197,7 @@ def test_the_tried_entry_is_marked_and_the_arrow_keys_pass_it(person, lessons):
 
 
 @pytest.mark.long
-def test_after_a_wrong_second_try_come_both_endings_and_the_reason(person, lessons, deletion):
+def test_after_a_wrong_second_try_come_both_endings_and_then_the_reason(person, lessons, deletion):
     question = lessons.run.current.question
     decide(person, NO_ENTRY)
     pass_story(lessons)
@@ -205,6 +206,9 @@ def test_after_a_wrong_second_try_come_both_endings_and_the_reason(person, lesso
         assert review.endings is None
         view(person).main.click()
     assert review.endings is not None
+    assert str(verdict_text(deletion)) not in spoken(person)
+    view(person).main.click()
+    person.wait(5, frames=50)
     assert str(verdict_text(deletion)) in spoken(person)
     assert first_value(lessons.progress.store, lessons.run.lesson, question) == NO_ENTRY
 
@@ -223,7 +227,7 @@ def corrected(person, lessons, deletion):
 @pytest.mark.long
 def test_a_right_second_try_finishes_the_step_and_keeps_the_mistake(person, lessons, corrected):
     assert panel(person).buttons.on.isEnabled()
-    assert str(verdict_text(corrected.decision)) in spoken(person)
+    assert str(verdict_text(corrected.decision, corrected.decision.right)) in spoken(person)
     assert first_value(lessons.progress.store, lessons.run.lesson, corrected) == NO_ENTRY
 
 
@@ -282,6 +286,33 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(person
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
     assert window.focusWidget() is panel(person).buttons.on
     assert WITHOUT_BAD_LUCK in spoken(person)
+
+
+def test_a_right_answer_is_explained_as_what_the_student_does(person, lessons):
+    decision = lessons.run.current.open_decision
+    give_answer(person.window, NO)
+    person.wait(5, frames=50)
+    assert f"You {decision.deed(NO)}, because" in spoken(person)
+    assert "you would" not in spoken(person)
+
+
+@pytest.mark.usefixtures("lessons")
+def test_only_the_context_menu_exports_the_diagram_of_the_endings(person):
+    review = decide(person, YES)
+    review.show(at_end=True)
+    review.endings.view.choose(cards=False)
+    diagram = review.endings.view.diagram
+    diagram.grab()
+    assert not any(button.isVisible() for button in diagram.findChildren(QAbstractButton))
+    QApplication.clipboard().clear()
+    at = diagram.rect().center()
+    QApplication.sendEvent(diagram, QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, at))
+    (menu,) = filter(QMenu.isVisible, diagram.findChildren(QMenu))
+    menu.close()
+    items = {action.text(): action for action in menu.actions()}
+    assert {*items} == {"Copy diagram", "Save diagram…"}
+    items["Copy diagram"].trigger()
+    assert not QApplication.clipboard().image().isNull()
 
 
 def test_a_sentence_and_its_column_mark_each_other(person, lessons, monkeypatch):

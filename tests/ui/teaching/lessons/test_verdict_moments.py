@@ -71,7 +71,7 @@ def sizes_of_texts(person):
 
 def explanation_of(answer):
     own = rich_sentences(answer.question.own_because, LIGHT)
-    return {str(verdict_text(answer.decision)), own} - {""}
+    return {str(verdict_text(answer.decision, int(answer.value))), own} - {""}
 
 
 def check_tally(moment, decision):

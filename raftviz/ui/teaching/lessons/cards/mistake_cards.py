@@ -17,6 +17,8 @@ from raftviz.ui.teaching.decisions.missing_rule import missing_rule
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
+PLAY_AGAIN = "Play my answer again"
+
 
 def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list[QWidget]:
     """Return the rule that a change lacks, unless the lesson can still give points."""
@@ -60,7 +62,7 @@ def belief_cards(answer: Answer, run: LessonRun, lessons: LessonController) -> l
     If the story of the answer has already played, only offer to repeat it.
     """
     if lessons.side_trips.refuted is answer:
-        again = link_button("Play my answer again", lambda: lessons.side_trips.play_idea(answer))
+        again = link_button(PLAY_AGAIN, lambda: lessons.side_trips.play_idea(answer))
         again.setObjectName("replay-idea")
         card = StepCard("")
         card.remove_box()

@@ -5,7 +5,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.decisions.decision_text import answer_line, verdict_text, verdict_title
+from raftviz.core.explain.decisions.decision_text import answer_line, verdict_title
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.answers import answer_words
@@ -15,7 +15,7 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import PictureForm
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button
-from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, PROSE_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, TASK_SCALE
 from raftviz.ui.teaching.decisions.cards import (
     DecisionCard,
     VerdictCard,
@@ -26,7 +26,7 @@ from raftviz.ui.teaching.decisions.cards import (
 from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
 from raftviz.ui.teaching.decisions.missing_rule import change_of
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, explanation_label, sentence_label
-from raftviz.ui.teaching.lessons.cards.mistake_cards import rule_widgets
+from raftviz.ui.teaching.lessons.cards.mistake_cards import PLAY_AGAIN, rule_widgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
 
@@ -98,9 +98,9 @@ class DecideCard(QuestionCard):
 
 
 class MistakeCard(QuestionCard):
-    """Replaces the step while a wrong decision plays. Raft's reason and rule wait for both endings.
+    """Replaces the step while a wrong decision plays. The missing rule waits for both endings.
 
-    ``answer`` is the wrong answer, or a right second try.
+    ``answer`` is the wrong answer, or a right second try. Raft's reason follows in the ``DecidedCard``.
     """
 
     def __init__(
@@ -121,8 +121,7 @@ class MistakeCard(QuestionCard):
         self.add_note(lessons, question, answer)
         conclusion, text = list[QWidget](), DECIDE_AGAIN
         if answer.is_revealed:
-            reason = text_label(str(verdict_text(decision)), scale=PROSE_SCALE)
-            conclusion = [reason, *rule_widgets(change_of(decision, wrong), run, lessons)]
+            conclusion = rule_widgets(change_of(decision, wrong), run, lessons)
             text = CONTINUE_WITH_RAFT
         self.add(
             ConsequenceView(
@@ -173,7 +172,8 @@ class DecidedCard(QuestionCard):
             return
         show = partial(lessons.side_trips.show, answer)
         if not answer.is_right or run.current.first_try(question):
-            link = link_button(COMPARE_TRIES if answer.is_right else WATCH, show)
+            watch = WATCH if run.lesson.is_test or run.is_slide else PLAY_AGAIN
+            link = link_button(COMPARE_TRIES if answer.is_right else watch, show)
             self.add((link, 0, Qt.AlignmentFlag.AlignLeft))
         elif run.current.question is None:  # Raft's ending could answer an open question.
             self.add(*what_if_links(decision, show))
