@@ -39,6 +39,9 @@ ANSWERED_BY_LESSON = {
 }
 """The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
+REMOVED_QUESTIONS = {"the-vote-from-the-majority"}
+"""The questions whose steps no longer exist, so that a stored place resumes without their answers."""
+
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay", "Gus"])
 
 
@@ -146,7 +149,11 @@ class TestProgress:
         resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
         expected = stored("places")[student][lesson]
         by_lesson = ANSWERED_BY_LESSON.get(lesson, {})
-        answers = {id_: by_lesson.get(id_, own) for id_, own in expected["answers"].items()}
+        answers = {
+            id_: by_lesson.get(id_, own)
+            for id_, own in expected["answers"].items()
+            if id_ not in REMOVED_QUESTIONS
+        }
         assert resumed == expected | {"answers": answers}
 
 

@@ -174,8 +174,8 @@ class TestProgress:
         is_rewritten = (student, lesson) in REWRITTEN
         expected = stored("places")[student][lesson]
         if (student, lesson) == ("Fay", "why-raft-is-safe"):
-            # A question before her step was replaced, and the lesson answers the new one for her.
-            answers = expected["answers"] | {"the-vote-from-the-majority": [0, True]}
+            # A question before her step was removed.
+            answers = dict(expected["answers"])
             del answers["terms-of-a-newer-entry-without-the-booking"]
             expected = expected | {"answers": answers}
         assert resumed == (None if is_rewritten else expected)
