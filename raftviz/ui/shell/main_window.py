@@ -275,8 +275,7 @@ class MainWindow(WindowParts):
             has_moved = super().focusNextPrevChild(next)
         cards = self.places.cards.values()
         has_closed = any(card.isHidden() and card.isAncestorOf(focus) for card in cards)
-        if self.canvas.hasFocus() or (has_closed and self.canvas.isVisible()):
-            self.canvas.clearFocus()  # Remove the frame that shows the focus after Tab.
+        if has_closed and self.canvas.isVisible():
             self.canvas.setFocus()
         return has_moved
 

@@ -261,8 +261,9 @@ class ClusterCanvas(RingDisplay):
         """If the focus came from the keyboard, show the focus frame and select a server."""
         reason, backwards = event.reason(), Qt.FocusReason.BacktabFocusReason
         keys = (Qt.FocusReason.TabFocusReason, backwards, Qt.FocusReason.ShortcutFocusReason)
-        # On a slide, a poll that vanishes passes the focus on as Tab does.
-        self._by_keys = reason in keys and not (self._moment and self._moment.staging.is_slide)
+        # A widget that vanishes passes the focus on as Tab does. The main window then blocks the signals.
+        is_passed_on = self.signalsBlocked() or (self._moment and self._moment.staging.is_slide)
+        self._by_keys = reason in keys and not is_passed_on
         if self._by_keys and not self.only_answers:
             say_entered(self)
             if server := self._selected_server():
