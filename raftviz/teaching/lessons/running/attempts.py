@@ -6,9 +6,8 @@ from raftviz.core.explain.captions.hidden_ideas import shown_chronicle, shown_te
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.session.session import Session
-from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook
+from raftviz.teaching.lessons.running.outlook import NO_WAY, DeadEnd, Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.trials import StepTrial
 
 ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
 YOUR_TURN = "The clock waits for your next action."
@@ -53,26 +52,26 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     if not (actions or dead_end):
         return None
     retry = way_back(outlook)
-    if actions and (result := StepTrial(session, at, step).result):
-        return AttemptFeedback(result.sentence, retry, is_by_author=True)
+    if result := run.look_ahead.shown_result(step, at):
+        has_no_way = retry and session.is_on_whiteboard and not retry.is_proven
+        advice = f"{result.sentence} {NO_WAY}" if has_no_way else result.sentence
+        return AttemptFeedback(advice, retry, is_by_author=True)
     happened = history_since(session, max(actions, default=step.position.count))
     if actions and not happened and session.is_on_whiteboard:
         title = played_title(session.history, at.branch, max(actions), at.count)
         happened = f"{shown_text(title, session.moment)}."
     rules = run.lesson.rules
     is_lost = outlook.loss or (rules and run.observer.count_actions().obstacle(rules))
-    if is_lost or (dead_end and dead_end.sentence):
+    if is_lost or dead_end:
         # After a loss, the result of the task says why.
         advice = dead_end.sentence if dead_end and not is_lost else ""
     elif run.lesson.is_challenge:
         advice = NEXT_MOVE if session.is_on_whiteboard else PLAY_OR_ACT
     elif not (actions and run.look_ahead.follows_solution(step, at)):
         advice = ACT_NOW if outlook.is_urgent else GO_ON
-        if session.is_on_whiteboard and not (dead_end or session.history.own_rules):
+        if session.is_on_whiteboard and not session.history.own_rules:
             # A way is known, or the search for one is still running.
             advice = NEXT_MOVE
-    elif dead_end:
-        return AttemptFeedback(GO_ON, happened=happened)
     else:
         waits = AttemptFeedback(ACT_NOW if outlook.is_urgent else YOUR_TURN)
         return None if session.is_on_whiteboard else waits
@@ -81,8 +80,7 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
 
 def way_back(outlook: Outlook) -> DeadEnd | None:
     """Return where *Try again* leads. A move that merely has not won yet needs no new attempt."""
-    dead_end = outlook.dead_end
-    return dead_end if dead_end and dead_end.sentence and not outlook.way else None
+    return None if outlook.way else outlook.dead_end
 
 
 def history_since(session: Session, first: int) -> str:

@@ -21,6 +21,7 @@ from raftviz.core.sim.actions.possible_moves import (
     reachable,
     whole_copy,
 )
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of
@@ -63,6 +64,9 @@ class MoveSearch:
 
     def exploring(self) -> Generator[None, None, Plan | None]:
         """Return a way that begins with any moves, or None. Positions with fewer moves come first."""
+        last_event = self._events + MOST_EVENTS
+        if way := (yield from self._recovering(last_event)):
+            return way
         queue, seen = deque([self._start]), {_position(self._start.trial)}
         last_event = self._events + MOST_EVENTS
         while queue:
@@ -78,6 +82,33 @@ class MoveSearch:
                     seen.add(position)
                     queue.append(end)
         return None
+
+    def _recovering(self, last_event: int) -> Generator[None, None, Plan | None]:
+        """Return a way that repairs faults, follows a guide, and then serves the clients, or None."""
+        world = self._start.trial.world
+        restarts = [acts.Restart(server) for server in world.hosts]
+        for repairs in ([], restarts, [acts.Heal()], [*restarts, acts.Heal()]):
+            start = yield from self._moving(self._start, *repairs)
+            for rest in self._rests:
+                for plan in _variations(rest, start.trial.world):
+                    if self._events >= last_event:
+                        return None
+                    end = yield from self._serving((yield from self._following(start, plan)))
+                    if not end.trial.open:
+                        return (yield from self._shortening(end.plan))
+        return None
+
+    def _serving(self, path: _Path) -> Generator[None, None, _Path]:
+        """Elect a leader if none runs. Let the waiting clients ask this leader, and let it commit its log."""
+        for server in path.trial.world.hosts:
+            if leader_of(path.trial.world.hosts) is None:
+                path = yield from self._electing(path, server, _others(path.trial.world, server))
+        world = path.trial.world
+        if (leader := leader_of(world.hosts)) is None:
+            return path
+        copy = acts.Copy(leader.id, _others(world, leader.id))
+        wakes = (acts.Wake(-client, leader.id) for client in world.clients)
+        return (yield from self._moving(path, *wakes, copy, copy))
 
     def _playing(self, path: _Path, plan: Plan) -> Generator[None, None, _Path]:
         """Continue a path until the tasks are done. Omit the moves that are impossible."""
@@ -159,6 +190,22 @@ def _shorter_plans(plan: Plan) -> Iterator[Plan]:
     if isinstance(first, acts.Copy | acts.ReachVoters) and len(first.receivers) > 1:
         for fewer in combinations(first.receivers, len(first.receivers) - 1):
             yield _statement(attrs.evolve(first, receivers=fewer)), *plan[1:]
+
+
+def _variations(plan: Plan, world: World) -> Iterator[Plan]:
+    """Yield a plan, and its variations that avoid the busy clients and the entries of a student's requests."""
+    yield plan
+    yield tuple(
+        _statement(attrs.evolve(move, client=None))
+        if isinstance(move := action_of(placed), acts.Request)
+        else placed
+        for placed in plan
+    )
+    first = action_of(plan[0])
+    if isinstance(first, acts.Copy) and not first.why_not(world):
+        log = world.hosts[first.resolved(world).reach.sender].server.log
+        for index in reversed(range(1, log.last_index)):
+            yield _statement(attrs.evolve(first, up_to=index)), *plan[1:]
 
 
 def _statement(move: acts.Action) -> NumberedStatement:

@@ -3,6 +3,7 @@
 raftviz cannot try everything that a student could do. So a dead end only means that the lesson's own way
 worked before an action of the student, and no longer works after it. Authors declare nothing for this.
 On the whiteboard, ``WayFinder`` also tries other moves. A task is called impossible only with a proof.
+A search that fails proves nothing, so the student is offered a new attempt, but the task stays open.
 
 An action plays until the task is done or its result shows. Playback pauses earlier if the
 solution must act before then. ``attempts.py`` tells the student the result.
@@ -40,6 +41,7 @@ from raftviz.core.sim.actions.types import (
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model.blocks import AttemptResult
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import counted_groups, is_in
@@ -65,6 +67,7 @@ _MOST_PLANS = 12
 _MISSED = "This has not finished the task."
 _INCOMPLETE = "You can still finish the task with further actions."
 _IMPOSSIBLE = "The task is now impossible: {}."
+NO_WAY = "raftviz has found no way to the goal from here. You can try again, or go on."
 
 
 @attrs.frozen
@@ -75,7 +78,7 @@ class DeadEnd:
     """
 
     sentence: str
-    """Why the attempt misses. It is empty if a search has only run out, which proves nothing."""
+    """Why the attempt misses. It is empty if the student only undoes a move."""
     cursor: Cursor
     progress: StepProgress | None
     is_proven: bool = False
@@ -180,6 +183,22 @@ class LookAhead:
                 progress = attrs.evolve(before, wrong_tries=step.wrong_tries)
                 return DeadEnd("", cursor, progress) if is_same else None
         return None
+
+    def shown_result(self, step: StepProgress, at: Cursor) -> AttemptResult | None:
+        """Return the author's sentence about the student's last move, or None.
+
+        A condition can stay true for the rest of a task, but its sentence is not about the later moves.
+        """
+        actions, branch = self.actions(step.position, at), at.branch
+        if not actions or (result := StepTrial(self._session, at, step).result) is None:
+            return None
+        first = self._last_click(step, at) or 0
+        if not self._session.is_on_whiteboard:  # Actions at one moment have a common result.
+            first = min(n for n in actions if branch[n].time_us >= branch[first].time_us)
+        if first <= min(actions):
+            return result
+        before = StepTrial(self._session, Cursor(branch, first, branch[first].time_us), step)
+        return None if result.condition.holds(before.world) else result
 
     def follows_solution(self, step: StepProgress, at: Cursor) -> bool:
         """Return whether the student's last action can be a part of the solution.
@@ -299,19 +318,19 @@ class LookAhead:
         return told or (yield from StepTrial(self._session, at, step).playing_out())
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
-        """On the whiteboard, find the next move. Only a proof is told before all searches have ended."""
+        """On the whiteboard, find the next move. A dead end is told before the shortest way back is known."""
         found = yield from self._ways.finding(step, at)
         if not isinstance(found, NoWay):
             return Outlook(next_move=found)
-        if found.proof:
-            yield Outlook(dead_end=(yield from self._wrong_move(step, at, found, explores=False)))
+        yield Outlook(dead_end=(yield from self._wrong_move(step, at, found, explores=False)))
         return Outlook(dead_end=(yield from self._wrong_move(step, at, found, explores=True)))
 
     def _wrong_move(
         self, step: StepProgress, at: Cursor, found: NoWay, *, explores: bool
     ) -> Generator[None, None, DeadEnd]:
         """Find the latest move before which a way was left."""
-        proven = found.proof and _IMPOSSIBLE.format(found.proof)
+        is_proven = bool(found.proof)
+        sentence = _IMPOSSIBLE.format(found.proof) if is_proven else NO_WAY
         for number in reversed(self.actions(step.position, at)):
             before = self._progress_before(number, step, at)
             if before is None:
@@ -319,8 +338,8 @@ class LookAhead:
             cursor = Cursor(at.branch, number, at.branch.time_at(number))
             earlier = yield from self._ways.finding(before, cursor, explores=explores)
             if not isinstance(earlier, NoWay):
-                return DeadEnd(proven, cursor, before, bool(proven))
-        return DeadEnd(proven, step.start, None, bool(proven))
+                return DeadEnd(sentence, cursor, before, is_proven)
+        return DeadEnd(sentence, step.start, None, is_proven)
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
         """Return the progress before a move, which the student can make while the previous one plays."""

@@ -105,9 +105,6 @@ class RandomStudent:
         elif feedback and outlook.way and back and self._chance.random() < 0.5:
             self.counts["undos"] += 1
             run.undo(back)
-        elif feedback and outlook.dead_end and not outlook.dead_end.sentence:
-            self.counts["retries"] += 1
-            run.reset()  # No hint names a move, so the student clicks “Restart step”.
         else:
             if not feedback and run.look_ahead.actions(step.position, run.session.cursor):
                 self._fail("silence")

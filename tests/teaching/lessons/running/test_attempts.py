@@ -2,12 +2,14 @@
 
 import pytest
 
-from raftviz.core.sim.actions.types import Crash, Elect, Request, Timeout
+from raftviz.core.sim.actions.types import Crash, Elect, Heal, Partition, Request, Restart, Timeout
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.attempts import ACT_NOW, AttemptFeedback, feedback_of
+from raftviz.teaching.lessons.running.outlook import NO_WAY
+from raftviz.teaching.lessons.running.task_result import task_result
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
-from tests.teaching.lessons.running.wanderer import act_and_watch, outlook_of
+from tests.teaching.lessons.running.wanderer import act_and_watch, make_move, outlook_of
 from tests.teaching.lessons.sample_lessons import FIVE, lesson, start_lesson
 
 TWO_LEADERS = """
@@ -25,6 +27,22 @@ until leaders == 2 within 1s
 
 SENTENCE = "```{attempt} S2 has a vote.\nvoted(S3, S2)\n```\n"
 
+CRASHED = "```{attempt} You have just crashed S5.\ncrashed(S5)\n```\n"
+
+KEEP_CONTACT = """
+# Copy it
+
+```{until} Copy x=1 to S2.
+has(S2, "x=1")
+```
+
+```{solution}
+copy S1 -> S2
+```
+"""
+
+CUT_OFF = Partition(((2,),))
+
 MID_FLIGHT = """
 # In flight
 
@@ -40,10 +58,15 @@ crash S1
 """
 
 
+def feedback_after(run, *actions):
+    for action in actions:
+        act_and_watch(run, action)
+    return feedback_of(run, outlook_of(run, is_paused=True))
+
+
 def attempt(text, action, head=FIVE):
     run = start_lesson(text, head)
-    act_and_watch(run, action)
-    return run, feedback_of(run, outlook_of(run, is_paused=True))
+    return run, feedback_after(run, action)
 
 
 @pytest.mark.slow
@@ -82,10 +105,64 @@ def test_a_move_that_leaves_a_way_is_no_failed_attempt():
     )
 
 
-def test_a_search_that_runs_out_asks_for_no_new_attempt(monkeypatch):
+@pytest.fixture
+def short_search(monkeypatch):
+    """The search tries little more than the known ways."""
     monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
-    text = LOSE.replace("any_leader and", "S2.last_log_index == 3 and")
-    assert attempt(text, Crash(5), BOARD)[1].retry is None
+
+
+@pytest.mark.usefixtures("short_search")
+def test_a_search_that_fails_offers_a_new_attempt_but_loses_no_task():
+    run, feedback = attempt(KEEP_CONTACT, CUT_OFF, BOARD)
+    assert feedback.advice == NO_WAY
+    assert task_result(run, outlook_of(run)).state == "open"
+    run.undo(feedback.retry)
+    assert outlook_of(run).next_move
+
+
+@pytest.mark.usefixtures("short_search")
+def test_the_offer_ends_when_a_way_is_found_again():
+    run, feedback = attempt(KEEP_CONTACT, CUT_OFF, BOARD)
+    assert feedback.retry
+    assert feedback_after(run, Heal()).retry is None
+
+
+@pytest.mark.usefixtures("short_search")
+def test_a_failed_search_is_told_before_the_shortest_way_back_is_known():
+    run, _ = attempt(KEEP_CONTACT, CUT_OFF, BOARD)
+    known = next(filter(None, run.look_ahead.looking(run.current, run.session.cursor)))
+    assert known.dead_end.sentence == NO_WAY
+
+
+@pytest.mark.usefixtures("short_search")
+def test_a_failed_search_is_told_after_the_authors_sentence():
+    text = KEEP_CONTACT + "```{attempt} S2 is alone.\npartitioned\n```\n"
+    assert attempt(text, CUT_OFF, BOARD)[1].sentence == f"S2 is alone. {NO_WAY}"
+
+
+def test_an_authors_sentence_is_not_repeated_after_the_next_move():
+    run, feedback = attempt(KEEP_CONTACT + CRASHED, Crash(5), BOARD)
+    assert feedback.is_by_author
+    assert feedback_after(run, Crash(4)).happened == "S4 crashed."
+
+
+def test_an_authors_sentence_returns_if_a_move_makes_it_true_again():
+    run, _ = attempt(KEEP_CONTACT + CRASHED, Crash(5), BOARD)
+    assert feedback_after(run, Restart(5), Crash(5)).is_by_author
+
+
+@pytest.mark.slow
+def test_with_the_clock_an_authors_sentence_is_not_repeated():
+    run, feedback = attempt(TWO_LEADERS + CRASHED, Crash(5))
+    assert feedback.is_by_author
+    assert not feedback_after(run, Crash(4)).is_by_author
+
+
+@pytest.mark.slow
+def test_actions_at_one_moment_share_the_authors_sentence():
+    run = start_lesson(TWO_LEADERS + CRASHED, FIVE)
+    make_move(run, Crash(5))
+    assert feedback_after(run, Crash(4)).is_by_author
 
 
 def test_a_move_gets_its_words_before_the_search_has_ended():
@@ -111,7 +188,6 @@ def test_a_restart_keeps_the_opened_hints():
     assert run.current.hints == 1
 
 
-def test_a_search_that_runs_out_does_not_blame_a_move_of_the_solution(monkeypatch):
-    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
-    text = LOSE.replace("any_leader and", "S2.last_log_index == 3 and")
-    assert attempt(text, Elect(2), BOARD)[1].retry is None
+@pytest.mark.usefixtures("short_search")
+def test_a_short_search_does_not_blame_a_move_of_the_solution():
+    assert attempt(LOSE, Elect(2), BOARD)[1] is None

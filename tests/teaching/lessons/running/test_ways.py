@@ -4,10 +4,18 @@ from random import Random
 
 import pytest
 
-from raftviz.core.sim.actions.types import Action, Copy, Crash, Elect, ReachVoters, Request
+from raftviz.core.sim.actions.types import (
+    Action,
+    Copy,
+    Crash,
+    Elect,
+    Partition,
+    ReachVoters,
+    Request,
+)
 from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.hints import whiteboard_hints
-from raftviz.teaching.lessons.running.outlook import DeadEnd
+from raftviz.teaching.lessons.running.outlook import NO_WAY, DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.running.wanderer import follow_advice, make_move, outlook_of, wander
@@ -95,7 +103,7 @@ def test_a_bug_that_loses_terms_allows_no_proof_about_them(monkeypatch: pytest.M
     monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 50)
     head = BOARD.replace("  request", "  variant-on term_never_saved\n  request")
     text = with_goal("S5.term <= 1 and leader == S2")
-    assert first_word(after(Elect(5), text=text, head=head)) is None
+    assert not dead_end_of(after(Elect(5), text=text, head=head)).is_proven
 
 
 @pytest.mark.parametrize(
@@ -163,10 +171,10 @@ def test_a_hint_names_the_command_that_a_click_sends() -> None:
 
 @pytest.mark.slow
 def test_a_search_that_runs_out_claims_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 500)
+    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
     run = after(*OVERWRITING, Crash(3), text=with_goal('copies("x=1") == 2', "copy S1 -> S5"))
-    assert first_word(run) is None
-    assert not dead_end_of(run).sentence
+    assert not first_word(run).is_proven
+    assert dead_end_of(run).sentence == NO_WAY
 
 
 def test_a_dead_end_gives_a_reason_for_each_alternative() -> None:
@@ -242,3 +250,30 @@ def test_a_play_gets_a_note_only_if_it_takes_back_moves(moves) -> None:
     run = after(*moves, text="# A\n\nText.\n\n```{play} S1 copies.\ncopy S1 -> S2\n```\n")
     run.play_action()
     assert needs_return_note(run) is bool(moves)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("goal", "solution", "moves"),
+    [
+        ('has(S2, "x=1")', "copy S1 -> S2", [Partition(((2,),))]),
+        ('copies("x=1") == 5', "copy S1 -> S2", [*map(Crash, (2, 3, 4, 5))]),
+        (
+            'committed("x=1") and waiting == 0',
+            "copy S1 -> S2 S3",
+            [Crash(1), Partition(((1, 2),))],
+        ),
+    ],
+    ids=["partition", "crashes", "waiting client"],
+)
+def test_faults_that_can_be_repaired_leave_a_way(
+    goal: str, solution: str, moves: list[Action], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 1000)
+    run = after(*moves, text=with_goal(goal, solution))
+    assert not follow_advice(run, run.current.block_index)
+
+
+def test_a_way_uses_another_client_if_the_solutions_client_is_busy() -> None:
+    text = with_goal('has(S1, "y=7")', "request y=7 to S1 from C2")
+    assert outlook_of(after(Request("z=1", 1, 2), text=text)).next_move

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.sim.actions.types import Copy, Crash, Partition, Request, Restart
 from raftviz.teaching.lessons.running.attempts import PLAY_OR_ACT
+from raftviz.teaching.lessons.running.outlook import NO_WAY
 from raftviz.ui.teaching.lessons.cards.boxes import MARK
 from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
@@ -188,3 +189,19 @@ def test_a_waiting_play_looks_neither_like_a_task_nor_like_the_present(
     student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
     marks = student.place.findChildren(QLabel, MARK)
     assert [mark.accessibleName() for mark in marks if mark.isVisible()] == ["after Play"]
+
+
+def test_a_failed_search_offers_a_new_attempt(
+    shared_window: SharedWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
+    student = at_step(shared_window, lesson_file(tmp_path, LOSE, BOARD), "lose-it")
+    controller, line = student.person.window.controller, student.place.sentence
+    controller.dispatch(Partition(((1,), (2,), (3,), (4,), (5,))))
+    controller.finish_move()
+    look_ahead(student)
+    assert NO_WAY in line.text
+    assert line.retry.isVisible()
+    line.retry.click()
+    assert not student.person.state.network.groups
+    assert not line.retry.isVisible()
