@@ -106,11 +106,11 @@ def _row(state: StageState) -> ClientRow:
 
 def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> RingState:
     """Return what the ring shows while a sentence has this subject."""
-    setting, details, argument = state.setting, state.details, subject.argument
+    setting, hosts, argument = state.setting, state.cluster.hosts.values(), subject.argument
     return RingState(
         ring_occupants(state),
         state.servers,
-        tuple([timer_of(host, details) for host in state.cluster.hosts.values()]),
+        tuple([timer_of(state.moment, host, setting.around) for host in hosts]),
         _own_server(state),
         shown_clients(state, subject.actors),
         tuple([(side, setting.side_number(side.servers[0])) for side in state.sides]),

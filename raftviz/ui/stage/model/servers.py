@@ -11,14 +11,14 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Status
-from raftviz.core.sim.members import ClusterRole, role_in_cluster
+from raftviz.core.sim.members import ClusterRole, cluster_at, role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.ui.stage.model.motion import Start
 
 Timer = tuple[int, int]
-"""The times at which an election timer has started, and at which it expires."""
+"""The times at which a timer has started, and at which it expires."""
 
 
 class WonElection(msgspec.Struct, frozen=True, gc=False):
@@ -108,10 +108,19 @@ def seen_state(moment: Moment, shown: ServerState) -> ServerState:
     return shown
 
 
-def timer_of(host: Host, details: Details) -> Timer | None:
-    """Return the election timer of a server, if it is running and the stage shows it."""
-    is_running = host.is_up and host.timer_us < NEVER and type(host.server.role) is not Leader
-    return (host.timer_from_us, host.timer_us) if is_running and "timers" in details else None
+def timer_of(moment: Moment, host: Host, around: Surroundings) -> Timer | None:
+    """Return a server's election timer, or a leader's timer of CheckQuorum, if the stage shows it."""
+    if not (host.is_up and host.timer_us < NEVER and "timers" in around.details):
+        return None
+    role = host.server.role
+    if type(role) is not Leader:
+        return host.timer_from_us, host.timer_us
+    if host.unknown or not around.options[host.id].check_quorum:
+        return None
+    # A leader has only the timer of its heartbeats, and checks after a fixed number of them.
+    beats, beat_us = cluster_at(moment, host.id).timeout_beats, host.timer_us - host.timer_from_us
+    start_us = host.timer_from_us - role.tasks.beats % beats * beat_us
+    return start_us, start_us + beats * beat_us
 
 
 def is_candidate(host: Host) -> bool:

@@ -32,6 +32,7 @@ from raftviz.raft.state_machine import command_words, named_command
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.model.cards.known_commits import known_commit
 from raftviz.ui.stage.model.cards.waits import shows_saving
+from raftviz.ui.stage.model.servers import timer_of
 from raftviz.ui.stage.model.state import StageState
 
 HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
@@ -151,6 +152,8 @@ def _server_lines(state: StageState, host: Host, time_us: float) -> Iterator[Tex
             yield f"election timeout in {_ms_text(host.timer_us - time_us)}"
         elif state.details >= {"heartbeats", "roles"}:
             yield f"next heartbeat in {_ms_text(host.timer_us - time_us)}"
+            if timer := timer_of(state.moment, host, state.setting.around):
+                yield f"checks for a majority in {_ms_text(timer[1] - time_us)}"
     if host.backlog:
         wait = "waits" if len(host.backlog) == 1 else "wait"
         yield f"{counted(len(host.backlog), 'message')} {wait} until the server resumes"

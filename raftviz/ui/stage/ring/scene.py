@@ -129,7 +129,7 @@ class RingScene:
                 span = end_us - start_us
                 timer = max(0.0, min(1.0, (end_us - time_us) / span)) if span > 0 else 0.0
                 timer = round(timer * steps) / steps if steps else timer
-            elif server.election and (rest := clock.remaining(server.election.start)):
+            if server.election and (rest := clock.remaining(server.election.start)):
                 from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy

@@ -103,7 +103,9 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     """Return the radius of a server's timer, its arc, and the round end of the arc. ``left`` is from 1 to 0."""
-    radius, thick = face.radius, max(1.4, min(3.0, 0.08 * face.radius))
+    thick = max(1.4, min(3.0, 0.08 * face.radius))
+    # On the solid disc of a leader, the arc would be invisible.
+    radius = face.radius + (thick / 2 + 1.5 if face.has_crown else 0)
 
     def rest(theme: Theme, _: Typeface) -> Drawing:
         stroke = round_stroke(theme.term(face.color).line, thick * min(theme.stroke, 1.3))
@@ -112,7 +114,7 @@ def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     def knob(theme: Theme, _: Typeface) -> Drawing:
         yield Figure(circle(0, 0, 0.55 * thick), fill=theme.term(face.color).line)
 
-    outer, small, key = 2 * (radius + thick + 1), 2.9 * thick + 2, (face.color, radius)
+    outer, small, key = 2 * (radius + thick + 1), 2.9 * thick + 2, (face.color, radius, thick)
     return (
         radius,
         Shape(("timer", *key, left), outer, outer, rest),

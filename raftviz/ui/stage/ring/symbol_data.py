@@ -93,7 +93,7 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
 class ServerSign(Sign):
     """A server in the diagram. ``words`` say its role and its term.
 
-    ``timer`` is the remaining fraction of its election timeout, from 1 to 0, or None. ``crown`` is how far
+    ``timer`` is the remaining fraction of its timer, from 1 to 0, or None. ``crown`` is how far
     a crown that is still arriving is away from its place.
     """
 

@@ -11,6 +11,7 @@ from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
+from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.ring import (
     RingState,
@@ -116,8 +117,9 @@ class DiagramTracks:
     def _note_timers(self, count: int, state: StageState) -> None:
         before, self._hosts = self._hosts, state.cluster.hosts
         for server, host in self._hosts.items():
-            if before.get(server) is not host:
-                if timer := timer_of(host, state.details):
+            # An option can start the timer of a leader without changing the leader.
+            if before.get(server) is not host or type(host.server.role) is Leader:
+                if timer := timer_of(state.moment, host, state.setting.around):
                     start_us, end_us = timer
                     timer = start_us - self._start.time_us, end_us - start_us
                 self._timers[server].note(count, timer)

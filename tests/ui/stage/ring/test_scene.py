@@ -15,6 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
+from raftviz.raft.server import Leader
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
@@ -227,6 +228,24 @@ def test_the_timer_shows_the_remaining_part_of_the_election_timeout() -> None:
     seen = world()
     host = seen.hosts[1]
     assert picture(seen, host.timer_us / 2).server(1).timer == pytest.approx(0.5)
+
+
+def test_without_check_quorum_a_leader_has_no_timer() -> None:
+    seen = quiet_world()
+    assert picture(seen).server(leader(seen)).timer is None
+
+
+def test_with_check_quorum_a_leader_steps_down_when_its_timer_ends() -> None:
+    seen = quiet_world()
+    first = leader(seen)
+    do(seen, "option check_quorum on", f"partition S{first}")
+    left = []
+    while type(seen.hosts[first].server.role) is Leader:
+        left.append(picture(seen).server(first).timer)
+        seen.run_until(seen.time_us + 5_000)
+    assert max(left) > 0.9
+    assert left[-1] < 0.05
+    assert left[-20:] == sorted(left[-20:], reverse=True)
 
 
 def test_the_leader_is_marked_as_leader() -> None:
