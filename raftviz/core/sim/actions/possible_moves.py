@@ -96,14 +96,18 @@ def next_request(world: World, leader: int) -> acts.Action:
 
 
 def next_command(scene: ActionContext, machine: str, *, keeps_key: bool = False) -> str:
-    """Return a command that no log has yet. In a map, it changes x, or keeps the key that was written last."""
+    """Return a command that no log has yet. In a map, it changes x, or keeps the key that was written last.
+
+    A key that is a word, such as “gate”, is always kept, because x would not fit its story.
+    """
     sent = sum(client.serial for client in scene.clients.values())
     if machine not in ("map", "seats"):
         return generate_command(machine, "x", sent + 1, -1)
     logs = (host.server.log for host in scene.hosts.values())
     used = {entry.text for log in logs for entry in log}
     used |= {client.operation.command.text for client in scene.clients.values() if client.operation}
-    key = _last_key(scene) if keeps_key and machine == "map" else "x"
+    last_key = _last_key(scene) if machine == "map" else "x"
+    key = last_key if keeps_key or len(last_key) > 1 else "x"
     numbered = partial(lettered_command, key=key) if machine == "map" else booking
     commands = map(numbered, count(sent))
     return next(command for command in commands if command not in used)
@@ -115,13 +119,15 @@ def read_command(scene: ActionContext, machine: str) -> str:
 
 
 def _last_key(scene: ActionContext) -> str:
-    """Return the key of the last assignment in the most up-to-date log, or else the newest key in its map."""
-    servers = (host.server for host in scene.hosts.values())
-    server = max(servers, key=lambda server: (server.log.last_term, server.log.last_index))
-    log = server.log
-    texts = (log[index].text for index in range(log.last_index, log.snapshot_index, -1))
+    """Return the key of the last assignment in the most up-to-date log that has one, or else in a map."""
+    servers = sorted(
+        (host.server for host in scene.hosts.values()),
+        key=lambda server: (-server.log.last_term, -server.log.last_index),
+    )
+    logs = (server.log for server in servers)
+    texts = (log[at].text for log in logs for at in range(log.last_index, log.snapshot_index, -1))
     keys = (text.partition("=")[0] for text in texts if "=" in text and " " not in text)
-    return next(keys, "") or ["x", *server.replica.machine.values][-1]
+    return next(keys, "") or ["x", *servers[0].replica.machine.values][-1]
 
 
 def booking(number: int) -> str:
