@@ -49,6 +49,7 @@ REWRITTEN = {
         "changing-members",
     ),
     "Fay": (
+        "partitions",
         "reads-with-read-index",
         "split-votes",
         "reads-with-leases",
@@ -174,13 +175,6 @@ class TestProgress:
             expected = expected | {"answers": answers}
         if (student, lesson) == ("Fay", "pre-vote-and-check-quorum"):
             expected = in_current_lesson_on_pre_vote(expected)
-        if (student, lesson) == ("Fay", "partitions"):
-            # The steps of these questions have other actions today, so the lesson answers them for her.
-            answers = expected["answers"] | {
-                "click-every-entry-that-will-be-committed": [2, True],
-                "decide-appendentriesresponse-s2-s1": [3, True],
-            }
-            expected = expected | {"answers": answers}
         assert stored_meaning.resumed_work(store, text) == expected
 
 

@@ -33,8 +33,8 @@ def test_a_definition_names_its_condition(word, condition) -> None:
 @pytest.mark.parametrize(
     ("number", "title", "condition"),
     [
-        (7, "Make a leader lose", "earlier index"),
-        (7, "It really happened", "not replicate"),
+        (7, "Summary", "not replicate"),
+        (8, "Summary", "If this check fails"),
         (12, "Vote first, store later", "own term"),
         (16, "Summary", "members"),
         (17, "Summary", "previous change"),

@@ -14,7 +14,6 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board, play, sentence
 from tests.random_runs import runs
-from tests.teaching.lessons.lesson_steps import step_of
 
 ANN = "request book Ann to S1 from C1"
 HELD = f"elect S1 with S2 S3 S4 S5; {ANN}; copy S1 -> S2 S3 but hold response; elect S5 with S3 S4"
@@ -99,10 +98,11 @@ def test_a_ticket_stays_torn_while_a_later_violation_is_shown():
 
 
 @pytest.fixture
-def double_sale(shipped):
-    run = step_of("partitions", "two-crowns")
-    run.solve(run.current.step)
-    return run.session
+def double_sale():
+    moves = f"elect S1 with S2 S3 S4 S5; {ANN}; copy S1 -> S2 S3 S4 S5"
+    moves += "; partition S1 S2 | S3 S4 S5; elect S3 with S4 S5; copy S3 -> S4 S5"
+    moves += "; request book Bob to S3 from C2; request book Cy to S1 from C3"
+    return board(moves, "5 machine=seats pipeline=8\nvariant count_next_index")
 
 
 def test_of_two_tickets_for_one_seat_that_of_the_outdated_leader_is_torn(double_sale):
