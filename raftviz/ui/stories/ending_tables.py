@@ -7,6 +7,7 @@ from raftviz.core.explain.findings.receipts import tickets_for_one_seat
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
+from raftviz.core.sim.history import Moment
 from raftviz.system.word_lists import listed
 from raftviz.tools.consequences.consequence import Kind
 from raftviz.tools.consequences.delay import still_waiting
@@ -23,6 +24,8 @@ def ending_tables(
 ) -> tuple[list[str], list[LogsTable]]:
     """Return a title and a picture for each run. If both end alike, show them right after the answer."""
     runs = yours, rafts
+    yours.go_to_answer()
+    answered = yours.moment
     for run in runs:
         run.finish(-1)
     titles = [f"With {run.branch.name}" for run in runs]
@@ -30,7 +33,7 @@ def ending_tables(
         return titles, harm_tables(yours, rafts)
     tables = _with_same_values(still_table(yours), still_table(rafts), rafts)
     if kind == "delay":
-        tables[0] = _with_notes(tables[0], _waiting_notes(yours, rafts))
+        tables[0] = _with_notes(tables[0], _waiting_notes(answered, yours.moment, rafts.moment))
     if _content(tables[0]) != _content(tables[1]):
         return titles, tables
     for run in runs:
@@ -113,12 +116,17 @@ def _content(table: LogsTable) -> object:
     )
 
 
-def _waiting_notes(yours: HistoryCursor, rafts: HistoryCursor) -> dict[int, RowNote]:
-    """Return a note for each server at which clients wait only because of the answer."""
+def _waiting_notes(answered: Moment, yours: Moment, rafts: Moment) -> dict[int, RowNote]:
+    """Return a note for each server at which clients wait only because of the answer.
+
+    Waiting clients try one server after another, so the note stays where they were at the answer.
+    """
     waiting: dict[int, list[str]] = {}
-    for operation in still_waiting(yours.moment, rafts.moment):
-        client = yours.moment.naming.name(operation.command.client)
-        waiting.setdefault(operation.asked, []).append(client)
+    for operation in still_waiting(yours, rafts):
+        address = operation.command.client
+        earlier = answered.state.clients.get(address)
+        asked = earlier.operation.asked if earlier and earlier.operation else operation.asked
+        waiting.setdefault(asked, []).append(yours.naming.name(address))
     return {
         server: RowNote((f"{listed(clients)} still {'wait' if clients[1:] else 'waits'}",))
         for server, clients in waiting.items()

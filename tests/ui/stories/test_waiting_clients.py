@@ -2,12 +2,15 @@
 
 import pytest
 
+from raftviz.core.sim.decisions.decision import NO
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stage.model.ring import shown_clients
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.teaching.decisions.played_consequence import of_decision
+from raftviz.ui.teaching.decisions.review import decision_story
 from tests.core.sim.whiteboards import COMMITTED, board
+from tests.teaching.lessons.lesson_steps import step_of
 from tests.tools.consequences.decisions import decisions_in
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -32,3 +35,13 @@ def test_a_crowded_stage_shows_all_clients_that_still_wait():
 def test_only_the_leader_that_does_not_commit_has_a_note():
     endings = story_without_commit(COMMITTED).endings
     assert [[row.server for row in it.table.rows if row.note] for it in endings] == [[1], []]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+def test_the_note_stays_at_the_server_where_the_passengers_have_booked():
+    run = step_of("who-may-lead", "you-are-s5")
+    decision = run.current.open_decision
+    start = run.questions.answer(decision.right).asked_at
+    yours, _ = result_of(decision_story(run.session, decision, start, NO)).endings
+    assert [row.server for row in yours.table.rows if row.note] == [5]
