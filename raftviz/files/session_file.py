@@ -72,6 +72,9 @@ class SessionLoader:
         self.notice = f"The file was opened, but {problems[0].rstrip('.')}." if problems else ""
         if not self.has_cursor:
             self.notice = self.notice or next((warning.sentence for warning in player.warnings), "")
+        if not promised:  # The actions of a saved run are those of its user.
+            for branch in player.history.branches:
+                branch.scripted_count = len(branch)
         self.session = Session.of_player(player, checker)
         self.writer = SessionWriter(player.history)
         yield from self.writer.writing(outline_of(self.session))

@@ -159,6 +159,8 @@ class Branch:
         self.begins_us: int = time_us if parent is None else parent.begins_us
         """The time before the first event. It is not 0 if older events were deleted."""
         self.hidden = False
+        self.scripted_count: int = min(fork, parent.scripted_count) if parent else 0
+        """The number of events at the start that an opened scenario caused, and not the user."""
         self.latest_proof: tuple[int, RunProof | None] | None = None
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
         self.passengers: Passengers | None = None
@@ -725,6 +727,10 @@ class Moment:
     def is_free_play(self) -> bool:
         """Whether the run is simulated, and belongs to no lesson and no slide."""
         return not (self.staging.is_lesson or self.staging.is_slide or self.history.is_recording)
+
+    def is_by_user(self, action: int) -> bool:
+        """Return whether the user performed the action with this number in free play."""
+        return self.is_free_play and action >= self.branch.scripted_count
 
     @property
     def permissions(self) -> Permissions:

@@ -179,8 +179,8 @@ _NOUNS: dict[type, str] = {
 def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase:
     """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”, with the end of a fault that is over.
 
-    Actions of one kind share their noun: “your crashes of S1 at 225 ms and of S2 at 263 ms”. Outside free play,
-    the phrase begins with “the”.
+    Actions of one kind share their noun: “your crashes of S1 at 225 ms and of S2 at 263 ms”. If a lesson or
+    a scenario performed one of them, the phrase begins with “the”.
     """
     past, details = past.present, dict[str, list[Text]]()
     for action in sorted(set(actions)):
@@ -188,7 +188,7 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
         end = end_of(past, action)
         span = _span(past, action, -1 if end in actions else end, noun) if has_times else ""
         details.setdefault(noun, []).append(Phrase((detail, span)))
-    owner = "your" if past.moment.is_free_play else "the"
+    owner = "your" if all(map(past.moment.is_by_user, actions)) else "the"
     phrases = []
     for noun, items in details.items():
         plural = "" if len(items) == 1 else "es" if noun == "crash" else "s"

@@ -81,7 +81,7 @@ def removal(past: RunPast, leader: int, server: int) -> RollSummary:
     entry = past.appended_at(leader, without[-1][0])
     actions = islice(past.moment.branch.act_numbers(0, entry + 1), _MOST_READ)
     entry = next((at for at in actions if type(action_of(past.record(at))) is ChangeMembers), entry)
-    owner = "your" if past.moment.is_free_play else "the"
+    owner = "your" if past.moment.is_by_user(max(entry, 0)) else "the"
     template = "{owner} change of the members{when} removed {me}"
     told = tell(past, template, entry, owner=owner, when=past.when(entry), me=server)
     is_action = entry >= 0 and action_of(past.record(entry))
@@ -95,7 +95,7 @@ def timeout_cause(past: RunPast, event: int) -> tuple[RollSummary, RollCall | No
     if asked := record.find(extensions.TAKE_OVER):
         return RollSummary(split_reason(reason_title(asked))[1], (event,)), None
     if isinstance(record.event, Acted):
-        who = "you" if past.moment.is_free_play else "an action"
+        who = "you" if past.moment.is_by_user(event) else "an action"
         return tell(past, "{who} made its election <timer> expire", event, who=who), None
     if not isinstance(then.host(me).server.role, Follower):
         return tell(past, "it had not won in time"), election_roll_call(then, me)
