@@ -222,11 +222,20 @@ def _client_timer_template(before: object) -> str:
     return "{me}'s <timer> for the next command expired."
 
 
-def flight_title(flight: Flight, naming: Naming) -> Text:
+def message_title(message: messages.Message, *, is_plain: bool) -> str:
+    """Return the paper's name for a message, or a plain word for students who do not know this name yet."""
+    if not is_plain:
+        return messages.message_name(message)
+    if isinstance(message, messages.AppendEntriesRequest):
+        return "Copy" if message.entries else "Heartbeat"
+    return "Request" if type(message).__name__.endswith("Request") else "Response"
+
+
+def flight_title(flight: Flight, naming: Naming, *, is_plain: bool = False) -> Text:
     """Return a message's type, sender and receiver: ``AppendEntries S1 → S2``."""
     return say(
         "{message_name} {source} → {target}",
-        message_name=messages.message_name(flight.message),
+        message_name=message_title(flight.message, is_plain=is_plain),
         source=naming.mention(flight.source),
         target=naming.mention(flight.target),
     )
@@ -256,6 +265,9 @@ def is_unused_field(message: messages.Message, field: str) -> bool:
     return isinstance(message, messages.NotLeader) and field == "serial"
 
 
+ID_FIELDS = ("candidate_id", "leader_id")
+"""The message fields that name a server."""
+
 _OPTIONAL_FIELDS = frozenset({"leadership_transfer", "round", "configuration"})
 """The message fields that are used only with an option of the cluster, such as fast reads."""
 
@@ -273,7 +285,7 @@ def message_fields(message: messages.Message) -> tuple[str, ...]:
 
 def message_field_text(field: str, value: object, naming: Naming) -> str:
     """Return the value of a message field as text. The field must not contain log entries."""
-    if field in ("candidate_id", "leader_id") and isinstance(value, int):
+    if field in ID_FIELDS and isinstance(value, int):
         return naming.name(value)
     if isinstance(value, bool):
         return "yes" if value else "no"

@@ -8,6 +8,7 @@ from raftviz.core.explain.findings.unsound_commits import unsound_committer
 from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.core.explain.majorities.elections import holders_group
 from raftviz.core.explain.wordings.event_text import (
+    ID_FIELDS,
     flight_title,
     is_unused_field,
     lost_words,
@@ -158,7 +159,7 @@ def _since(held: HeldFlight, moment: Moment) -> str:
 
 
 def _flight_page(moment: Moment, flight: Flight, state: str, fate: SelectionRow) -> Inspection:
-    message = flight.message
+    message, is_plain = flight.message, moment.secrecy.precedes_terms
     rows = [
         paper_row(
             SelectionRow(
@@ -166,6 +167,7 @@ def _flight_page(moment: Moment, flight: Flight, state: str, fate: SelectionRow)
             )
         )
         for field in message_fields(message)
+        if not (is_plain and field in ID_FIELDS)
     ]
     rows += [
         SelectionRow(
@@ -175,7 +177,7 @@ def _flight_page(moment: Moment, flight: Flight, state: str, fate: SelectionRow)
         fate,
     ]
     return Inspection(
-        flight_title(flight, moment.naming),
+        flight_title(flight, moment.naming, is_plain=is_plain),
         f"message, {state}",
         tuple(rows),
         event_text(moment, flight.cause, "Sent after this {}"),

@@ -6,12 +6,14 @@ from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.core.explain.wordings.bug_text import servers_with, title_of
 from raftviz.core.explain.wordings.event_text import (
+    ID_FIELDS,
     field_name,
     flight_title,
     is_unused_field,
     lost_words,
     message_field_text,
     message_fields,
+    message_title,
 )
 from raftviz.core.explain.wordings.field_text import log_size
 from raftviz.core.explain.wordings.setting_text import differences_at
@@ -50,7 +52,8 @@ def item_lines(state: StageState, time_us: float, picked: selection.Picked) -> s
 def message_tip(state: StageState, time_us: float, flight: Flight, *, can_drop: bool) -> str:
     """Return the tooltip of a message that the user can select. It leaves the fields to *Selection*."""
     moment = state.moment
-    facts = flight_title(flight, moment.naming), _arrival_words(moment, flight, time_us)
+    title = flight_title(flight, moment.naming, is_plain=moment.secrecy.precedes_terms)
+    facts = title, _arrival_words(moment, flight, time_us)
     hints = (FIELDS_HINT, DROP_HINT) if can_drop else (FIELDS_HINT,)
     return "\n".join((visible_text(joined("\n", facts), state), *hints))
 
@@ -64,7 +67,8 @@ def item_details(state: StageState, time_us: float, picked: selection.Picked) ->
         shows_term = "terms" in state.details and "term" not in flight.unknown
         if shows_term and isinstance(flight.message, messages.ServerMessage):
             ends += f", term {flight.message.term}"
-        return [f"{messages.message_name(flight.message)} {ends}", *lines[1:]]
+        title = message_title(flight.message, is_plain=state.moment.secrecy.precedes_terms)
+        return [f"{title} {ends}", *lines[1:]]
     return lines[1:] if isinstance(picked, selection.PickedServer) else lines
 
 
@@ -226,7 +230,7 @@ def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
 
 def _message_lines(flight: Flight, moment: Moment) -> Iterator[Text]:
     message, unknown, naming = flight.message, flight.unknown, moment.naming
-    yield flight_title(flight, naming)
+    yield flight_title(flight, naming, is_plain=moment.secrecy.precedes_terms)
     if isinstance(message, messages.ClientRequest):
         yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
         return
@@ -242,6 +246,8 @@ def _message_lines(flight: Flight, moment: Moment) -> Iterator[Text]:
 def _is_hidden(field: str, moment: Moment) -> bool:
     """Return whether a field of a message would tell a role, a commit or a comparison that an author hides."""
     if field.startswith(("leader", "candidate")) and not moment.secrecy.shows("roles"):
+        return True
+    if field in ID_FIELDS and moment.secrecy.precedes_terms:
         return True
     if field.startswith(("prev_log", "last_log")):
         return not moment.secrecy.may_add("log_checks")
