@@ -181,5 +181,8 @@ def timeline_key(study: SliderStudy) -> str:
         key += " Most heartbeats, refusals and retries are not drawn."
     if study.scenario.settings.options.reads == "lease":
         key += " Crosses are lost messages. A pale green bar above a leader is its lease."
-    bars = "Gray bars are timers while no heartbeat arrives, striped bars candidates, and colored bars leaders."
+    bars = (
+        "Gray bars are timers while no heartbeat arrives, striped bars candidates, and colored bars "
+        "leaders. At a ring, a voter would have timed out."
+    )
     return f"{key} {bars}" if study.shows_timers else key
