@@ -394,13 +394,13 @@ class _Arrival:
             copies = "a <majority> ({holders})"
             if self._members.outgoing:
                 copies = "a <majority> of both the old and the new voters (it was on {holders})"
+            # Until logs are compared, students know no entry whose term matters.
+            own = say("it was from {your} own <term> {term}", your=YOUR, term=self._term)
             clause = say(
-                "{stored:entry} was the last entry on {copies}, and it was from "
-                "{your} own <term> {term}",
+                "{stored:entry} was the last entry on {copies}[, and {own}]",
                 stored=stored,
                 copies=say(copies, holders=mentions(count.agreed)),
-                your=YOUR,
-                term=self._term,
+                own=own if has_older else needing("log_checks", own),
             )
             if has_older:
                 clause = say("{clause}, which also commits all earlier entries", clause=clause)

@@ -59,6 +59,12 @@ def test_a_decision_in_joint_consensus_names_the_old_voters():
     assert "old voters are S1, S2 and S3" in " ".join(map(str, known_facts(joint_commit(), 5)))
 
 
+def test_the_rule_for_too_few_copies_tells_nothing_about_terms():
+    text = missing_rule_text("commits: copies >= 2 and entryTerm == currentTerm", led_by().moment)
+    assert "majority" in text
+    assert "term" not in text
+
+
 def test_the_rule_for_an_unsaved_vote_tells_nothing_about_the_log():
     text = missing_rule_text("vote_not_persisted", led_by().moment)
     assert "its vote" in text
