@@ -2,6 +2,8 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from itertools import pairwise
+from math import inf
 
 import attrs
 from PySide6.QtCore import QPointF, QRectF, Qt
@@ -57,6 +59,7 @@ class FixedTimeline:
         self._index.extend(branch.count_at(end_us))
         self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)
         self._timers = timers
+        self._results = "tickets" if history.settings.options.machine == "seats" else "responses"
         rows = legs_in(self._index, start_us, end_us, self._head_us)
         self._chosen_legs = election_legs(self._index, rows) if only_elections else None
         self._writes = [*_periods(branch, self._head_us, lambda host, _: bool(host.disk.writes))]
@@ -109,7 +112,7 @@ class FixedTimeline:
                 picture, style, [pill.box for pill in pills] + [word.box for word in words]
             )
         )
-        words += tuple(_result_counts(picture, style))
+        words += tuple(_result_counts(picture, style, self._results))
         words += tuple(
             _outcome_labels(self._outcomes, picture, style, [word.box for word in words])
         )
@@ -243,8 +246,11 @@ def _outcome_labels(
                 break
 
 
-def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
-    """Yield a number above each dot that stands for several results. Close dots share one number."""
+def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Word]:
+    """Return a label such as “6 tickets” for each dot that stands for several results.
+
+    A label also counts the other dots below it. Labels that would overlap become one.
+    """
     arrows, metrics = picture.arrows, QFontMetricsF(style.font)
     is_result = (arrows.kind == MessageCode.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)
     dots = Counter[float]()
@@ -252,16 +258,26 @@ def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
         last = next(reversed(dots), x)
         dots[last if x - last < 3 * style.unit else x] += 1
     top = picture.lanes.y(0) - 5 * style.unit - metrics.ascent()
-    room = metrics.horizontalAdvance(f"{dots.total()} ")
-    groups: list[list[float]] = []
-    for x in dots:
-        if not groups or x - groups[-1][-1] >= room:
-            groups.append([])
-        groups[-1].append(x)
-    for group in groups:
-        if (count := sum(dots[x] for x in group)) > len(group):
-            middle, wide = (group[0] + group[-1]) / 2, metrics.horizontalAdvance(str(count))
-            yield Word(str(count), Box(middle - wide / 2, top, wide, metrics.ascent()))
+
+    def labels(gap: float) -> Iterator[Word]:
+        groups: list[list[float]] = []
+        for x in dots:
+            if not groups or x - groups[-1][-1] >= gap:
+                groups.append([])
+            groups[-1].append(x)
+        for group in groups:
+            if (count := sum(dots[x] for x in group)) > len(group):
+                text = f"{count} {noun}"
+                wide = metrics.horizontalAdvance(text)
+                left = min((group[0] + group[-1] - wide) / 2, picture.scale.width - wide)
+                yield Word(text, Box(max(left, 0), top, wide, metrics.ascent()))
+
+    room = metrics.horizontalAdvance(f"{dots.total()} {noun} ")
+    for gap in (room / 2, room, inf):
+        words = [*labels(gap)]
+        if not any(left.box.grown(4, 0).touches(right.box) for left, right in pairwise(words)):
+            break
+    return words
 
 
 def _above(word: Word, y: float, style: Style) -> Word:

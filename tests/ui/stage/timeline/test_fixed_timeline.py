@@ -99,8 +99,12 @@ def study_labels(name: str, *positions: int) -> list[str]:
     return [getattr(label, "text", "") for label in painted(timeline)]
 
 
-def test_a_dot_for_several_results_shows_their_number() -> None:
-    assert "7" in study_labels("pipelining", 0, 7)
+def test_a_dot_for_several_results_says_what_it_counts() -> None:
+    assert "7 tickets" in study_labels("pipelining", 0, 7)
+
+
+def test_results_are_called_responses_if_no_seats_are_sold() -> None:
+    assert "3 responses" in [getattr(label, "text", "") for label in painted(four_writes())]
 
 
 def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> None:
@@ -113,7 +117,7 @@ def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> No
     width = style().gutter + 208 * style().unit  # The eight results are two units apart.
     recorded(lambda painter: timeline.paint(painter, style(), width, 260))
 
-    assert [word.text for word in words if word.text.isdigit()] == ["8"]
+    assert [word.text for word in words if word.text[0].isdigit()] == ["8 tickets"]
 
 
 def test_each_slow_write_is_drawn() -> None:
