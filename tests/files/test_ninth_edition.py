@@ -38,6 +38,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-9"
 
 REWRITTEN = {
+    ("Eve", "election-timeouts"),
+    ("Fay", "election-timeouts"),
     ("Eve", "pre-vote-and-check-quorum"),
     ("Fay", "what-is-committed"),
     ("Fay", "pre-vote-and-check-quorum"),

@@ -49,6 +49,7 @@ REWRITTEN = {
         "changing-members",
     ),
     "Fay": (
+        "election-timeouts",
         "partitions",
         "reads-with-read-index",
         "split-votes",
