@@ -67,7 +67,7 @@ _MOST_PLANS = 12
 _MISSED = "This has not finished the task."
 _INCOMPLETE = "You can still finish the task with further actions."
 _IMPOSSIBLE = "The task is now impossible: {}."
-NO_WAY = "raftviz has found no way to the goal from here. You can try again, or go on."
+NO_WAY = "raftviz has found no way to the goal from here. Try again, or make further moves."
 
 
 @attrs.frozen
