@@ -56,8 +56,6 @@ def test_neither_the_text_nor_another_lesson_names_the_bug(weeks: int) -> None:
     assert [line for line in text.splitlines() if bug in line] == [f"variant: hidden {bug}"]
     assert VARIANTS[bug].title not in text
     for path in catalog.lessons_in(catalog.shipped_folder()):
-        if (path.name, bug) == ("16-snapshots.md", "compact_uncommitted"):
-            continue  # This lesson removes the rule, to show why Raft needs it.
         lines = path.read_text(encoding="utf-8").splitlines()
         assert not any(bug in line and line.strip().startswith("variant") for line in lines)
 
