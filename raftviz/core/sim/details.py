@@ -30,7 +30,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "commit_index": "Commit index of each server",
     "indexes": "nextIndex and matchIndex",
     "disks": "Disks",
-    "memory": "Contents of disk and memory",
+    "memory": "Shelves for memory and disk",
     "sessions": "Serial numbers of commands",
     "snapshots": "Contents of snapshots",
     "majorities": "Majorities",
@@ -55,7 +55,7 @@ LEVELS: tuple[Details, ...] = (
     USUAL_DETAILS,
     frozenset(get_args(Detail)) - {"memory"},
 )
-"""The levels of detail, from the fewest details to the most. “memory” would displace the indexes."""
+"""The levels of detail, from the fewest details to the most. “memory” needs much height."""
 
 NAMED_LEVELS = dict(zip(("basic", "normal", "full"), LEVELS, strict=True))
 """The levels by the names that the option ``--detail`` uses."""
@@ -73,6 +73,8 @@ class DetailChange:
     """The details that earlier steps of the lesson have shown."""
     postponed: Details = frozenset()
     """The details that the whole lesson hides."""
+    answering: Details = frozenset()
+    """The details that only a question hides, because they show its answer."""
 
     @property
     def untaught(self) -> Ideas:
@@ -87,7 +89,11 @@ class DetailChange:
         shown, hidden = self.shown - later.hidden, self.hidden - later.shown
         named = (self.named - later.hidden) | later.named
         return attrs.evolve(
-            self, shown=shown | later.shown, hidden=hidden | later.hidden, named=named
+            self,
+            shown=shown | later.shown,
+            hidden=hidden | later.hidden,
+            named=named,
+            answering=self.answering | later.answering,
         )
 
     def applied_to(self, level: Details) -> Details:

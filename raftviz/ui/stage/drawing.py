@@ -38,5 +38,10 @@ def paint_stage(
         painter.save()
         painter.translate(logs.x, logs.y)
         room = logs_room(logs.w, logs.h, style, has_ring=bool(ring.w))
-        paint_logs(painter, logs_table(frame.state, frame.subject), measures(room), style)
+        paint_logs(
+            painter,
+            logs_table(frame.state, frame.subject).at_time(frame.time_us),
+            measures(room),
+            style,
+        )
         painter.restore()

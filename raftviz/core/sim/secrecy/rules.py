@@ -59,6 +59,7 @@ class Secrecy:
     withheld: Details = frozenset()
     withheld_by_step: Details = frozenset()
     introduced: Details = frozenset()
+    answering: Details = frozenset()
     needs: Needs = NO_NEEDS
     case_end: int = NEVER
 
@@ -353,7 +354,12 @@ class Secrecy:
     def only_facts(self) -> "Secrecy":
         """This secrecy while a question is asked."""
         details = self.details & (FACT_DETAILS | self.given)
-        return attrs.evolve(self, phase=max(self.phase, _ASKED), details=details)
+        return attrs.evolve(self, phase=max(self.phase, _ASKED), details=details).without_answering
+
+    @property
+    def without_answering(self) -> "Secrecy":
+        """This secrecy without the details that an author hides for a question."""
+        return attrs.evolve(self.without(self.answering), withheld=self.withheld | self.answering)
 
     @property
     def with_open_question(self) -> "Secrecy":

@@ -6,6 +6,9 @@ from raftviz.core.scenario.typed_text import comma_separated, known_word
 from raftviz.core.sim.details import DETAIL_TITLES, DetailChange, Details
 from raftviz.system.input_errors import ScriptError, did_you_mean
 
+_SHELVES: Details = frozenset({"memory", "disks"})
+"""What ``hide: shelves`` hides for a question."""
+
 
 def read_details(
     settings: Mapping[str, tuple[str, int]],
@@ -17,16 +20,21 @@ def read_details(
     Each setting has a text, and a place for ``error``. ``can_hide`` has further words that ``hide`` accepts.
     """
 
-    def named(key: str, known: Collection[str]) -> Details:
+    def named(key: str, known: Collection[str]) -> set[str | None]:
         text, at = settings.get(key, ("", 0))
         words = {word: known_word(word, known) for word in comma_separated(text) if word}
         for word in (word for word, found in words.items() if found is None):
             hint = did_you_mean(word, known) or f". Choose from {', '.join(known)}"
             raise error(f"unknown detail “{word}” in “{key}”{hint}", at)
-        return frozenset(title for title in DETAIL_TITLES if title in words.values())
+        return {*words.values()}
 
-    shown = named("show", DETAIL_TITLES)
-    change = DetailChange(shown, named("hide", (*can_hide, *DETAIL_TITLES)), named=shown)
+    def details(words: set[str | None]) -> Details:
+        return frozenset(title for title in DETAIL_TITLES if title in words)
+
+    shown = details(named("show", DETAIL_TITLES))
+    hidden = named("hide", (*can_hide, "shelves", *DETAIL_TITLES))
+    answering = _SHELVES if "shelves" in hidden else frozenset()
+    change = DetailChange(shown, details(hidden), named=shown, answering=answering)
     if both := change.shown & change.hidden:
         message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
         raise error(message, settings["hide"][1])

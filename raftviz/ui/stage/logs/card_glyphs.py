@@ -5,7 +5,6 @@ wrote ends in an ellipsis.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import product
 
 from msgspec.structs import replace
 
@@ -15,7 +14,6 @@ from raftviz.ui.base.theme.primitives import (
     Figure,
     Stroke,
     Typeface,
-    polylines,
     round_stroke,
     rounded,
 )
@@ -26,7 +24,6 @@ from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineL
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip
-from raftviz.ui.stage.model.cards.storage import StorageFact
 
 _SEPARATOR = " · "
 
@@ -61,6 +58,13 @@ def draw_border(look: CardLook, box: Box, theme: Theme) -> Drawing:
     yield Figure(rounded(inner, min(box.h / 6, 10)), stroke, tint)
 
 
+def stripes(words: Box, theme: Theme) -> Drawing:
+    """Draw the stripes behind words whose value is not on disk yet."""
+    contour = rounded(words.grown(2, 0), 3)
+    yield Figure(contour, fill=blend(theme.surface, theme.muted, 0.24), has_stripes=True)
+    yield Figure(contour, Stroke(theme.muted, theme.stroke))
+
+
 def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw the name and the role, and below them the term and the vote. A low card has only one line."""
     head, size, large = look.head, look.size, round(_NAME_SIZE * look.size)
@@ -75,7 +79,11 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
         if not all(_fits_vote(other, size, box.w, typeface) for other in (head, *look.crowded)):
             head = replace(head, vote="")
         stored = first_fitting(head.stored_wordings, size, lower.w, typeface)
-        yield typeface.in_box(stored, lower, size, theme.muted, align=-1)
+        if look.is_unsaved:
+            yield from stripes(lower._replace(w=typeface.width(stored, size)), theme)
+        yield typeface.in_box(
+            stored, lower, size, ink if look.is_unsaved else theme.muted, align=-1
+        )
     elif head.term_text:
         term, large = short_terms(f"t{head.term_text}"), size
         roles = [f"{head.role} {term}".strip(), head.role, term]
@@ -109,59 +117,11 @@ def _fits_vote(head: RowHead, size: int, width: float, typeface: Typeface) -> bo
 
 def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw as many facts as fit."""
-    if framed := _framed_facts(look, box, typeface):
-        for fact, text, frame in framed:
-            yield from _draw_framed(fact, text, frame, look.size, theme, typeface)
-        return
     for parts in fact_wordings(look.facts):
         if placed := _wrapped(parts, 0, box, look.size, typeface):
             for _, text, room in _rooms(placed, box, look.size, 0.5 * look.is_beside):
                 yield typeface.in_box(text, room, look.size, getattr(theme, look.ink), align=-1)
             return
-
-
-def _framed_facts(look: FactsLook, box: Box, typeface: Typeface) -> list[tuple[str, str, Box]]:
-    """Return each fact with its wording and its frame, if the facts tell of a disk and have room.
-
-    The memory is omitted last, because the rest of the card then implies what is on the disk.
-    """
-    stored = [fact for fact in look.facts if isinstance(fact, StorageFact)]
-    if not stored:
-        return []
-    size, line = look.size, TEXT_LINE * look.size
-    for facts, is_short in product((look.facts, stored, stored[-1:]), (False, True)):
-        framed, x, y = [], 0.0, 0.0
-        for fact in facts:
-            text = fact.shorter[-1] if is_short and isinstance(fact, StorageFact) else fact
-            wide = typeface.width(text, size) + 0.7 * size
-            if x + wide > box.w:
-                x, y = 0, y + line + 2
-            if wide > box.w or y + line > box.h + 2:
-                break
-            framed.append((fact, str(text), Box(box.x + x, box.y + y, wide, line)))
-            x += wide + 0.3 * size
-        else:
-            return framed
-    return []
-
-
-def _draw_framed(
-    fact: str, text: str, box: Box, size: int, theme: Theme, typeface: Typeface
-) -> Drawing:
-    """Draw the disk with a border, the memory hatched like an unsaved entry, and wiped values struck through."""
-    words, frame = typeface.in_box(text, box, size, theme.text), rounded(box, 0.3 * size)
-    match fact:
-        case StorageFact(place="disk"):
-            yield Figure(frame, Stroke(theme.muted, theme.stroke), theme.raised)
-        case StorageFact(place="memory"):
-            yield Figure(frame, fill=blend(theme.surface, theme.muted, 0.13), has_stripes=True)
-            yield Figure(frame, Stroke(theme.faint, theme.stroke))
-        case StorageFact(place="wiped" | "lost", values=values):
-            end, y = words.x + words.width, box.y + 0.55 * box.h
-            strike = polylines(((end - typeface.width(values, size), y), (end, y)))
-            yield Figure(frame, round_stroke(theme.muted, 1.4 * theme.stroke, 0.1, 3))
-            yield Figure(strike, Stroke(theme.text, theme.stroke))
-    yield words
 
 
 def draw_note(look: NoteLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

@@ -66,7 +66,7 @@ class CardContents:
             things.append(self.answers.thing(thing, PickedServer(row.server)))
             for index in grid.indexes:
                 words = cell_words(table, row, index, cell_details(self.state, row, index))
-                if words and (box := grid.cell(index, at)):
+                if words and (box := grid.cell(index, at, is_crashed=row.head.is_crashed)):
                     item = self._item(row, index)
                     words, role = f"{row.head.name}: {words}", QAccessible.Role.Cell
                     thing = Thing((row.server, index), words, box, partial(choose, item), role=role)

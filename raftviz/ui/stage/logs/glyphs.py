@@ -21,6 +21,7 @@ from raftviz.ui.stage.bug_badge import RulesMark, draw_rules_mark
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
+from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
 from raftviz.ui.stage.model.cards.notes import wordings
 
 _POINTERS = {
@@ -30,7 +31,7 @@ _POINTERS = {
 """The outlines of signs, in parts of their width and height."""
 
 
-def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> Drawing:  # noqa: C901, PLR0912 - one case for each look
+def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> Drawing:  # noqa: C901, PLR0912, PLR0915 - one case for each look
     """Draw one piece in a box."""
     match look:
         case TileLook():
@@ -54,6 +55,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             )
         case pieces.HeadLook():
             yield from cards.draw_head(look, box, theme, typeface)
+        case pieces.ShelfLook() | pieces.SavingLook() | pieces.QueueLook():
+            yield from draw_shelf_part(look, box, theme, typeface)
         case pieces.NoteLook():
             yield from cards.draw_note(look, box, theme, typeface)
         case pieces.FactsLook():

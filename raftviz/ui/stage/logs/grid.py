@@ -178,6 +178,9 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     padding: int
     band: int
     """The height for the committed log, which ends at ``top``. The receipts stand above it."""
+    title: int = 0
+    shelf: int = 0
+    """In a card with two shelves: the heights of the name above the tiles, and of the disk below the ``gap``."""
 
     @property
     def has_low_band(self) -> bool:
@@ -207,18 +210,29 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
         """The indexes that have a column."""
         return [column.first for column in self.shape.columns if not column.is_fold]
 
-    def cell(self, index: int, at: int) -> Box | None:
-        """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden."""
+    def cell(self, index: int, at: int, *, is_crashed: bool = False) -> Box | None:
+        """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden.
+
+        With two shelves, a crashed server has its tiles only on the disk.
+        """
         column = self.shape.column_of(index)
         if column is None or column.is_fold or at not in self.places.visible:
             return None
-        return self.shape.tile(column, self.places.tops[at])
+        box, disk = self.shape.tile(column, self.places.tops[at]), self.disk_shelf.grown(0, -2)
+        return box._replace(y=box.y + disk.y, h=disk.h) if is_crashed and self.places.shelf else box
 
     def card(self, at: int) -> Box:
         """Return the border of the card ``at``."""
         places = self.places
-        top, high = places.tops[at] - places.padding, places.pitch - places.padding
+        top, high = places.tops[at] - places.padding - places.title, places.pitch - places.padding
         return Box(MARGIN, top, self.right - MARGIN, high)
+
+    @property
+    def disk_shelf(self) -> Box:
+        """The place of the disk, if the tiles in memory are at y = 0."""
+        places = self.places
+        top = places.high + places.gap + places.padding - 1
+        return Box(MARGIN + 3, top, self.right - MARGIN - 6, places.shelf - 2)
 
     def head(self, at: int) -> Box:
         """Return the rectangle of the name, the role, the term and the vote in the row ``at``."""
@@ -258,5 +272,5 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     def row_at(self, y: float) -> int | None:
         """Return the number of the row at ``y``, or None."""
         places = self.places
-        tops = ((at, places.tops[at] - places.padding) for at in places.visible)
+        tops = ((at, self.card(at).y) for at in places.visible)
         return next((at for at, top in tops if top <= y < top + places.pitch), None)

@@ -67,7 +67,10 @@ _CARD, _SHORT_CARD = 69, 47
 _LEAST_CARD = 32
 """The text shrinks to keep a card this wide. A narrower card has no row of buttons."""
 
-_LEAST_PADDING = 2
+_LEAST_PADDING, _NO_SHELVES = 2, (0, 0)
+
+_TITLE, _DISK, _HIGHEST_MEMORY, _SAVING = 1.5, 2.96, 7.0, 4.0
+"""With two shelves: the heights of the name, of the disk and of the memory, and a column with a write."""
 
 _TERM_BESIDE, _MOST_SPARE = 1.7, 1.5
 """What a column can grow by: for a term, and to fill a slide."""
@@ -99,9 +102,12 @@ def grid_for(
     least_column = _COMMAND if table.has_commands else _TERM_ONLY
     has_notes = table.has_commands or any(row.note for row in table.rows)
     lines = needs.lines if needs else has_notes + table.has_facts
-    small = _text_size(table, room, lines, max(last, 3) * least_column)
-    places = _places(room, small, len(table.rows), scroll[1], lines)
-    left, tight = _head_width(table, room, small), round(least_column * small)
+    small, shelves = _with_shelves(table, room, lines, max(last, 3) * least_column)
+    places = _places(room, small, len(table.rows), scroll[1], lines, shelves)
+    left, tight = (
+        _head_width(table, room, small),
+        round((_SAVING if places.shelf else least_column) * small),
+    )
     inset, has_notes = round(0.4 * small), has_notes and room.has_notes
     end = room.width - MARGIN - inset
     is_beside = has_notes and bool(lines or (needs and needs.note)) and not places.lines
@@ -109,7 +115,7 @@ def grid_for(
     free = max(end - left - machine - notes, tight)
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
     is_steady = has_steady_tiles(table, room)
-    if is_steady and room.width < _NARROW_CARD * small and not is_low:
+    if is_steady and room.width < _NARROW_CARD * small and not (is_low or places.shelf):
         tight = round(_SHORT_COMMAND * small)
     if (room.prefers_entries or last <= _LEAST_COLUMNS) and free // tight == last - 1:
         tight = floor(free / last)
@@ -149,6 +155,23 @@ def grid_for(
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
     )
+
+
+def _with_shelves(
+    table: LogsTable, room: LogsRoom, lines: int, log_width: float
+) -> tuple[int, tuple[int, int]]:
+    """Return the text size, and the heights of a card's title and disk. If room is short, the title goes first."""
+    needs, size = room.needs, _text_size(table, room, lines, log_width)
+    around = HEADING_LINE * (needs.headings + needs.has_key if needs else 4) + 0.6
+    for title in (_TITLE, 0) if table.has_disks else ():
+        tight, usual = (
+            floor(room.height / ((title + SLIDE_CARDS[below] + _DISK) * len(table.rows) + around))
+            for below in (min(lines, 1), lines if needs else 2)
+        )
+        if tight >= room.least:
+            size = max(room.least, min(size, usual))
+            return size, (round(title * size), round(_DISK * size))
+    return size, _NO_SHELVES
 
 
 def _second_line(room: LogsRoom, places: RowPlaces, size: int, left: float, end: float) -> Box:
@@ -200,11 +223,17 @@ def still_rooms(table: LogsTable, room: LogsRoom, needs: CardNeeds) -> Iterator[
     size, shapes = room.least, [(needs, SLIDE_CARDS[needs.lines] - 0.3 * (not needs.lines))]
     wide = needs.width + _TERM_BESIDE * (table.last_index + 1)
     has_votes = any(row.head.vote for row in table.rows)
-    if not (needs.lines or table.is_machine_topic or has_votes) and wide <= _NARROW_CARD:
+    is_plain = not (needs.lines or table.is_machine_topic or has_votes or table.has_disks)
+    if is_plain and wide <= _NARROW_CARD:
         shapes.append((needs._replace(head=needs.head + _TERM_BESIDE, width=wide), _LOWEST + 0.3))
     for shape, card in shapes:
         wide = min(shape.width, _NARROW_CARD)
-        high = card * len(table.rows) + HEADING_LINE * (needs.headings + needs.has_key) + 0.5
+        shelves = (_TITLE + _DISK + 0.4) * table.has_disks
+        high = (
+            (card + shelves) * len(table.rows)
+            + HEADING_LINE * (needs.headings + needs.has_key)
+            + 0.5
+        )
         exact = shape._replace(width=wide, full_width=wide, note=0)
         yield room._replace(width=ceil(wide * size) + 1, height=high * size, needs=exact)
 
@@ -226,7 +255,7 @@ def grid_basis(table: LogsTable) -> object:
     named = focus.entries, focus.check, focus.deletions, table.selected_check, table.counted_indexes
     rows = [row.head.label for row in table.rows], table.changes
     widths = _machine_width(table), _values_width(table.fullest_machine)
-    parts = widths, table.is_machine_topic, table.has_sessions, table.has_facts
+    parts = widths, table.is_machine_topic, table.has_sessions, table.has_facts, table.has_disks
     return (
         table.extent,
         named,
@@ -367,16 +396,21 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
 
 
 @lru_cache(maxsize=16)
-def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> RowPlaces:
+def _places(
+    room: LogsRoom, size: int, rows: int, scrolled: int, lines: int, shelves: tuple[int, int]
+) -> RowPlaces:
     """Divide the height among cards that use this number of ``lines`` below their tiles."""
     line, needs = round(HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
+    title, shelf = shelves
+    free -= rows * (title + shelf)
     band, growth = _band_height(room, size, rows, free)
     above, free = above + growth, free - growth
     highest = _HIGHEST if rows >= FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
         highest = TWO_LINES_BELOW if lines or needs else ONE_LINE_BELOW
+    highest = min(highest, _HIGHEST_MEMORY) if shelf else highest
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
     has_room = pitch >= _WITH_BUTTONS * size and room.width >= _LEAST_CARD * size
     has_buttons = room.has_menus and has_room and rows < 7
@@ -393,10 +427,24 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     high = max(high, round(_LOW_TILE * size)) if lines else inner
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2
-    tops = tuple([top + 2 + padding + (at - first) * pitch for at in range(rows)])
+    pitch += title + shelf
+    tops = tuple([top + 2 + padding + title + (at - first) * pitch for at in range(rows)])
     visible, bottom, gap = range(first, first + count), top + count * pitch, inner - high
     return RowPlaces(
-        tops, visible, pitch, high, gap, top, bottom, line, has_buttons, lines, padding, band
+        tops,
+        visible,
+        pitch,
+        high,
+        gap,
+        top,
+        bottom,
+        line,
+        has_buttons,
+        lines,
+        padding,
+        band,
+        title,
+        shelf,
     )
 
 

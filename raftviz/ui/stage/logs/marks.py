@@ -34,7 +34,8 @@ def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
         if (check := table.selected_check) and server in (check.leader, check.follower):
             indexes.add(check.index)
         for index in sorted(indexes):
-            if log.snapshot_index < index <= log.last_index and (box := grid.cell(index, at)):
+            box = grid.cell(index, at, is_crashed=table.rows[at].head.is_crashed)
+            if log.snapshot_index < index <= log.last_index and box:
                 yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE))
         for entry in table.focus.deleted_by(server):
             if (server, entry.index, entry.term) in table.focus.of_verdict:
@@ -128,7 +129,7 @@ def box_of(picked: Picked | None, table: LogsTable, grid: LogGrid) -> Box | None
             continue
         log, index = row.body.log, picked.index
         if index > log.snapshot_index and log.term_at(index) == picked.term:
-            return grid.cell(index, at)
+            return grid.cell(index, at, is_crashed=row.head.is_crashed)
         for entry, box in deleted_boxes(table.focus.deleted_by(row.server), row, grid):
             if (entry.index, entry.term) == (index, picked.term):
                 return box.moved(0, grid.places.tops[at])

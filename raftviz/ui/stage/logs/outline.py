@@ -31,6 +31,7 @@ class CardsOutline:
         """Return whether a table has room. A run that goes beyond the stops can need more."""
         return (
             len(table.rows) <= len(self.whole.rows)
+            and table.has_disks <= self.whole.has_disks
             and table.used_index <= self.whole.last_index
             and _heading_lines(table) <= self.needs.headings
             and not 0 < self.needs.machine < least_machine_width(table)
@@ -105,7 +106,8 @@ def _whole(tables: Sequence[LogsTable]) -> LogsTable:
     logs = [row.body.log for table in tables for row in table.rows]
     logs += [log for table in tables for log in table.extent.logs]
     last = max(table.used_index for table in tables)
-    rows = {row.server: row for table in tables for row in table.rows}
+    with_disks_last = sorted(tables, key=lambda table: table.has_disks)
+    rows = {row.server: row for table in with_disks_last for row in table.rows}
     title = max(table.machine_title for table in tables)
     return LogsTable(
         tuple(rows.get(at) or tables[0].rows[0] for at in range(1, max(rows) + 1)),

@@ -17,6 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import MachineView
+from raftviz.ui.stage.model.cards.storage import ShelfValues
 
 Ink = Literal["text", "muted", "accent", "broken"]
 """The name of a color of the theme."""
@@ -51,6 +52,38 @@ class HeadLook(msgspec.Struct, frozen=True, gc=False):
     head: RowHead
     size: int
     crowded: tuple[RowHead, ...] = ()
+    is_unsaved: bool = False
+    """Whether the term and the vote are hatched."""
+
+
+class ShelfLook(msgspec.Struct, frozen=True, gc=False):
+    """The beginning of the memory, or the disk, whose words have the width ``head`` after an ``indent``."""
+
+    title: Literal["memory", "disk"]
+    values: ShelfValues
+    size: int
+    unsaved: ShelfValues = ShelfValues()
+    is_empty: bool = False
+    indent: float = 0
+    head: float = 0
+
+
+class SavingLook(msgspec.Struct, frozen=True, gc=False):
+    """A write, of which a ``share`` from 0 to 1 is done."""
+
+    share: float
+    term: int
+    size: int
+
+
+class QueueLook(msgspec.Struct, frozen=True, gc=False):
+    """A message that waits for a disk. The oldest one ends at the bar."""
+
+    text: str
+    term: int
+    size: int
+    is_request: bool = False
+    has_bar: bool = True
 
 
 class CardLook(msgspec.Struct, frozen=True, gc=False):
@@ -89,7 +122,7 @@ class MachineLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class ProgressLook(msgspec.Struct, frozen=True, gc=False):
-    """A bar for the ``share`` of a snapshot that has arrived, from 0 to 1."""
+    """A bar for the ``share`` of a snapshot that has arrived or of a write that is done, from 0 to 1."""
 
     share: float
 
@@ -185,6 +218,9 @@ Look = (
     | TextLook
     | OutlineLook
     | HeadLook
+    | ShelfLook
+    | SavingLook
+    | QueueLook
     | CardLook
     | FactsLook
     | NoteLook

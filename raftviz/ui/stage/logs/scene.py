@@ -31,9 +31,10 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
+from raftviz.ui.stage.logs.shelves import shelf_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
 from raftviz.ui.stage.model.cards.heads import HIDDEN, HIDDEN_COMMITS, RowHead
-from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
 
 _KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
@@ -81,7 +82,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     """Return the parts of the picture. Their number depends only on the number of visible rows."""
     shape, places, rows = grid.shape, grid.places, []
     marks, box = tile_marks(table), grid.head(0)._replace(y=0)
-    border = grid.card(0)._replace(y=-places.padding)
+    border = grid.card(0)._replace(y=-places.padding - places.title)
     fullest = table.fullest_machine
     if fullest and not fullest.values[0].seat:
         fullest = None
@@ -89,12 +90,20 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     for at in places.visible:
         row = table.rows[at]
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
-        frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small, crowded), box)]
+        frame = [Piece(card, border)]
+        if row.disk and places.shelf:
+            frame += shelf_pieces(row, row.disk, grid, marks[at], row.disk.share(table.time_us))
+            row = _in_memory(row, row.disk.saving)
+        else:
+            is_unsaved = bool(row.disk and any(row.disk.unsaved))
+            frame.append(Piece(HeadLook(row.head, shape.small, crowded, is_unsaved), box))
         if row.machine and grid.machine:
             ahead = fullest if row.machine.count and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
         head = ScenePart(tuple, (tuple(frame),))
         body = ScenePart(body_pieces, (row.body, marks[at], shape))
+        if row.head.is_crashed and row.disk and places.shelf:
+            body = ScenePart(tuple, ())
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
         if row.note or row.pointers or row.facts or row.machine_facts or row.incoming or deleted:
             changes = table.focus.deleted_changes(row.server)
@@ -105,6 +114,13 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     badge = None if room.has_ring else bug_badge(table, grid)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
+
+
+def _in_memory(row: LogRow, saving: tuple[str, ...]) -> LogRow:
+    """Return a row without what its disk shows, and without what a crash has emptied."""
+    lines = tuple(line for line in row.note.lines if line not in saving) if row.note else ()
+    note = replace(row.note, lines=lines) if row.note and lines else None
+    return replace(row, note=note, machine=None if row.head.is_crashed else row.machine)
 
 
 @lru_cache(maxsize=256)

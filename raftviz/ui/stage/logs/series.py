@@ -16,10 +16,14 @@ from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import bug_badge, logs_pieces
-from raftviz.ui.stage.model.cards.table import LogsTable, extent_of
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
 
 _MARGIN = 3
 """The room for the outlines of the outermost pieces."""
+
+
+def _size_of(rows: Sequence[LogRow]) -> tuple[int, bool]:
+    return len(rows), any(row.disk for row in rows)
 
 
 class LogsSeries:
@@ -36,7 +40,7 @@ class LogsSeries:
         """Arrange the pictures. With ``fits_contents``, the cards get the shape in which their text is largest."""
         whole = attrs.evolve(
             tables[0],
-            rows=max((table.rows for table in tables), key=len),
+            rows=max((table.rows for table in tables), key=_size_of),
             extent=extent_of([log for table in tables for log in table.extent.logs]),
             committed=max(
                 (table.committed for table in tables),

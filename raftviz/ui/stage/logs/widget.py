@@ -138,6 +138,8 @@ class LogsView(PaintedArea):
             self._follows = True
         if before is None or before.state is not frame.state or before.subject != frame.subject:
             self._read(frame)
+        if self.table and self.table.at_time(frame.time_us) is not self.table:
+            self._repaint()  # A write fills up between two events.
 
     def _read(self, frame: StageFrame) -> None:
         self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
@@ -428,6 +430,7 @@ class LogsView(PaintedArea):
         highlighted = frozenset[Picked]().union(*self._highlights.values())
         highlighted |= {*differing(table, grid, self._others)}
         solved = self._shown_solution
+        table = table.at_time(self._frame.time_us) if self._frame else table
         if (of := (table, grid)) != self._arranged_of:
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
         selected = self._selected, self._entry

@@ -13,6 +13,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Text, as_phrase, say
 from raftviz.system.word_lists import listed
+from raftviz.ui.stage.logs.shelves import queue_tokens
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
 
@@ -80,8 +81,24 @@ def row_words(table: LogsTable, row: LogRow, details: Iterable[str] = ()) -> str
     about = ", ".join(filter(None, parts))
     title = f"{head.name}: {about}" if about else head.name
     note = ", ".join(row.note.lines) if row.note else ""
-    lines = title, *row.facts, *_machine_lines(table, row), note, *_pointer_lines(row)
+    lines = (
+        title,
+        *_disk_lines(row),
+        *row.facts,
+        *_machine_lines(table, row),
+        note,
+        *_pointer_lines(row),
+    )
     return _text(table, (*lines, *details))
+
+
+def _disk_lines(row: LogRow) -> Iterator[str]:
+    if disk := row.disk:
+        yield from disk.words
+        if row.head.is_crashed:
+            yield "Its memory is empty"
+        if disk.queue:
+            yield f"Waiting for the disk: {', '.join(text for text, _ in queue_tokens(disk.queue))}"
 
 
 def _pointer_lines(row: LogRow) -> Iterator[str]:

@@ -152,7 +152,12 @@ def _paint_rows(
 ) -> None:
     room = slide_room(LogsRoom(area.width(), area.height(), _TEXT_PX, has_ring=has_ring))
     with _enlarged(painter, area.topLeft(), 1):
-        paint_logs(painter, logs_table(frame.state, frame.subject), room, Style.of(theme, QFont()))
+        paint_logs(
+            painter,
+            logs_table(frame.state, frame.subject).at_time(frame.time_us),
+            room,
+            Style.of(theme, QFont()),
+        )
 
 
 def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:

@@ -13,7 +13,6 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.model.cards.storage import storage_facts
 from raftviz.ui.stage.model.cards.waits import (
     NotePart,
     ResendPart,
@@ -125,19 +124,21 @@ def fact_wordings(facts: Lines) -> Iterator[Lines]:
 def facts_of(state: StageState, host: Host, commit_index: int | None = None) -> Lines:
     """Return the standing facts about a server, the most important first. A hidden commit index is None."""
     secrecy, facts = state.moment.secrecy, list[str]()
-    if "memory" in state.details and not host.unknown:
-        facts += storage_facts(state, host)
-    elif commit_index is not None and host.is_up and state.kept.has(("commit_index",)):
+    if commit_index is not None and host.is_up and _names_commit_index(state):
         facts.append(f"commitIndex {commit_index}")
     if not secrecy.hides_cluster:
         facts += _facts(state, host)
     return tuple(facts)
 
 
+def _names_commit_index(state: StageState) -> bool:
+    return state.details >= {"memory", "commit_index"} or state.kept.has(("commit_index",))
+
+
 def uses_facts(state: StageState) -> bool:
     """Return whether a run reserves the line for facts at all its times, so that heights stay the same."""
     moment, around = state.moment, state.setting.around
-    if state.details & {"indexes", "memory"} or state.kept.has(("commit_index",)):
+    if "indexes" in state.details or _names_commit_index(state):
         return True
     if moment.secrecy.hides_cluster:
         return False

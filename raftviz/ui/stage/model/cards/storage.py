@@ -1,90 +1,147 @@
-"""What a server has on its disk, what it has only in memory, and what its last crash has wiped."""
+"""The disk shelf of a card: what a server has saved, what it is saving, and which messages wait for this."""
 
 from collections.abc import Iterator
-from typing import Literal, Self
+from typing import NamedTuple
 
-from raftviz.core.properties.data_losses import has_deleted_data
-from raftviz.core.sim.events import Acted
+import msgspec
+
+from raftviz.core.explain.wordings.message_words import message_words
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import CRASHED, Host
-from raftviz.raft.server import Persistent, Server
-from raftviz.ui.stage.model.cards.waits import NotePart
+from raftviz.core.sim.host import CRASHED, Host, Write
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.log import Log
+from raftviz.raft.messages import AppendEntriesResponse, entries_of, term_of
+from raftviz.raft.server import Persistent
+from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, shape_of
+from raftviz.ui.stage.model.cards.waits import saving_words
 from raftviz.ui.stage.model.state import StageState
 
-StoragePlace = Literal["disk", "memory", "wiped", "lost"]
-
-_TITLES: dict[StoragePlace, tuple[str, str]] = {
-    "disk": ("on disk", "disk"),
-    "memory": ("only in memory", "memory"),
-    "wiped": ("wiped from memory", "wiped"),
-    "lost": ("lost from disk and memory", "lost"),
-}
+_FILL_STEPS = 32
+"""A write fills up in this number of steps, so that most frames paint nothing again."""
 
 
-class StorageFact(NotePart):
-    """The ``values`` in one ``place``. Each wording is a title, followed by these values."""
+class ShelfValues(NamedTuple):
+    """The term and the vote on a shelf. Hidden values are empty."""
 
-    __slots__ = ("place", "values")
-    place: StoragePlace
-    values: str
-
-    @classmethod
-    def of(cls, place: StoragePlace, values: list[str]) -> Self:
-        """Create the fact for a list of values."""
-        text = ", ".join(values)
-        fact = cls(*[f"{title}: {text}" for title in _TITLES[place]])
-        fact.place, fact.values = place, text
-        return fact
+    term: str = ""
+    vote: str = ""
 
 
-def storage_facts(state: StageState, host: Host) -> Iterator[StorageFact]:
-    """Yield the contents of a server's disk, and then what a crash would wipe or has just wiped."""
-    stored = host.disk.durable
-    vote = _vote(state, stored.voted_for)
-    yield StorageFact.of(
-        "disk", [f"term {stored.current_term}", vote, *_entries(1, stored.log.last_index)]
-    )
-    if crash := _last_crash(state.moment, host.id):
-        memory, place = crash
-        if lost := [*_only_in_memory(state, memory, stored)]:
-            yield StorageFact.of(place, lost)
-    elif unsaved := [*_only_in_memory(state, host.server, stored)]:
-        yield StorageFact.of("memory", unsaved)
+class WaitingMessage(NamedTuple):
+    """A message that a server sends when a write has finished."""
+
+    label: str
+    receiver: str
+    term: int
+    is_request: bool
 
 
-def _only_in_memory(state: StageState, server: Server, stored: Persistent) -> Iterator[str]:
+class DiskShelf(msgspec.Struct, frozen=True, gc=False):
+    """A disk with its ``stored`` state, and the states that the pending ``writes`` will store, in order.
+
+    The first write takes the time ``span_us``. The ``queue`` begins with the oldest message.
+    """
+
+    stored: Persistent
+    values: ShelfValues
+    in_memory: ShelfValues
+    unsaved: ShelfValues
+    """Those values in memory that a crash would lose."""
+    writes: tuple[Persistent, ...]
+    span_us: tuple[int, int]
+    queue: tuple[WaitingMessage, ...]
+    words: tuple[str, str]
+    """What is on the disk, and what is only in memory, for screen readers."""
+    saving: tuple[str, ...]
+    """The parts of the card's note that the shelf shows, too."""
+
+    def share(self, time_us: float) -> float:
+        """Return how much of the first write is done. A write that is still pending is never full."""
+        start, end = self.span_us
+        steps = int(_FILL_STEPS * (time_us - start) / (end - start)) if start < end < NEVER else 0
+        return min(max(steps, 0), _FILL_STEPS - 1) / _FILL_STEPS
+
+    def write_of(self, index: int) -> int | None:
+        """Return the number of the first write that adds, replaces or deletes an entry, or None."""
+        old = self.stored.log.slice(index, index)
+        changes = (write.log.slice(index, index) != old for write in self.writes)
+        return next((at for at, has_changed in enumerate(changes) if has_changed), None)
+
+
+def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
+    """Return the disk of a server, or None if it is no topic or unknown."""
+    if "memory" not in state.details or host.unknown:
+        return None
+    moment, disk = state.moment, host.disk
+    stored, writes = disk.durable, disk.writes
+    server = stored if host.status is CRASHED else host.server.persistent
+    values, in_memory = _values(moment, stored), _values(moment, server)
     has_new_term = server.current_term != stored.current_term
-    if has_new_term:
-        yield f"term {server.current_term}"
-    if server.voted_for and (has_new_term or server.voted_for != stored.voted_for):
-        yield _vote(state, server.voted_for)
+    has_new_vote = server.voted_for and (has_new_term or server.voted_for != stored.voted_for)
+    unsaved = ShelfValues(in_memory.term * has_new_term, in_memory.vote * bool(has_new_vote))
     saved = max(server.log.last_common_index(stored.log), stored.log.snapshot_index)
-    yield from _entries(saved + 1, server.log.last_index)
-    if "commit_index" in state.details and server.commit_index > stored.log.snapshot_index:
-        yield f"commitIndex {server.commit_index}"
+    words = (
+        _listed("on disk", *values, _entries(1, stored.log), _snapshot(stored.log)),
+        _listed("only in memory", *unsaved, _entries(saved + 1, server.log)),
+    )
+    is_running = writes and host.can_write
+    return DiskShelf(
+        stored,
+        values,
+        in_memory,
+        unsaved,
+        tuple(write.persistent for write in writes),
+        (_start_of(moment, host.id, writes[0]), writes[0].done_us) if is_running else (0, 0),
+        tuple(_waiting_messages(moment, host)),
+        words,
+        () if disk.full else tuple(saving_words(state, host)),
+    )
 
 
-def _last_crash(moment: Moment, server: int) -> tuple[Server, StoragePlace] | None:
-    """Return the memory before a crash and the kind of loss, until the restarted server changes again."""
-    place: StoragePlace = "wiped"
+def _values(moment: Moment, state: Persistent) -> ShelfValues:
+    term, secrecy = f"term {state.current_term}", moment.secrecy
+    vote = f"voted {moment.naming.name(state.voted_for)}" if state.voted_for else "no vote"
+    hides_votes = not secrecy.shows_votes and secrecy.question_hides_votes
+    return ShelfValues(term * secrecy.shows_terms, "" if hides_votes else vote)
+
+
+def _start_of(moment: Moment, server: int, write: Write) -> int:
+    """Return when a write became the oldest one of its disk, or began again after a failure."""
     number = moment.branch.last_change(server, moment.count)
     while number is not None:
         record = moment.branch[number]
-        before, after = record.before, record.after
-        if not isinstance(before, Host) or not isinstance(after, Host):
-            return None
-        if isinstance(record.event, Acted) and has_deleted_data(record):
-            place = "lost"
-        if before.status is not CRASHED:
-            return (before.server, place) if after.status is CRASHED else None
+        before = record.before.disk.writes if isinstance(record.before, Host) else ()
+        if not before or before[0].done_us != write.done_us:
+            return record.time_us
         number = moment.branch.last_change(server, number)
-    return None
+    return moment.history.start.time_us
 
 
-def _vote(state: StageState, candidate: int | None) -> str:
-    return f"voted {state.moment.naming.name(candidate)}" if candidate else "no vote"
+def _waiting_messages(moment: Moment, host: Host) -> Iterator[WaitingMessage]:
+    for target, message in (it for write in host.disk.writes for it in write.messages):
+        words = message_words(moment, Flight(0, host.id, target, message, -1, 0, NEVER))
+        shape, label = shape_of(message), words.label if words else "heartbeat"
+        if entries := entries_of(message):
+            label = _range(entries[0].index, entries[-1].index)
+        elif isinstance(message, AppendEntriesResponse) and message.success:
+            label = f"✓ #{message.match_index}" if message.match_index else "✓"
+        elif shape in REFUSALS or shape in ("granted", "pre_granted"):
+            label = f"{'✗' if shape in REFUSALS else '✓'} {label}"
+        yield WaitingMessage(label, moment.naming.name(target), term_of(message), shape in REQUESTS)
 
 
-def _entries(first: int, last: int) -> Iterator[str]:
-    if first <= last:
-        yield f"#{first}" if first == last else f"#{first}–{last}"
+def _listed(title: str, *values: str) -> str:
+    return f"{title}: {', '.join(filter(None, values))}" if any(values) else ""
+
+
+def _snapshot(log: Log) -> str:
+    return f"snapshot to #{log.snapshot_index}" if log.snapshot_index else ""
+
+
+def _entries(first: int, log: Log) -> str:
+    return _range(first, log.last_index) if first <= log.last_index else ""
+
+
+def _range(first: int, last: int) -> str:
+    return f"#{first}" if first == last else f"#{first}–{last}"

@@ -69,6 +69,7 @@ from raftviz.ui.stage.model.cards.state_machines import (
     snapshot_values,
     values_name,
 )
+from raftviz.ui.stage.model.cards.storage import DiskShelf, disk_shelf
 from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving, skipped_followers
 from raftviz.ui.stage.model.state import StageState
 
@@ -113,6 +114,7 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     """What follows the facts for a short time. No line is reserved for it, so it moves nothing."""
     index_owner: str = ""
     """The name of the leader that stores the matchIndex and the nextIndex among the ``pointers``."""
+    disk: DiskShelf | None = None
 
 
 class Extent(msgspec.Struct, frozen=True, gc=False):
@@ -179,6 +181,18 @@ class LogsTable:
     counted_indexes: tuple[int, ...] = ()
     """The indexes that the tallies on the ring name."""
     committed_changes: CommittedChanges = ()
+    time_us: float = 0
+    """The time that decides how full the writes are. Without a write it is 0, so that tables stay equal."""
+
+    def at_time(self, time_us: float) -> "LogsTable":
+        """Return the table for a time before the next event."""
+        is_saving = any(row.disk and row.disk.writes for row in self.rows)
+        return attrs.evolve(self, time_us=time_us) if is_saving else self
+
+    @property
+    def has_disks(self) -> bool:
+        """Whether the cards have two shelves, if there is room."""
+        return any(row.disk for row in self.rows)
 
     @property
     def last_index(self) -> int:
@@ -278,6 +292,7 @@ class RowBuilder:
                     facts_of(state, host, body.known),
                     machine_facts(state, host, skipped) if has_machine_facts or skipped else (),
                     owner,
+                    disk_shelf(state, host),
                 )
                 last = self._last[server] = host, basis, row
             yield last[2]
@@ -353,7 +368,7 @@ def logs_table(
         hides_committed_row=moment.secrecy.says_row_hidden and bool(extent.last_index),
         hidden_values=values_name(state) if not title and moment.secrecy.says_values_hidden else "",
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
-    )
+    ).at_time(moment.time_us)
 
 
 def _receipts(state: StageState) -> tuple[Receipt, ...]:
@@ -413,7 +428,8 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         note = note_of(state, host, news.get(server, ()))
         facts = facts_of(state, host, body.known)
         head, owner = head_of(state, host), state.moment.naming.name(you) if pointers else ""
-        rows.append(LogRow(server, head, body, note, pointers, facts=facts, index_owner=owner))
+        row = LogRow(server, head, body, note, pointers, facts=facts, index_owner=owner)
+        rows.append(replace(row, disk=disk_shelf(state, host)))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
@@ -449,7 +465,7 @@ def _body(state: StageState, host: Host, known: int | None) -> RowBody:
 
 
 def _logs(rows: tuple[LogRow, ...]) -> list[Log]:
-    return [row.body.log for row in rows]
+    return [row.body.log for row in rows] + [row.disk.stored.log for row in rows if row.disk]
 
 
 def leaders_of(hosts: Mapping[int, Host]) -> list[Host]:

@@ -103,7 +103,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
 
 def shows_saving(state: StageState, host: Host) -> bool:
     """Return whether a card tells what is not on disk yet."""
-    return state.moment.secrecy.shows_saving or has_held_write(host)
+    return state.moment.secrecy.shows_saving or "memory" in state.details or has_held_write(host)
 
 
 def saving_words(state: StageState, host: Host) -> Iterator[NotePart]:

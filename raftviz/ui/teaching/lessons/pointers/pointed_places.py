@@ -35,7 +35,7 @@ from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
-from raftviz.ui.stage.model.former_words import wordings_of
+from raftviz.ui.stage.model.former_words import SHELF_TITLES, wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
@@ -178,8 +178,22 @@ class _StageSearch:
         if self._pointer.kind == "entry":
             yield from self._entries(drawn)
         else:
-            for piece in filter(self._is_of_kind, drawn):
-                yield from self._in_piece(piece)
+            found = [box for it in filter(self._is_of_kind, drawn) for box in self._in_piece(it)]
+            yield from found or self._shelves()
+
+    def _shelves(self) -> Iterator[Box]:
+        """Yield the shelves whose description a link quotes. Without room for them, yield the card's head."""
+        table, grid, quote = self._logs.table, self._logs.grid, self._pointer.words
+        if table is None or self._pointer.kind != "text":
+            return
+        for at in grid.places.visible:
+            if (disk := table.rows[at].disk) and self._server in (0, table.rows[at].server):
+                head, (on_disk, in_memory) = grid.head(at), disk.words
+                shelf = grid.disk_shelf.moved(0, head.y) if grid.places.shelf else head
+                texts = " ".join((on_disk, *disk.saving)), in_memory
+                for title, text, box in zip(SHELF_TITLES, texts, (shelf, head), strict=True):
+                    if title.match(quote) or _contains(text, quote):
+                        yield box
 
     def _entries(self, drawn: list[pieces.Piece]) -> Iterator[Box]:
         """Yield one box for the tiles in each line, even deleted ones, if every index has a tile."""

@@ -20,7 +20,7 @@ from raftviz.teaching.lessons.running.folding import PassageFolder
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
 from raftviz.ui.stage.model import former_words
-from raftviz.ui.stage.model.cards import news, storage
+from raftviz.ui.stage.model.cards import news
 from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
@@ -173,17 +173,23 @@ def add_rewording(monkeypatch, former, successor):
     monkeypatch.setattr(former_words, "REWORDED", (*former_words.REWORDED, (former, successor)))
 
 
+@pytest.mark.parametrize("servers", [3, 9])
+def test_links_to_the_lines_about_the_disk_find_the_shelves(window, lesson, servers):
+    quotes = "on disk", "on disk: term 1", "only in memory", "wiped from memory", "lost"
+    body = block("watch", "show: memory") + links(*(f"text:S2 {quote}" for quote in quotes))
+    head = HEAD.replace("servers: 3", f"servers: {servers}")
+    assert check_pointers(window, lesson(body, head)) == []
+
+
 def test_a_line_in_the_table_keeps_the_links_to_a_reworded_text(window, broken, monkeypatch):
-    quotes = ["text:S2 disk", "text:S2 on disk"]
+    quotes = ["text:S2 stable storage"]
     body = block("watch", "show: memory") + links(*quotes)
-    assert broken(body) == []
-    monkeypatch.setitem(storage._TITLES, "disk", ("safely kept", "kept"))
     assert broken(body) == quotes
-    add_rewording(monkeypatch, "on disk", "safely kept")
+    add_rewording(monkeypatch, "stable storage", "disk")
     assert broken(body) == []
     former, successor = (
         pointed_places(read_pointer(f"text:S2 {words}", 3), window.stage)
-        for words in ("on disk", "safely kept")
+        for words in ("stable storage", "disk")
     )
     assert former == successor != []
 

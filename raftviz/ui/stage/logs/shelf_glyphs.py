@@ -1,0 +1,70 @@
+"""Draws the shelves of a card, a write, and the messages that wait for it."""
+
+from raftviz.ui.base.theme.entry_tile import corner_of
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, polygon, rounded
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.stage.logs.card_glyphs import first_fitting, stripes
+from raftviz.ui.stage.logs.pieces import QueueLook, SavingLook, ShelfLook
+
+
+def draw_shelf_part(
+    look: ShelfLook | SavingLook | QueueLook, box: Box, theme: Theme, typeface: Typeface
+) -> Drawing:
+    """Draw a shelf, a write or a waiting message."""
+    if isinstance(look, ShelfLook):
+        return _shelf(look, box, theme, typeface)
+    if isinstance(look, SavingLook):
+        return _saving(look, box, theme, typeface)
+    return _queued(look, box, theme, typeface)
+
+
+def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw the title of a shelf, and below it the term and the vote. The disk also has a ground."""
+    size, (term, vote) = look.size, look.values
+    if look.head:
+        ground = blend(theme.surface, theme.muted, 0.12)
+        yield Figure(rounded(box.grown(-0.5, -0.5), 6), Stroke(theme.muted, theme.stroke), ground)
+        box = box.grown(0, -2)._replace(x=box.x + look.indent, w=look.head)
+    upper = box._replace(h=box.h / 2)
+    yield typeface.in_box(look.title, upper, size, theme.text, bold=True, align=-1)
+    line = upper.moved(0, upper.h)
+    if look.is_empty:
+        yield typeface.in_box("empty", line, size, theme.muted, align=-1)
+    if typeface.width(f"{term} · {vote}", size) > line.w:
+        term = short_terms(term.replace("term ", "t"))
+    parts = term, " · " if term and vote else "", vote
+    for text, unsaved in zip(parts, (look.unsaved.term, "", look.unsaved.vote), strict=True):
+        wide = typeface.width(text, size)
+        if unsaved:
+            yield from stripes(line._replace(w=wide), theme)
+        if text.strip():
+            yield typeface.in_box(text, line, size, theme.text, align=-1)
+        line = line._replace(x=line.x + wide, w=line.w - wide + 1)
+
+
+def _saving(look: SavingLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw an outline that fills up from the left."""
+    inner, line = box.grown(-0.5, -0.5), theme.term(look.term).line
+    yield Figure(rounded(inner, corner_of(inner)), fill=theme.surface)
+    if look.share:
+        done = inner._replace(w=look.share * inner.w)
+        yield Figure(rounded(done, corner_of(done)), fill=blend(theme.surface, line, 0.35))
+    yield Figure(rounded(inner, corner_of(inner)), Stroke(line, theme.stroke))
+    word = first_fitting(("saving", "…"), look.size, box.w, typeface)
+    yield typeface.in_box(word, box, look.size, theme.text)
+
+
+def _queued(look: QueueLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw a message with its nose to the right. A request is solid, as on the ring."""
+    size, colors = look.size, theme.term(look.term)
+    if look.has_bar:
+        box = box._replace(w=box.w - 0.7 * size)
+        yield Figure(rounded(box._replace(x=box.x + box.w, w=0.25 * size), 1), fill=theme.text)
+    body = box.grown(0, -1)._replace(x=box.x + 1, w=box.w - 0.7 * size)
+    nose = box.x + box.w - 2, box.y + box.h / 2
+    corners = body.at(0, 0), body.at(1, 0), nose, body.at(1, 1), body.at(0, 1)
+    fill, ink = (colors.solid, colors.on_solid) if look.is_request else (theme.surface, theme.text)
+    yield Figure(polygon(corners), Stroke(colors.line, 1.2 * theme.stroke), fill)
+    yield typeface.in_box(look.text, body._replace(w=body.w + 0.3 * size), size, ink)

@@ -1,0 +1,133 @@
+"""Arranges a card with two shelves, memory and disk. The upper edge of the tiles in memory is at y = 0."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from raftviz.raft.server import Persistent
+from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.logs.grid import LogGrid
+from raftviz.ui.stage.logs.pieces import (
+    HeadLook,
+    Piece,
+    ProgressLook,
+    QueueLook,
+    SavingLook,
+    ShelfLook,
+    TextLook,
+)
+from raftviz.ui.stage.logs.row_pieces import body_pieces
+from raftviz.ui.stage.logs.tile_marks import TileMarks
+from raftviz.ui.stage.model.cards.storage import DiskShelf, ShelfValues, WaitingMessage
+from raftviz.ui.stage.model.cards.table import LogRow, RowBody
+
+_AROUND_LABEL, _BAR = 1.4, 0.7
+"""The widths of the nose and the margins of a waiting message, and of the bar, as multiples of the text size."""
+
+
+def shelf_pieces(
+    row: LogRow, disk: DiskShelf, grid: LogGrid, marks: TileMarks, share: float
+) -> Iterator[Piece]:
+    """Yield the name, the queue, the beginning of the memory, and the disk. ``share`` is that of its write."""
+    size, is_crashed = grid.shape.small, row.head.is_crashed
+    head, shelf = grid.head(0)._replace(y=0), grid.disk_shelf
+    yield Piece(ShelfLook("disk", disk.values, size, indent=head.x - shelf.x, head=head.w), shelf)
+    yield from _memory(row, disk, grid, head)
+    tiles = shelf.grown(0, -2)
+    shape, body = replace(grid.shape, high=tiles.h), row.body
+    if not is_crashed:  # The row of a crashed server already has the log on its disk.
+        is_same = disk.stored.log.snapshot_index == body.log.snapshot_index
+        body = RowBody(
+            disk.stored.log, state=body.state * is_same, naming=body.naming, changes=body.changes
+        )
+        marks = replace(marks, harmed=(), gaps=())
+    for piece in body_pieces(replace(body, known=None), marks, shape):
+        yield Piece(piece.look, piece.box.moved(0, tiles.y), piece.entry if is_crashed else None)
+    if disk.writes:
+        yield from _writes(disk, grid, tiles._replace(x=head.x, w=head.w), share)
+
+
+def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[Piece]:
+    """Yield the name, the values in memory and the queue. Without a title, the queue is on the disk."""
+    size, high, is_crashed = grid.shape.small, grid.places.title, row.head.is_crashed
+    name = replace(row.head, term_text="", vote="")
+    if high:
+        title = head._replace(y=-high - 1, h=high - 1, w=head.w + 3 * size * bool(name.label))
+        values = ShelfValues() if is_crashed else disk.in_memory
+        yield Piece(HeadLook(name, size), title)
+        yield Piece(ShelfLook("memory", values, size, disk.unsaved, is_crashed), head)
+        line = title._replace(x=title.x + title.w + 4)
+    else:
+        name = replace(name, vote="memory empty") if is_crashed else row.head
+        yield Piece(HeadLook(name, size, is_unsaved=any(disk.unsaved)), head)
+        line = grid.disk_shelf.grown(0, -0.65 * size)._replace(x=grid.shape.right + 2)
+    if disk.queue:
+        yield from _queue(disk.queue, line._replace(w=grid.right - size / 2 - line.x), size)
+
+
+def _writes(disk: DiskShelf, grid: LogGrid, head: Box, share: float) -> Iterator[Piece]:
+    """Yield an outline for each new entry, and one beside the title for all else that is being saved.
+
+    An entry that a write deletes stays on the disk until the write has finished, and has a bar.
+    """
+    size, stored, outlines = grid.shape.small, disk.stored, 0
+    for index in grid.indexes:
+        column, number = grid.shape.column_of(index), disk.write_of(index)
+        if column and number is not None:
+            box, done = grid.shape.tile(column, head.y)._replace(h=head.h), share * (number == 0)
+            if index > stored.log.last_index:
+                outlines += number == 0
+                term = disk.writes[number].log[index].term
+                yield Piece(SavingLook(done, term, size), box)
+            else:
+                yield Piece(ProgressLook(done), box._replace(y=box.y + box.h - 3, h=5))
+    others = [at for at, write in enumerate(disk.writes) if not _only_appends(stored, write)]
+    for number in others[:1] if outlines else [0]:
+        x = head.x + text_width("disk", size, bold=True) + size
+        box = Box(x, head.y, text_width("saving", size) + size, head.h / 2)
+        yield Piece(SavingLook(share * (number == 0), disk.writes[number].current_term, size), box)
+
+
+def _only_appends(old: Persistent, new: Persistent) -> bool:
+    is_longer = new.log.last_common_index(old.log) >= old.log.last_index
+    return is_longer and replace(new, log=old.log) == old
+
+
+def queue_tokens(
+    queue: tuple[WaitingMessage, ...], *, has_receivers: bool = True
+) -> list[tuple[str, WaitingMessage]]:
+    """Return the text of each different message, with its count, the oldest first."""
+    counts = Counter(it if has_receivers else it._replace(receiver="") for it in queue)
+    return [
+        (it.label + f" to {it.receiver}" * has_receivers + f" ×{count}" * (count > 1), it)
+        for it, count in counts.items()
+    ]
+
+
+def _queue(queue: tuple[WaitingMessage, ...], line: Box, size: int) -> Iterator[Piece]:
+    """Yield the messages before their bar. If room is short, the newest ones are only counted."""
+
+    def width(tokens: list[tuple[str, WaitingMessage]]) -> float:
+        return sum(text_width(text, size) + _AROUND_LABEL * size for text, _ in tokens)
+
+    tokens, free = queue_tokens(queue), line.w - _BAR * size
+    if width(tokens) > free:
+        tokens = queue_tokens(queue, has_receivers=False)
+    kept = len(tokens)
+    while width(tokens) > free and kept:
+        kept -= 1
+        shown = {message for _, message in tokens[:kept]}
+        rest = sum(it._replace(receiver="") not in shown for it in queue)
+        tokens = [*tokens[:kept], (f"+{rest}", WaitingMessage("", "", 0, is_request=False))]
+    x = line.x
+    if width(tokens) > free:
+        return
+    for at, (text, message) in reversed([*enumerate(tokens)]):
+        wide = width([(text, message)]) + _BAR * size * (at == 0)
+        look = QueueLook(text, message.term, size, message.is_request, has_bar=at == 0)
+        yield Piece(look, line._replace(x=x, w=wide))
+        x += wide
+    words = "waits for the disk" if len(queue) == 1 else "wait for the disk"
+    if (wide := text_width(words, size) + 2) <= line.x + line.w - x:
+        yield Piece(TextLook(words, size, align=-1), line._replace(x=x, w=wide))
