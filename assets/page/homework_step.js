@@ -400,7 +400,7 @@ class StepView {
     const { question } = part;
     const { belief, consequence } = this.choiceIn(part) ?? {};
     const other = belief ?? consequence;
-    if (this.ownStory(part)) return [element("div.links", button("button.belief", () => this.playOwnStory(at, this.resume), WATCH))];
+    if (this.ownStory(part)) return [element("div.links", button("button.belief", () => this.playOwnStory(at, this.resume), "Play my answer again"))];
     if (consequence && !this.watched.has(at)) return [leadButton(WATCH, () => this.review(at, other))];
     // Raft's ending could answer an open question.
     const isAsking = this.parts.slice(at + 1, Math.floor(this.reached / 2) + 1).some((later) => later.question && this.answerTo(later) === undefined);

@@ -121,9 +121,17 @@ def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     assert page.texts(".ending-diagram canvas")
     page.click("[name=cards-or-diagram]")
     assert len(page.texts(".endings canvas")) == 2
-    assert not page.texts(".reason")
-    page.click(".lead")
-    assert page.text(".reason").startswith("In Raft, you would ")
+    assert "vote for S1, because" not in page.text(".own-story")
+
+
+def test_rafts_reason_follows_the_story_of_a_wrong_decision(page):
+    answer(page, "No")
+    assert "vote for S1, because" in page.text(".verdict .explanation")
+
+
+def test_a_right_decision_is_explained_as_what_the_student_does(page):
+    answer(page, "Yes")
+    assert page.text(".verdict .explanation").startswith("You vote for S1, because")
 
 
 def test_a_careful_decision_is_not_red(page):
