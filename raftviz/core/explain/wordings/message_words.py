@@ -120,7 +120,8 @@ def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     if is_without_logs(moment.secrecy):
         text = f"store {entries_words(words.entries)}" if words.entries else words.text
         return replace(words, text=text, is_routine=False)
-    values = _values(message, moment.state.hosts[flight.target].server)
+    receiver = moment.state.hosts[flight.target].server
+    values = () if "log_checks" in moment.secrecy.untaught else _values(message, receiver)
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         words = _stored(message.match_index) if message.match_index else _HEARD
     if isinstance(message, raft.AppendEntriesRequest) and (

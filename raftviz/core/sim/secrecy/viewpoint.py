@@ -44,9 +44,8 @@ def as_seen(moment: Moment) -> Moment:
         return moment
     state, now = moment.state, moment.time_us
     me, flight = state.hosts[secrecy.viewpoint.server], asked_flight(moment)
-    omits_logs = is_without_logs(secrecy)
     hosts = {
-        server: me if server == me.id else _other(server, me.server, flight, omits_logs=omits_logs)
+        server: me if server == me.id else _other(server, me.server, flight, secrecy)
         for server in state.hosts
     }
     flights = {}
@@ -98,10 +97,11 @@ def has_confirmed(host: Host) -> bool:
     return "log" not in host.unknown and host.unknown >= {"role", LATER_ENTRIES}
 
 
-def _other(number: int, me: Server, flight: Flight | None, *, omits_logs: bool) -> Host:
+def _other(number: int, me: Server, flight: Flight | None, secrecy: Secrecy) -> Host:
     """Return what a message tells about its sender, and what a leader knows about a follower."""
     message = flight.message if flight and flight.source == number else None
     server, unknown = Server(number), {*OF_HOST, LATER_ENTRIES}
+    omits_logs = is_without_logs(secrecy)
     if isinstance(message, ServerMessage):
         server = replace(server, current_term=message.term)
         unknown.remove("current_term")
@@ -110,7 +110,7 @@ def _other(number: int, me: Server, flight: Flight | None, *, omits_logs: bool) 
         unknown -= {"log", LATER_ENTRIES}
     elif isinstance(message, AppendEntriesRequest):
         log = _ending(message.prev_log_index, message.prev_log_term, PREVIOUS)
-        if omits_logs:
+        if "log_checks" in secrecy.untaught:
             log = _ending(message.prev_log_index, 0, UNKNOWN_COMMAND)
         server = replace(server, log=log.append(message.entries), role=Leader({}, {}, {}))
         unknown -= {"log", "role"}

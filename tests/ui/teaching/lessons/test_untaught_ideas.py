@@ -41,6 +41,16 @@ DECISIONS = {
         "step-down",
     ),
     "deletion": (SALE + "copy S2 -> S1", "AppendEntries S2 -> S1", "delete"),
+    "follower's commit": (
+        'request "book Bob" to S1 from C2\ncopy S1 -> S2\ncopy S1 -> S3',
+        "AppendEntries S1 -> S3",
+        "commit",
+    ),
+    "leader's commit": (
+        'request "book Bob" to S1 from C2\ncopy S1 -> S2',
+        "AppendEntriesResponse S2 -> S1",
+        "commit",
+    ),
     "vote": ("elect S2 with S3", "RequestVote S2 -> S3", "vote"),
     "outdated log": (
         SALE + "crash S1\nrestart S1\nelect S1\nelect S1 with S3",
@@ -79,9 +89,25 @@ def test_commits_are_taught_from_the_step_that_shows_them():
 
 
 @both_ways
-def test_the_card_of_a_request_has_the_previous_entry_only_if_taught(is_taught):
-    body = logs_table(stage_state(deciding("old leader", is_taught).session.moment)).rows[0].body
+@pytest.mark.parametrize("name", ["old leader", "follower's commit"])
+def test_the_card_of_a_request_has_the_previous_entry_only_if_taught(name, is_taught):
+    body = logs_table(stage_state(deciding(name, is_taught).session.moment)).rows[0].body
     assert (body.log[body.first].command is PREVIOUS) == is_taught
+    assert body.first == (1 if is_taught else 2)
+
+
+def test_a_follower_that_commits_sees_only_the_commit_index_before_logs_are_compared():
+    moment = deciding("follower's commit", is_taught=False).session.moment
+    seen = as_seen(moment)
+    assert stage_words(seen, asked_flight(seen), has_terms=True).values == ("leaderCommit: 2",)
+    assert logs_table(stage_state(moment)).rows[0].note.lines == ("leaderCommit: 2",)
+
+
+@both_ways
+def test_the_reason_for_a_commit_names_the_term_of_the_entry_only_if_taught(is_taught):
+    assert (
+        "own term" in deciding("leader's commit", is_taught).current.question.because
+    ) == is_taught
 
 
 @both_ways

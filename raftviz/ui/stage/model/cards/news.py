@@ -200,7 +200,8 @@ def _message_lines(state: StageState, flight: Flight) -> Lines:
         # The tiles show the entries of a request, and the one that its first value names.
         is_vote = isinstance(flight.message, raft.RequestVoteRequest)
         kind = "asks for your vote" if is_vote else "no new entries"
-        return *(() if raft.entries_of(flight.message) else (kind,)), *values[bool(index) :]
+        has_tile = index > 0 and "log_checks" not in state.moment.secrecy.untaught
+        return *(() if raft.entries_of(flight.message) else (kind,)), *values[has_tile:]
     if isinstance(flight.message, raft.RequestVoteResponse):
         text = f"vote: {text}"
     elif isinstance(flight.message, raft.AppendEntriesResponse) and not flight.message.success:

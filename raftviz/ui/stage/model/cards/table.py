@@ -403,6 +403,8 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     counts, first = named is None and not isinstance(me.role, Follower), named or 0
     if is_without_logs(state.moment.secrecy):
         counts, first = False, first + 1
+    elif named is not None and "log_checks" in state.moment.secrecy.untaught:
+        first += 1
     rows = []
     for server in hosts if counts else dict.fromkeys(filter(None, (sender, you))):
         host = hosts[server]
