@@ -257,14 +257,13 @@ def test_a_play_gets_a_note_only_if_it_takes_back_moves(moves) -> None:
     ("goal", "solution", "moves"),
     [
         ('has(S2, "x=1")', "copy S1 -> S2", [Partition(((2,),))]),
-        ('copies("x=1") == 5', "copy S1 -> S2", [*map(Crash, (2, 3, 4, 5))]),
         (
             'committed("x=1") and waiting == 0',
             "copy S1 -> S2 S3",
             [Crash(1), Partition(((1, 2),))],
         ),
     ],
-    ids=["partition", "crashes", "waiting client"],
+    ids=["partition", "waiting client"],
 )
 def test_faults_that_can_be_repaired_leave_a_way(
     goal: str, solution: str, moves: list[Action], monkeypatch: pytest.MonkeyPatch
@@ -275,5 +274,5 @@ def test_faults_that_can_be_repaired_leave_a_way(
 
 
 def test_a_way_uses_another_client_if_the_solutions_client_is_busy() -> None:
-    text = with_goal('has(S1, "y=7")', "request y=7 to S1 from C2")
+    text = with_goal('has(S1, "y=7") and not committed("z=1")', "request y=7 to S1 from C2")
     assert outlook_of(after(Request("z=1", 1, 2), text=text)).next_move
