@@ -273,11 +273,11 @@ def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Wo
                 yield Word(text, Box(max(left, 0), top, wide, metrics.ascent()))
 
     room = metrics.horizontalAdvance(f"{dots.total()} {noun} ")
-    for gap in (room / 2, room, inf):
+    for gap in (room / 2, room):
         words = [*labels(gap)]
         if not any(left.box.grown(4, 0).touches(right.box) for left, right in pairwise(words)):
-            break
-    return words
+            return words
+    return [*labels(inf)]
 
 
 def _above(word: Word, y: float, style: Style) -> Word:
