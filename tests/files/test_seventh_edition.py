@@ -49,6 +49,7 @@ REWRITTEN = {
         "changing-members",
     ),
     "Fay": (
+        "pre-vote-and-check-quorum",
         "election-timeouts",
         "partitions",
         "reads-with-read-index",
@@ -132,20 +133,6 @@ class TestHomework:
         assert stored_meaning.browser_keys(new) == stored_meaning.browser_keys(old["handIn"])
 
 
-def in_current_lesson_on_pre_vote(place: dict) -> dict:
-    """Return Fay's place with the answers that the lesson gives for her in earlier steps that have changed."""
-    moved = "s1-will-step-down-what-happens-to-its-term-during-the-next-election-of-the-others"
-    answers = place["answers"] | {
-        "ignore-or-adopt-the-term": [1, True],
-        "which-timeouts-protect-the-leader": [1, True],
-        "s5-asks-would-you-vote-for-me-click-every-server-that-should-say-yes": [4, True],
-        "which-rule-ends-the-wait": [1, True],
-        moved: [1, True],
-    }
-    del answers["click-the-server-that-can-notice-the-fault"]
-    return place | {"answers": answers}
-
-
 class TestProgress:
     def test_the_export_keeps_its_scores(self, work):
         assert stored_meaning.scores(progress(work)) == stored("progress")["scores"]
@@ -174,8 +161,6 @@ class TestProgress:
             answers = expected["answers"] | {current: [value, True]}
             del answers[former]
             expected = expected | {"answers": answers}
-        if (student, lesson) == ("Fay", "pre-vote-and-check-quorum"):
-            expected = in_current_lesson_on_pre_vote(expected)
         assert stored_meaning.resumed_work(store, text) == expected
 
 

@@ -40,6 +40,7 @@ REWRITTEN = {
     ("Fay", "reads-with-read-index"),
     ("Fay", "split-votes"),
     ("Eve", "reads-with-leases"),
+    ("Eve", "snapshots"),
     ("Fay", "snapshots"),
 }
 """The students and lessons whose steps have another run today, and so lose their moves."""
