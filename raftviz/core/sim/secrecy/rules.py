@@ -359,6 +359,8 @@ class Secrecy:
     @property
     def without_answering(self) -> "Secrecy":
         """This secrecy without the details that an author hides for a question."""
+        if not self.answering:
+            return self
         return attrs.evolve(self.without(self.answering), withheld=self.withheld | self.answering)
 
     @property

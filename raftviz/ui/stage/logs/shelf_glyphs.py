@@ -34,14 +34,15 @@ def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
         yield typeface.in_box("empty", line, size, theme.muted, align=-1)
     if typeface.width(f"{term} · {vote}", size) > line.w:
         term = short_terms(term.replace("term ", "t"))
-    parts = term, " · " if term and vote else "", vote
-    for text, unsaved in zip(parts, (look.unsaved.term, "", look.unsaved.vote), strict=True):
-        wide = typeface.width(text, size)
-        if unsaved:
-            yield from stripes(line._replace(w=wide), theme)
-        if text.strip():
-            yield typeface.in_box(text, line, size, theme.text, align=-1)
-        line = line._replace(x=line.x + wide, w=line.w - wide + 1)
+    words = typeface.in_box(
+        " · ".join(filter(None, (term, vote))), line, size, theme.text, align=-1
+    )
+    if look.unsaved.term:
+        yield from stripes(line._replace(w=typeface.width(term, size)), theme)
+    if look.unsaved.vote:
+        wide = typeface.width(vote, size)
+        yield from stripes(line._replace(x=words.x + words.width - wide, w=wide), theme)
+    yield words
 
 
 def _saving(look: SavingLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

@@ -304,7 +304,7 @@ def _survives_event(table: LogsTable, state: StageState) -> bool:
     moment = state.moment
     if table.tells_election or table.you or state.is_whiteboard or moment.history.is_recording:
         return False
-    return moment.last is not None and moment.last.keeps_server
+    return not table.time_us and moment.last is not None and moment.last.keeps_server
 
 
 def _drawing_basis(look: Look) -> Hashable:
