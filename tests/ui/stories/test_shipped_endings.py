@@ -17,13 +17,13 @@ from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verd
 
 pytestmark = pytest.mark.slow
 
-DOUBLE_SALES = "split-votes, step 5, answer 1", "changing-members, step 4, answer 3"
+DOUBLE_SALES = "terms-and-heartbeats, step 5, answer 0", "changing-members, step 4, answer 3"
 
 
 @pytest.fixture(scope="module")
 def endings():
     lessons = shipped_lessons()
-    few = [it for it in lessons if it.name in ("split-votes", "changing-members")]
+    few = [it for it in lessons if it.name in ("terms-and-heartbeats", "changing-members")]
     stories = *stories_of_verdicts(), *stories_of_lessons(runs(few, lessons))
     return {name: story.endings for name, story in stories}
 
