@@ -30,6 +30,20 @@ def texts_of_current_stops(link: str) -> Iterator[str]:
             yield text
 
 
+def text_of_replaced_step(link: str, installed: LessonIds) -> str:
+    """Return the lesson of the release 0ecc9d418 if the installed one lacks the step that it showed for a link.
+
+    Otherwise, return an empty text.
+    """
+    name, _, step = link.partition("#")
+    if not step or step in installed.steps:
+        return ""
+    _, text = linked_lesson("twelfth", name, step) or ("", "")
+    former = lesson_summary(Path(name), text).ids if text else LessonIds(name)
+    at = former.step_index(step)
+    return "" if at is None or former.steps[at] in installed.steps else text
+
+
 def text_of_stops(link: str, heading: str, stops: Collection[str]) -> str:
     """Return the text of the archived lesson that has these stops, or an empty text.
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.compat.archived_lessons import first_edition
-from raftviz.compat.plans import text_of_stops, texts_of_current_stops
+from raftviz.compat.plans import text_of_replaced_step, text_of_stops, texts_of_current_stops
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.teaching.classes.class_plan import FILE, Slide, lesson_directive
 from raftviz.teaching.classes.stop_choices import read_choices
@@ -63,6 +63,22 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
         return None
     text = text_of_stops(slide.lesson, keyword(slide.stops.rest), choices.names)
     return GeneratedLesson(slide.lesson_name, lambda: text) if text else None
+
+
+def linked_source(slide: Slide, folders: Sequence[Path]) -> LessonSource:
+    """Return the lesson that a slide links. It is archived if an update has replaced the stops or the step.
+
+    Raises ScriptError and LessonNotFoundError.
+    """
+    if archived := lesson_of_stops(slide):
+        return archived
+    name, _, step = slide.lesson.partition("#")
+    source = catalog.find_lesson(name, folders, step)
+    installed = next((found.ids for found in shipped_summaries() if found.path == source), None)
+    if installed is None or read_choices(slide.stops).names:
+        return source  # With named stops, ``lessons_before_updates`` has the alternatives.
+    text = text_of_replaced_step(slide.lesson, installed)
+    return GeneratedLesson(name, lambda: text) if text else source
 
 
 def lessons_before_updates(slide: Slide, source: LessonSource) -> list[GeneratedLesson]:

@@ -12,13 +12,12 @@ from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, lesson_directive
 from raftviz.teaching.classes.embedded_files import (
     file_directives,
-    lesson_of_stops,
     lessons_before_updates,
+    linked_source,
 )
 from raftviz.teaching.classes.lesson_stops import preparing_best_edition
 from raftviz.teaching.classes.needed_files import picture_paths
 from raftviz.teaching.classes.stop_choices import read_choices
-from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.parsing.directive import Directive
@@ -26,10 +25,10 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 
 def lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]:
     """Return the directives for a slide's linked lesson. Raises ScriptError, LessonNotFoundError and OSError."""
-    name, _, step = slide.lesson.partition("#")
+    name = slide.lesson_name
     if {*name} & {*"/\\.:"}:  # A plan from a stranger must not read other files.
         raise ScriptError(f"“{name}” is not the name of a lesson")
-    lesson = LessonText.read(lesson_of_stops(slide) or catalog.find_lesson(name, folders, step))
+    lesson = LessonText.read(linked_source(slide, folders))
     if lessons_before_updates(slide, lesson.source):
         lesson = result_of(preparing_best_edition(slide, lesson.source)).text or lesson
     text, shown = decode_text(lesson.data, kind="lesson"), lesson.parse_with_pictures().pictures

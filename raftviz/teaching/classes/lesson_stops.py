@@ -15,15 +15,14 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.embedded_files import (
     embedded_lesson,
     homework_lesson,
-    lesson_of_stops,
     lessons_before_updates,
+    linked_source,
 )
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slide_diagrams import stage_diagrams
 from raftviz.teaching.classes.slider_stops import slider_lesson, with_slider_stops
 from raftviz.teaching.classes.stop_choices import read_choices, unknown_stops
 from raftviz.teaching.classes.stop_names import PAUSE, named_stops
-from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonSource, LessonText, errors_of
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.run_progress import LessonState
@@ -39,16 +38,11 @@ from raftviz.teaching.lessons.running.step_progress import shared_events
 
 def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:
     """Prepare a slide that shows its own sliders or a lesson from one of the folders, in small steps."""
-    name, _, step = slide.lesson.partition("#")
+    name = slide.lesson_name
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
     embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
-    source = (
-        slider_lesson(slide)
-        or embedded
-        or lesson_of_stops(slide)
-        or catalog.find_lesson(name, folders, step)
-    )
+    source = slider_lesson(slide) or embedded or linked_source(slide, folders)
     return (yield from preparing_best_edition(slide, source))
 
 
