@@ -22,6 +22,9 @@ from raftviz.ui.stage.logs.pieces import (
     NoteLook,
     PointerLook,
     ProgressLook,
+    QueueLook,
+    SavingLook,
+    ShelfLook,
 )
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.clients import ClientState
@@ -47,7 +50,8 @@ role:learner | Learner | The server receives all log entries, but does not vote 
 role:not a member | Not a member | An empty disc: the server's own log does not list it as a member.
     A new or removed server keeps its role until the new list of members reaches it.
 timer:election | Election timeout | The arc shows the time until the server's election timeout. When
-    the arc has disappeared, the server starts an election.
+    the arc has disappeared, the server starts an election. A leader has an arc only with CheckQuorum,
+    and then steps down unless a majority has responded.
 status:crashed | Crashed | A dotted outline: the server has crashed. It has lost the data in
     its memory, but not the data on its disk.
 status:paused | Paused | The server does not run, but it keeps the data in its
@@ -147,8 +151,13 @@ cell:fold | Folded entries | Scroll to see these entries. If a log ends among th
 cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries. The block shows
     the last index and term, and the values. It is solid, because all its entries are committed.
 snapshot:part | Partial snapshot | A bar shows how much of the leader's snapshot has arrived.
-cell:memory | Only in memory | A hatched tile: the entry is not on the server's disk yet. If the
-    server crashed now, the entry would be lost.
+cell:memory | Not on disk yet | A hatched entry, term or vote would be lost in a crash.
+shelf | Memory and disk | Where the disk is the topic, a card has two shelves. A crash empties the
+    memory, and a restart copies the disk into it.
+shelf:write | Write | The outline fills up until the write has finished. Until then, the disk keeps its
+    old values, and an entry that the write deletes has a bar.
+shelf:queue | Waiting for the disk | The server sends these messages after its write. The oldest is
+    nearest to the bar, and equal ones have a count.
 line:waits | What a server waits for | The last line of a card says how many more votes or
     confirmations the server needs. If no tally names the servers that have agreed, this line does.
     A leader counts itself once it has saved the entry. The same line tells
@@ -203,7 +212,7 @@ arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A faint line: a heartbeat 
     If you zoom far out, the timeline omits heartbeats.
 stream | Many messages | A colored area: the messages are too dense for arrows. Zoom in to see them.
 timer_bar | Election timer | A gray bar: a server waits for a leader or for votes. At a dot, the server
-    times out. A paler end is the time that the winner had left.
+    times out. A paler end is the time that a winner or a voter had left. At a ring, the voter would have timed out.
 fate:lost | Lost | A line that ends in a cross between two rows: the message was lost.
 fate:held | Held | Two bars and a dotted line: the message does not arrive until you release it.
 split | Partition | Gray areas: the network is partitioned. The largest group of servers has the
@@ -316,6 +325,12 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
             yield "cell:snapshot"
         case ProgressLook():
             yield "snapshot:part"
+        case ShelfLook():
+            yield "shelf"
+        case SavingLook():
+            yield "shelf:write"
+        case QueueLook():
+            yield "shelf:queue"
         case CardLook():
             yield "card"
         case MachineLook():

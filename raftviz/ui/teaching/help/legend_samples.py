@@ -26,10 +26,14 @@ from raftviz.ui.stage.logs.pieces import (
     Piece,
     PointerLook,
     ProgressLook,
+    QueueLook,
+    SavingLook,
+    ShelfLook,
     TextLook,
 )
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.state_machines import MachineView, ValueChip
+from raftviz.ui.stage.model.cards.storage import ShelfValues
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.election_timers import TimerBar
 from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -146,6 +150,9 @@ SAMPLES: dict[str, Sample] = {
     "cell:fold": (Piece(FoldLook(12), _TILE),),
     "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1", "known"), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
+    "shelf": (Piece(ShelfLook("disk", ShelfValues("term 2"), 12, indent=8, head=80), _CARD),),
+    "shelf:write": (Piece(SavingLook(0.6, 2, 12), _TILE),),
+    "shelf:queue": (Piece(QueueLook("✓ #1 ×2", 2, 12), _TILE.grown(20, -10)),),
     "line:waits": (Piece(TextLook("needs 1 more", 12, "text", bold=True), _TILE.grown(30, 0)),),
     "line:voters": (Piece(TextLook("members: S1 S2", 12), _TILE.grown(30, 0)),),
     "mark:match_index": _marked_tile(PointerLook("match_index"), 0, 20),
