@@ -32,6 +32,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-11"
 
 ANSWERED_BY_LESSON = {
+    "why-agree": {"who-stores-a-copy": [3, True]},
     "partitions": {
         "accept-in-the-minority": [1, True],
         "click-every-entry-that-will-be-committed": [2, True],
@@ -39,11 +40,14 @@ ANSWERED_BY_LESSON = {
 }
 """The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
-REMOVED_STEPS = {"harmless"}
+REMOVED_STEPS = {"harmless", "only-one-side-may-continue"}
 """A place in such a step has no moves to keep. The step that inherits its id begins instead."""
 
 REMOVED_QUESTIONS = {"the-vote-from-the-majority"}
 """The questions whose steps no longer exist, so that a stored place resumes without their answers."""
+
+REPLACED_QUESTIONS = {"how-many-of-four-may-continue": {"which-side-may-sell": [1, True]}}
+"""A former question, and the answer that the lesson gives to the question in its place."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay", "Gus"])
 
@@ -160,6 +164,9 @@ class TestProgress:
             for id_, own in expected["answers"].items()
             if id_ not in REMOVED_QUESTIONS
         }
+        for former in answers.keys() & REPLACED_QUESTIONS:
+            del answers[former]
+            answers |= REPLACED_QUESTIONS[former]
         assert resumed == expected | {"answers": answers}
 
 

@@ -39,6 +39,7 @@ FILES = Path(__file__).parent / "homework-7"
 
 REWRITTEN = {
     "Eve": (
+        "why-agree",
         "reads-with-read-index",
         "election-timeouts",
         "partitions",
@@ -49,6 +50,7 @@ REWRITTEN = {
         "changing-members",
     ),
     "Fay": (
+        "what-must-be-on-disk",
         "pre-vote-and-check-quorum",
         "election-timeouts",
         "partitions",
@@ -65,7 +67,7 @@ REWRITTEN = {
 
 REPLACED_QUESTIONS = {
     "what-is-committed": ("who-can-win-after-three-copies", "copies-that-protect-an-old-entry", 1),
-    "why-agree": ("who-may-continue", "how-many-of-four-may-continue", 1),
+    "why-agree": ("who-may-continue", "which-side-may-sell", 1),
     "batching-and-pipelining": (
         "decide-appendentriesresponse-s2-s1",
         "commit-after-a-lost-response",
