@@ -1,7 +1,5 @@
 """The words that earlier releases drew on the stage. The pointers of users' lessons still quote them."""
 
-import re
-
 from raftviz.core.sim.needs import former_wordings
 
 REWORDED = (
@@ -47,12 +45,6 @@ REWORDED = (
     ("not shown", "commits are {state}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
-
-SHELF_TITLES = (
-    re.compile(r"(on )?disk\b(?!:? (full|damaged|\d))|lost\b", re.IGNORECASE),
-    re.compile(r"(only )?(in |from )?memory\b|wiped\b", re.IGNORECASE),
-)
-"""The beginnings of the lines for which the disk shelf and the memory shelf stand."""
 
 
 def wordings_of(text: str, quote: str) -> list[str]:

@@ -35,7 +35,7 @@ from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
-from raftviz.ui.stage.model.former_words import SHELF_TITLES, wordings_of
+from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
@@ -48,6 +48,11 @@ _CAPSULES = {
     "ticket": ("receipt", "harm"),
     "button": ("button", "link", "slot", "offer", "pointed"),
 }
+_SHELF_TITLES = (
+    re.compile(r"(on )?disk\b(?!:? (full|damaged|\d))|lost\b", re.IGNORECASE),
+    re.compile(r"(only )?(in |from )?memory\b|wiped\b", re.IGNORECASE),
+)
+"""How a link to the disk shelf or to the memory shelf begins. Earlier releases drew such lines."""
 
 
 class PointedPlace(NamedTuple):
@@ -191,7 +196,7 @@ class _StageSearch:
                 head, (on_disk, in_memory) = grid.head(at), disk.words
                 shelf = grid.disk_shelf.moved(0, head.y) if grid.places.shelf else head
                 texts = " ".join((on_disk, *disk.saving)), in_memory
-                for title, text, box in zip(SHELF_TITLES, texts, (shelf, head), strict=True):
+                for title, text, box in zip(_SHELF_TITLES, texts, (shelf, head), strict=True):
                     if title.match(quote) or _contains(text, quote):
                         yield box
 
