@@ -53,7 +53,9 @@ class SessionFollower(QObject):
                 if not run.is_slide:
                     run.passages.show_explanation()
                 self._controller.come_to_rest()  # The stage shows the result, even if tasks follow.
-            elif len(run.current.done_tasks) > done and _rests_after_task(run):
+            elif _runs_past_play(run) or (
+                len(run.current.done_tasks) > done and _rests_after_task(run)
+            ):
                 self._controller.come_to_rest()
             if changed:
                 self._active.update()
@@ -63,6 +65,13 @@ class SessionFollower(QObject):
                 self._controller.hold(ACTION_S)
         finally:
             self._is_observing = False
+
+
+def _runs_past_play(run: "LessonRun") -> bool:
+    """Return whether the clock runs at a waiting ``{play}``, where nothing else would stop it."""
+    session = run.session
+    is_running = session.playback.playing and not session.is_on_whiteboard
+    return is_running and run.awaits_play and session.count >= run.current.position.count
 
 
 def _rests_after_task(run: "LessonRun") -> bool:

@@ -222,8 +222,9 @@ class TaskWatcher(QObject):
             return
         # A task that an action has finished at once does not cancel the playback after this action.
         self._plays_on &= attempt == self._attempt
-        if run is not None and run.passages.shows_narration:
-            self._plays_on = False  # Playback would fold the new text before the student reads it.
+        # But playback would fold a new text before the student reads it, or run past a ``{play}``.
+        if run is not None and (run.passages.shows_narration or run.awaits_play):
+            self._plays_on = False
         if attempt != self._attempt and session.pauses_after is self._pause:
             session.pauses_after = None
         self._attempt, self._progress, self._outlook, self._looking = attempt, progress, None, None

@@ -205,3 +205,34 @@ def test_a_failed_search_offers_a_new_attempt(
     line.retry.click()
     assert not student.person.state.network.groups
     assert not line.retry.isVisible()
+
+
+@pytest.mark.parametrize("is_playing", [False, True])
+def test_the_clock_rests_at_a_play_that_follows_a_task(
+    shared_window: SharedWindow, tmp_path: Path, is_playing: bool
+) -> None:
+    task = "```{until} Crash S5.\ncrashed(S5)\n```\n\n```{solution}\ncrash S5\n```\n\n"
+    text = PLAY.replace("```{play}", task + "```{play}")
+    student = at_step(shared_window, lesson_file(tmp_path, text, FIVE), "watch")
+    controller = student.person.window.controller
+    if is_playing:
+        controller.play()
+    controller.dispatch(Crash(5))
+    look_ahead(student)
+    student.person.wait(2)
+    assert "Play" in student.place.buttons.on.text()
+    student.place.buttons.on.click()
+    student.wait()
+    assert student.run.current.is_done
+
+
+def test_the_clock_does_not_pass_a_waiting_play_after_a_rewind(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
+    controller, at = student.person.window.controller, student.run.current.position
+    controller.go(at.branch, at.count - 1, at.branch.time_at(at.count - 1))
+    controller.play()
+    student.person.wait(5)
+    assert not controller.session.playback.playing
+    assert student.run.awaits_play
