@@ -33,19 +33,19 @@ from raftviz.ui.stage.logs.pieces import (
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.shelves import shelf_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
-from raftviz.ui.stage.model.cards.heads import HIDDEN, HIDDEN_COMMITS, RowHead
+from raftviz.ui.stage.model.cards.heads import HIDDEN, RowHead
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
 
 _KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
 _OPEN = replace(_KNOWN, commit="open")
 _HIDDEN = replace(_KNOWN, commit="hidden")
-_HIDDEN_VALUES = TextLook("", 12)
+_HIDDEN_THINGS = TextLook("", 12)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
-    _HIDDEN: (HIDDEN_COMMITS,),
+    _HIDDEN: (HIDDEN.format("known commits"),),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
@@ -170,10 +170,13 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
     words = _KEY_WORDS
-    if known and table.hidden_values:
-        groups.append((_HIDDEN_VALUES,))
-        things = table.hidden_values if table.hidden_values == MACHINE_TITLES["seats"] else "values"
-        words = {**words, _HIDDEN_VALUES: (HIDDEN.format(things),)}
+    things = ["disks"] if table.hides_disks else []
+    if known and (values := table.hidden_values):
+        things.append(values if values == MACHINE_TITLES["seats"] else "values")
+    if things:
+        groups.append((_HIDDEN_THINGS,))
+        wordings = HIDDEN.format(" and ".join(things)), HIDDEN.format(things[0])
+        words = {**words, _HIDDEN_THINGS: wordings}
     has_heartbeats = has_ring and table.has_heartbeats and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))

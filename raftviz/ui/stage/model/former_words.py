@@ -38,9 +38,9 @@ REWORDED = (
     ("counter: hidden", "values are hidden"),
     ("lock: hidden", "values are hidden"),
     ("vote hidden", "votes are hidden"),
-    ("commits are hidden for now", "commits are hidden"),
-    ("known commits hidden", "commits are hidden"),
-    ("hidden: who knows of a commit", "commits are hidden"),
+    ("commits are hidden for now", "known commits are hidden"),
+    ("known commits hidden", "known commits are hidden"),
+    ("hidden: who knows of a commit", "known commits are hidden"),
     ("committed: hidden", "commits are hidden"),
     ("not shown", "commits are {state}"),
 )

@@ -427,7 +427,7 @@ def test_the_key_has_its_usual_words_for_neutral_tiles_below_the_committed_log()
     offers = after_a_decision()
     looks = [piece.look for piece in logs_pieces(offers.table, offers.grid)]
     texts = [look.text for look in looks if isinstance(look, TextLook) and "hid" in look.text]
-    assert texts == ["commits are hidden"]
+    assert texts == ["known commits are hidden"]
 
 
 def test_the_plus_does_not_cover_a_missing_entry():
