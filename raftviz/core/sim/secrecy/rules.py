@@ -282,6 +282,11 @@ class Secrecy:
         return self.hides_conclusions and self.withheld.isdisjoint(("values", "commits"))
 
     @property
+    def says_disks_hidden(self) -> bool:
+        """Whether the key says that a question hides the shelves."""
+        return "memory" in self.answering & self.withheld
+
+    @property
     def shows_saving(self) -> bool:
         """Whether the stage tells what is not on disk yet. Until a lesson has introduced commits, it does not."""
         return (self.shows_commits and "disks" not in self.withheld) or "disks" in self.details

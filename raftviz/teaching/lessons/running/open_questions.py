@@ -83,16 +83,20 @@ def secrecy_of(
     given: Details = frozenset(),
     *,
     shows_past: bool = False,
+    is_playing: bool = False,
 ) -> Secrecy:
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 
     This includes the time in which the student still works on the tasks before the question.
     ``given`` are the details that a slide keeps for its question. With ``shows_past``, the picture is
-    one that the student has seen before the question, so it keeps its details.
+    one that the student has seen before the question, so it keeps its details. While the way to the question
+    ``is_playing``, the details stay that an author hides only for the question.
     """
     questions = open_questions(progress)
     # A step can also hide what would answer a later question, or what students have not learned yet.
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
+    if is_playing:
+        change = attrs.evolve(change, answering=frozenset())
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
     hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
     returning = hidden & {"commits", "values", "disks", "memory"}

@@ -138,6 +138,7 @@ class LessonRun:
             session.spoilers.details,
             session.spoilers.given,
             shows_past=self.passages.shows_past,
+            is_playing=self.reveals.plays_action,
         )
         if (viewpoint := self._viewpoint) is not None:
             return secrecy.with_viewpoint(viewpoint)

@@ -97,7 +97,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
             records = [record for _, record in move.records]
             check = None if rests(moment) else check_in(moment.branch, last_step(moment).count - 1)
     elif 0 <= subject.number < moment.count:
-        records, check = [moment.branch[subject.number]], check_in(moment.branch, subject.number)
+        records, check = _at_once(moment, subject.number), check_in(moment.branch, subject.number)
     if check and (
         check.is_usual or moment.secrecy.untaught & {"terms", "log_checks"} or moment.hides_bug
     ):
@@ -122,6 +122,15 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         frozenset() if moment.secrecy.hides_marks else moment.staging.compared_at(moment.count),
         outlines_cards=bool(subject.wave) and not moment.secrecy.hides_marks,
     )
+
+
+def _at_once(moment: Moment, number: int) -> list[Record]:
+    """Return an event. An action comes with the other actions of its instant, such as a crash before a restart."""
+    branch, told = moment.branch, moment.branch[number]
+    if not isinstance(told.event, Acted):
+        return [told]
+    actions = sorted(branch.act_numbers(branch.count_at(told.time_us - 1), number + 1))
+    return [branch[at] for at in actions]
 
 
 def _same_deletions(moment: Moment, number: int, told: Deletion) -> Iterator[Deletion]:

@@ -176,6 +176,7 @@ class LogsTable:
     hides_commits: bool = False
     """Whether the tiles are neutral because a question or a step hides commits."""
     hides_committed_row: bool = False
+    hides_disks: bool = False
     hidden_values: str = ""
     """The heading of the state machines, if a question hides them."""
     counted_indexes: tuple[int, ...] = ()
@@ -366,6 +367,7 @@ def logs_table(
         committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=moment.secrecy.says_commits_hidden,
         hides_committed_row=moment.secrecy.says_row_hidden and bool(extent.last_index),
+        hides_disks=moment.secrecy.says_disks_hidden,
         hidden_values=values_name(state) if not title and moment.secrecy.says_values_hidden else "",
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     ).at_time(moment.time_us)

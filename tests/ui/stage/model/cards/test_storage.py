@@ -3,6 +3,7 @@
 import attrs
 import pytest
 
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.details import USUAL_DETAILS
@@ -21,12 +22,14 @@ from raftviz.ui.stage.logs.pieces import (
     SavingLook,
     ShelfLook,
 )
-from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.scene import key_symbols, logs_pieces
 from raftviz.ui.stage.logs.shelves import queue_tokens
 from raftviz.ui.stage.logs.words import row_words
+from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
+from tests.teaching.lessons.lesson_steps import step_of
 
 UNSAVED_VOTE = "variant-on vote_not_persisted; elect S1 with S2 S3"
 UNSAVED_ENTRY = f"{COMMITTED}; request x=B to S1; copy S1 -> S2 but hold write"
@@ -195,3 +198,28 @@ def test_a_question_keeps_the_sessions_only_for_a_pointer(words, is_shown):
 def test_an_old_backup_loses_what_was_on_disk():
     moves = "backup S2; elect S1 with S2; crash S2; restore-backup S2; restart S2"
     assert disk(moves).values == ("term 0", "no vote")
+
+
+def test_the_shelves_stay_while_the_way_to_their_question_plays():
+    run = step_of("what-must-be-on-disk", "disks-in-a-power-failure")
+    run.reveals.replay_from(run.play_action())
+    assert run.secrecy.shows("memory")
+    run.session.go_to_end()
+    assert not run.secrecy.shows("memory")
+
+
+def test_the_key_says_that_a_question_hides_the_disks():
+    change = read_details({"show": ("memory", 0), "hide": ("shelves", 0)}, None)
+    secrecy = of_slide(USUAL_DETAILS, change).with_open_question
+    table = logs_table(stage_state(attrs.evolve(board(UNSAVED_ENTRY).moment, secrecy=secrecy)))
+    groups = key_symbols(table, of_cards=False)
+    assert "disks are hidden" in [words[-1] for group in groups for _, words in group]
+
+
+def test_an_entry_that_a_crash_took_is_struck_after_a_restart_at_the_same_instant():
+    script = "raft 1\ncluster 3 no_op=off disk=40ms\ntimeout S1\nrun 300ms\nrequest x=1 to S1\n"
+    script += "until S1.last_log_index == 1 within 1s\ncrash S1\nrestart S1"
+    session = Session.of_scenario(parse_scenario(script))
+    session.go_to_end()
+    focus = focus_of(stage_state(session.moment), SentenceSubject(number=session.count - 1))
+    assert [entry.index for entry in focus.deleted_by(1)] == [1]
