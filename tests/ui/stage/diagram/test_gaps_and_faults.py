@@ -155,3 +155,19 @@ def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_bef
     scope = scope_after("timeout S1\nrun 9ms\ncut S1 -> S2\nrun 30ms", "3 latency=10ms..10ms")
     arrows = DiagramDraft(scope).arrows
     assert [it.lanes for it in arrows if it.note == "sent before"] == [(1, 2)]
+
+
+@pytest.mark.parametrize(("fault", "lines"), [("", 1), ("partition S1 S3", 0)])
+def test_no_line_of_an_earlier_response_passes_a_partition(fault, lines):
+    start = "whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2\n"
+    first = scope_after(start, "5 no_op=off").end.count
+    scope = scope_after(f"{start}{fault}\ncopy S1 -> S3", "5 no_op=off")
+    (panel,) = sheet_of(attrs.evolve(scope, first=first)).panels
+    assert len(panel.places.links) == lines
+
+
+def test_with_the_clock_a_message_on_its_way_reaches_the_last_event():
+    cluster = "3 election_timeout=120..150ms latency=100ms disk=0ms"
+    (panel,) = sheet_of(scope_after("timeout S1\nrun 200ms", cluster)).panels
+    tips = [it.path[-1][0] for it in panel.places.arrows if it.arrow.fate == "flying"]
+    assert min(tips) >= max(panel.places.xs.values())

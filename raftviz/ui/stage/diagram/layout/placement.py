@@ -206,9 +206,14 @@ class Placement:
             x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
         if arrow.goal is None:
             # In an answer, later results can have their words at the receiver.
-            short = min(abs(half) / font, 2.4) if self.diagram.scope.cited else 0.9
+            scope = self.diagram.scope
+            short = min(abs(half) / font, 2.4) if scope.cited else 0.9
+            # With the clock, a message travels until the present, so it is as slanted as the others.
+            travels = arrow.fate == "flying" and not (
+                arrow.note or scope.cited or scope.end.network.is_whiteboard
+            )
             return (x, y), (
-                x + STUB_WIDTH * font,
+                max([x + STUB_WIDTH * font, *(self.xs.values() if travels else ())]),
                 y + half if arrow.fate == "unsent" else goal_y - short * toward,
             )
         goal = self._stations[arrow.goal]
@@ -254,12 +259,14 @@ class Placement:
                 )
 
     def _beside(self, stub: tuple[Point, ...], token: Box) -> Iterator[tuple[float, Box]]:
-        """Yield the places of a token to the right of a stub and near its sender, each with its cost."""
+        """Yield the places of a token to the right of a stub, or else on it, each with its cost."""
         line = LineSegment(*stub[0], *stub[1])
         nearest = (SIGN_HEIGHT * self.sizes.font + token.h) / 2 + 1
-        for cost, distance in enumerate((self._pitch / 2, nearest)):
+        last = self.area.x + self.area.w - token.w - 1
+        for cost, distance in (0, self._pitch / 2), (1, nearest), (1.5, 0.62 * self._pitch):
             x, y = line.at(distance / abs(line.y2 - line.y1))
-            yield cost, Box(x + self.sizes.font / 2, y - token.h / 2, token.w, token.h)
+            x += (line.x2 - line.x1) * token.h / 2 / abs(line.y2 - line.y1)
+            yield cost, Box(min(x + self.sizes.font / 2, last), y - token.h / 2, token.w, token.h)
 
     def _along(self, path: tuple[Point, ...], token: Box) -> Iterator[Box]:
         if path[2:]:
