@@ -9,7 +9,6 @@ from raftviz.core.sim.events import TimedOut
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.reasons import GRANT_VOTE
 from raftviz.raft.server import Leader
 
 
@@ -17,7 +16,7 @@ from raftviz.raft.server import Leader
 class TimerBar:
     """An election timer that ran from ``start_us`` to ``end_us``, where the event ``event`` ended it.
 
-    If the server won its election, or ``has_voted`` for another server, ``spare_us`` is the time that was left.
+    If the server won its election, ``spare_us`` is the time that was left.
     """
 
     lane: int
@@ -26,7 +25,6 @@ class TimerBar:
     event: int
     has_expired: bool = False
     spare_us: int = 0
-    has_voted: bool = False
 
 
 def _is_leader(host: Host) -> bool:
@@ -48,11 +46,8 @@ def ended_timer(number: int, record: Record, before: Host, after: Host) -> Timer
     is_same = (before.timer_from_us, before.timer_us) == (after.timer_from_us, after.timer_us)
     if (is_same and after.is_up) or not _has_timer(before, now_us):
         return None
-    has_voted = record.has(GRANT_VOTE)
-    spare_us = max(before.timer_us - now_us, 0) if has_voted or _is_leader(after) else 0
-    return TimerBar(
-        before.id, before.timer_from_us, now_us, number, has_expired, spare_us, has_voted
-    )
+    spare_us = max(before.timer_us - now_us, 0) if _is_leader(after) else 0
+    return TimerBar(before.id, before.timer_from_us, now_us, number, has_expired, spare_us)
 
 
 def running_timer(host: Host, now_us: int) -> TimerBar | None:

@@ -25,7 +25,6 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.timeline import marker_painter, scene
-from raftviz.ui.stage.timeline.election_timers import TimerBar
 from raftviz.ui.stage.timeline.hit_test import mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import Pill, Word
@@ -100,7 +99,8 @@ class FixedTimeline:
         picture = attrs.evolve(
             picture,
             marks=tuple(marks),
-            timers=tuple(map(self._shown_timer, picture.timers)),
+            # The rest of a winner's timer would look as if a leader had an election timer.
+            timers=tuple(attrs.evolve(timer, spare_us=0) for timer in picture.timers),
             ticks=ticks(scale, 84 * style.unit, axis),
         )
         pills, words = placed_labels(index, picture, style, (), describe=_told_action)
@@ -129,11 +129,6 @@ class FixedTimeline:
             marker_painter.paint_terms(painter, pills, style, NoCache())
             marker_painter.paint_words(painter, words, style)
         marker_painter.paint_names(painter, picture, style, index.naming, clients=index.has_clients)
-
-    def _shown_timer(self, timer: TimerBar) -> TimerBar:
-        """Keep the rest of a timer only if a visible vote reset it. A leader has no election timer."""
-        is_explained = timer.has_voted and timer.end_us >= self._start_us
-        return timer if is_explained else attrs.evolve(timer, spare_us=0, has_voted=False)
 
     def _paint_writes(self, painter: QPainter, picture: TimelinePicture, style: Style) -> None:
         """Paint each disk write as a box below its server's line, with a label if it has room."""

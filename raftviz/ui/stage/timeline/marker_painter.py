@@ -59,10 +59,7 @@ def paint_signs(
 
 
 def paint_timers(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
-    """Paint each election timer as a bar below its server's line.
-
-    A dot ends a timer that expired. If a vote reset the timer, a ring shows when it would have expired.
-    """
+    """Paint each election timer as a bar below its server's line. A dot ends a timer that expired."""
     scale, lanes, color = picture.scale, picture.lanes, QColor(style.theme.muted)
     high = min(4 * style.unit, lanes.pitch / 6)
     for timer in picture.timers:
@@ -78,9 +75,6 @@ def paint_timers(painter: QPainter, picture: "TimelinePicture", style: Style) ->
         if timer.has_expired and end <= scale.width:
             colored(painter, None, style.theme.text)
             painter.drawEllipse(QPointF(end, top + high / 2), 0.8 * high, 0.8 * high)
-        elif timer.has_voted and due <= min(scale.width, picture.head_x):
-            colored(painter, pen(style.theme.text, style.unit), style.theme.surface)
-            painter.drawEllipse(QPointF(due, top + high / 2), high, high)
 
 
 def paint_words(painter: QPainter, words: Sequence[Word], style: Style) -> None:

@@ -212,7 +212,7 @@ arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A faint line: a heartbeat 
     If you zoom far out, the timeline omits heartbeats.
 stream | Many messages | A colored area: the messages are too dense for arrows. Zoom in to see them.
 timer_bar | Election timer | A gray bar: a server waits for a leader or for votes. At a dot, the server
-    times out. A paler end is the time that a winner or a voter had left. At a ring, the voter would have timed out.
+    times out. A paler end is the time that a winner had left.
 fate:lost | Lost | A line that ends in a cross between two rows: the message was lost.
 fate:held | Held | Two bars and a dotted line: the message does not arrive until you release it.
 split | Partition | Gray areas: the network is partitioned. The largest group of servers has the

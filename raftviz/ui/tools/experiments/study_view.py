@@ -182,7 +182,7 @@ def timeline_key(study: SliderStudy) -> str:
     if study.scenario.settings.options.reads == "lease":
         key += " Crosses are lost messages. A pale green bar above a leader is its lease."
     bars = (
-        "Gray bars are timers while no heartbeat arrives, striped bars candidates, and colored bars "
-        "leaders. At a ring, a voter would have timed out."
+        "Gray bars are timers while no heartbeat arrives, and black dots are timeouts. "
+        "Striped bars are candidates, and colored bars leaders."
     )
     return f"{key} {bars}" if study.shows_timers else key

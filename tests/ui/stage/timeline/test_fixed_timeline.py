@@ -197,24 +197,6 @@ def test_no_timer_continues_below_a_leader() -> None:
     assert len(figures(four_writes(timers=True))) == len(figures(four_writes()))
 
 
-def rests_of_timers(monkeypatch, start_us: int) -> list[int]:
-    """Return the times at which the painted rests of timers end."""
-    pictures = []
-    monkeypatch.setattr(fixed_timeline, "paint_chart", lambda *given: pictures.append(given[1]))
-    figures(four_writes(start_us=start_us, timers=True))
-    return [timer.end_us + timer.spare_us for timer in pictures[0].timers if timer.spare_us]
-
-
-def test_the_timers_of_voters_show_their_different_timeouts(monkeypatch) -> None:
-    ends = rests_of_timers(monkeypatch, 0)
-
-    assert len({*ends}) == len(ends) > 1
-
-
-def test_a_vote_before_the_timeline_leaves_no_rest_of_a_timer(monkeypatch) -> None:
-    assert rests_of_timers(monkeypatch, ms(100)) == []
-
-
 def lease_timeline(clock: int) -> FixedTimeline:
     run = lease_run(clock)
     return FixedTimeline(run.history, run.branch, run.study.start_us, run.end_us)
