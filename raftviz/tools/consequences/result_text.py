@@ -131,9 +131,9 @@ def of_later_role(me: int, decided: World, end: World) -> str:
 def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:
     """Return the lines about a lost command. It ``is_kept`` if Raft has confirmed it, too."""
     if passenger := for_display(passenger_of(entry.text)):
-        ticket = ticket_words(passenger)
-        rafts = f"keeps {ticket}" if is_kept else "has no ticket, so no promise is broken"
-        return f"{passenger} loses {ticket}.", f"{passenger} {rafts}."
+        seat = ticket_words(passenger, "seat")
+        rafts = f"keeps {seat}" if is_kept else "has no ticket, so no promise is broken"
+        return f"{passenger} loses {seat}.", f"{passenger} {rafts}."
     command = entries_words([entry])
     unconfirmed = f"No client got “ok” for {command}, so no promise is broken."
     return (

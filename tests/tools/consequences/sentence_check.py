@@ -472,7 +472,7 @@ def disagree(run, index, first, old, second, new):
 
 
 @says("The confirmed command <words> is lost")
-@says("<words> loses (?:his|her|the) ticket")
+@says("<words> loses (?:his|her|the) seat")
 def is_gone(run, words):
     leaders = (server for server in run.servers.values() if isinstance(server.role, Leader))
     newest = max(leaders, key=lambda leader: leader.current_term)
@@ -486,7 +486,7 @@ def is_unconfirmed(run, words):
 
 
 @says("The confirmed command <words> is kept")
-@says("<words> keeps (?:his|her|the) ticket")
+@says("<words> keeps (?:his|her|the) seat")
 def is_kept(run, words):
     return agree(run) and bool(run.confirmers(words))
 

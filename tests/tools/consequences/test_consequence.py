@@ -20,12 +20,12 @@ def test_a_vote_for_an_outdated_log_loses_the_confirmed_command() -> None:
     assert "x=1" in str(found.yours.ending)
 
 
-def test_on_a_flight_a_passenger_loses_a_ticket() -> None:
+def test_on_a_flight_a_passenger_loses_a_seat() -> None:
     head = HEAD.replace("no_op=off", "no_op=off machine=seats")
     _, found = consequence(OUTDATED.replace("x=1", "book Ann"), YES, head=head)
     endings = found.yours.ending, found.rafts.ending
-    rafts = "Ann keeps her ticket. Bob has no ticket, because S3 is not the leader."
-    assert endings == ("Ann loses her ticket.", rafts)
+    rafts = "Ann keeps her seat. Bob has no ticket, because S3 is not the leader."
+    assert endings == ("Ann loses her seat.", rafts)
     assert any(text.startswith("Bob books at S3") for text in found.yours.texts)
 
 

@@ -78,7 +78,7 @@ def test_a_red_seat_has_another_passenger_elsewhere_or_is_a_second_one(endings):
 
 
 def test_a_lost_ticket_is_torn(endings):
-    for name, table, (passenger,) in saying(r"(\w+) loses \w+ ticket", endings):
+    for name, table, (passenger,) in saying(r"(\w+) loses \w+ seat", endings):
         tickets = *table.receipts, *table.harm.receipts
         assert any(it.passenger == passenger and it.is_broken for it in tickets), name
 

@@ -47,7 +47,7 @@ class HarmKind(Enum):
 
 @attrs.frozen
 class VisibleHarm:
-    """What has gone wrong, as a clause such as “Bob loses his ticket”, and the property that this violates."""
+    """What has gone wrong, as a clause such as “Bob loses his seat”, and the property that this violates."""
 
     kind: HarmKind
     clause: str
@@ -70,9 +70,9 @@ def concluding_harm(moment: Moment, violations: Sequence[Violation]) -> VisibleH
     return next(_harms(moment, violations, counts_torn_tickets=False), None)
 
 
-def ticket_words(passenger: str) -> str:
-    """Return “his ticket”, “her ticket” or “the ticket”."""
-    return f"{_PRONOUNS.get(passenger, 'the')} ticket"
+def ticket_words(passenger: str, noun: str = "ticket") -> str:
+    """Return “his ticket”, “her ticket” or “the ticket”, or the same with another noun."""
+    return f"{_PRONOUNS.get(passenger, 'the')} {noun}"
 
 
 def _harms(
@@ -116,7 +116,7 @@ def _disagreements(moment: Moment, first: dict[Property, Violation]) -> Iterator
 
 
 def _loss_clause(passenger: str) -> str:
-    return f"{passenger} loses {ticket_words(passenger)}"
+    return f"{passenger} loses {ticket_words(passenger, 'seat')}"
 
 
 def _replaced_bookings(moment: Moment, lost: Sequence[Command]) -> Iterator[str]:

@@ -61,13 +61,13 @@ class VerdictAnswer:
 
     safety: Safety
     headline: str
-    """Such as “Unsafe: Bob loses his ticket.”"""
+    """Such as “Unsafe: Bob loses his seat.”"""
     reason: str
     """Why the harm happens, why the rules are safe, or how far the search went."""
     story: HarmStory | None = None
     extension: Extension | None = None
     ending: str = ""
-    """What the headline says about the story, such as “Bob loses his ticket.”"""
+    """What the headline says about the story, such as “Bob loses his seat.”"""
 
 
 @attrs.frozen

@@ -73,7 +73,7 @@ class StoryScript:
 
 @attrs.frozen
 class ToldStory:
-    """A story, its ``ending`` as a clause such as “Bob loses his ticket”, and the ``reason`` for this ending."""
+    """A story, its ``ending`` as a clause such as “Bob loses his seat”, and the ``reason`` for this ending."""
 
     story: HarmStory
     ending: str

@@ -13,7 +13,7 @@ LOST_TICKET = (
     'elect S1 with S2; request "book Ann" to S1; copy S1 -> S2; elect S3; elect S3 with S1 S2; '
     'request "book Bob" to S3; copy S3 -> S1 S2'
 )
-"""Moves in which Ann loses her ticket, if voters do not compare logs."""
+"""Moves in which Ann loses her seat, if voters do not compare logs."""
 
 
 def unsafe(change="no_log_check", moves=LOST_TICKET, servers=3):

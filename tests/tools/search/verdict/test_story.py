@@ -56,7 +56,7 @@ def test_only_the_first_move_in_which_raft_decides_otherwise_is_marked() -> None
 
 def test_the_ending_names_the_passenger_and_the_reason_names_the_property() -> None:
     told = harm_story(LONGER_LOG, script_of(OLD_LOG_WINS))
-    assert told.ending == "Bob loses his ticket"
+    assert told.ending == "Bob loses his seat"
     assert "ended in an older term" in told.reason
     assert "Leader Completeness" in told.reason
 

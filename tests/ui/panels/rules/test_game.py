@@ -63,7 +63,7 @@ def test_harm_solves_the_level_and_gets_a_tick(person, game):
     follow_hints(person, game, 1)
     assert game.bar.back.hasFocus()
     assert game.bar.text.text().startswith("We needed 5 moves. You have made 5.")
-    assert game.bar.goal.text() == "✓ You broke it: Ann loses her ticket."
+    assert game.bar.goal.text() == "✓ You broke it: Ann loses her seat."
     assert RuleGame(person.window.context).is_solved(["no_log_check"])
 
 

@@ -137,7 +137,7 @@ def test_the_run_plays_until_the_property_is_violated(
     while person.session.playback.playing:
         person.wait(0.25, frames=1)
     assert person.session.violations
-    assert person.window.lessons.side_trips.review.endings.yours.text == "Ann loses her ticket."
+    assert person.window.lessons.side_trips.review.endings.yours.text == "Ann loses her seat."
     assert cards(person)[0].findChild(MissingRule).isVisible()
 
 

@@ -198,4 +198,4 @@ def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
         elif ticket.command in lost and results[passenger] != ticket.result:
             yield f"{passenger} gets {results[passenger]} instead."
         elif ticket.command in lost:
-            yield f"{passenger} keeps {ticket_words(passenger)}."
+            yield f"{passenger} keeps {ticket_words(passenger, 'seat')}."
