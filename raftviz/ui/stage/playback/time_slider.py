@@ -9,6 +9,7 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer
 from PySide6.QtGui import (
     QColor,
     QFont,
+    QFontMetrics,
     QFontMetricsF,
     QKeyEvent,
     QMouseEvent,
@@ -232,16 +233,25 @@ class TimeSlider(QWidget):
             spans = spans[: bisect_right(spans, self._move_ends[-1], key=lambda span: span.count)]
         if secrecy.hides_cluster or not (spans and secrecy.shows_terms and secrecy.shows("roles")):
             return [(self.x_of(self._begin), head, 0, ())]
-        parts, left = [], self.x_of(self._begin)
+        parts: list[tuple[float, float, int, tuple[str, ...]]] = []
+        left, first_term = self.x_of(self._begin), 0
+        measure = QFontMetrics(self._font).horizontalAdvance
         end = max(head, self._x_after(spans[-1].count) + self._spare_width)
         while left < end:
             # Skip the spans that are too narrow to see, because a run can have thousands of terms.
             following = bisect_right(spans, left + 1, key=lambda span: self._x_after(span.count))
             span = spans[max(0, following - 1)]
             right = self._x_after(spans[following].count) if following < len(spans) else end
-            parts.append(
-                (left, right, span.colored_term(self._moment), span.wordings(self._moment))
-            )
+            color, texts = span.colored_term(self._moment), span.wordings(self._moment)
+            is_over = following < len(spans) and spans[following].term > span.term
+            is_unnamed = texts and not color and is_over and measure(texts[-1]) > right - left - 12
+            if is_unnamed and 0 < first_term < span.term:
+                # A short term without a leader joins the part before it, so that no term is skipped.
+                terms = f"{first_term}–{span.term}"
+                parts[-1] = parts[-1][0], right, 0, (f"terms {terms}", terms)
+            else:
+                parts.append((left, right, color, texts))
+                first_term = 0 if color else span.term
             left = right
         return parts
 

@@ -88,6 +88,12 @@ def test_the_part_that_the_last_event_has_begun_is_visible(shared_window: Shared
     assert left + 20 < right <= slider.width()
 
 
+def test_short_terms_without_a_leader_share_a_label(shared_window: SharedWindow) -> None:
+    moves = "elect S1; " * 60 + "elect S1 with S2 S3"
+    slider = shared_window.open(board(moves)).window.play_bar.slider
+    assert (texts(slider)[0], texts(slider)[-1]) == ("terms 1–60", "S1 leads term 61")
+
+
 def test_an_election_ends_with_its_last_candidate(shared_window: SharedWindow) -> None:
     slider = shared_window.open(board("elect S1; crash S1")).window.play_bar.slider
     assert texts(slider) == ["term 1: election", "term 1"]
