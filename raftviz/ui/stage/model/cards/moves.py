@@ -233,7 +233,7 @@ class CardMoves:
         for election in self._elections:
             room = moves.vote_offer(moment, election.candidate, server).label
             if is_short:
-                room = f"Vote for {moment.naming.name(election.candidate)}?"
+                room = f"Vote {moment.naming.name(election.candidate)}?"
             offer, is_quiet = next(self._votes(election, server, leader), (None, False))
             if offer is None or offer.obstacle:
                 buttons.append(_ArrivalButton(None, room))
