@@ -128,7 +128,8 @@ class WindowStudent:
                 yield f"passage-{progress.passage + 1}"
             elif statements:
                 yield from self._doing_tasks(statements, detour)
-                if not self._has_tasks():
+                tells_result = progress.action_to_play and self._run.passages.shows_narration
+                if tells_result or not self._has_tasks():
                     yield f"task-{len(progress.done_tasks)}-done"
             else:
                 message = f"in the window, the solution does not finish the step “{step.title}”"
