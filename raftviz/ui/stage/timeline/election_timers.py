@@ -3,12 +3,15 @@
 A timer that the next heartbeat resets tells nothing that the heartbeat does not show.
 """
 
+from collections.abc import Iterable, Iterator
+
 import attrs
 
 from raftviz.core.sim.events import TimedOut
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.reasons import GRANT_VOTE
 from raftviz.raft.server import Leader
 
 
@@ -16,7 +19,7 @@ from raftviz.raft.server import Leader
 class TimerBar:
     """An election timer that ran from ``start_us`` to ``end_us``, where the event ``event`` ended it.
 
-    If the server won its election, ``spare_us`` is the time that was left.
+    If the server won its election, or ``has_voted`` for another server, ``spare_us`` is the time that was left.
     """
 
     lane: int
@@ -25,6 +28,7 @@ class TimerBar:
     event: int
     has_expired: bool = False
     spare_us: int = 0
+    has_voted: bool = False
 
 
 def _is_leader(host: Host) -> bool:
@@ -46,8 +50,25 @@ def ended_timer(number: int, record: Record, before: Host, after: Host) -> Timer
     is_same = (before.timer_from_us, before.timer_us) == (after.timer_from_us, after.timer_us)
     if (is_same and after.is_up) or not _has_timer(before, now_us):
         return None
-    spare_us = max(before.timer_us - now_us, 0) if _is_leader(after) else 0
-    return TimerBar(before.id, before.timer_from_us, now_us, number, has_expired, spare_us)
+    has_voted = record.has(GRANT_VOTE)
+    spare_us = max(before.timer_us - now_us, 0) if has_voted or _is_leader(after) else 0
+    start_us = before.timer_from_us
+    return TimerBar(before.id, start_us, now_us, number, has_expired, spare_us, has_voted)
+
+
+def with_rests_of_voters(timers: Iterable[TimerBar], start_us: int) -> Iterator[TimerBar]:
+    """Yield the timers so that the random timeouts of voters can be compared from ``start_us`` on.
+
+    The rest of a voter's timer replaces the next timer, unless that one expires or is still running.
+    The rest of a winner's timer is omitted, because it would look as if a leader had an election timer.
+    """
+    votes = set[tuple[int, int]]()
+    for timer in sorted(timers, key=lambda timer: timer.start_us):
+        if timer.has_voted and timer.end_us >= start_us:
+            votes.add((timer.lane, timer.end_us))
+            yield timer
+        elif timer.has_expired or timer.event == NEVER or (timer.lane, timer.start_us) not in votes:
+            yield attrs.evolve(timer, spare_us=0)
 
 
 def running_timer(host: Host, now_us: int) -> TimerBar | None:

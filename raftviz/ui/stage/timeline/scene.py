@@ -253,7 +253,7 @@ def _obstacle_y(index: TimelineIndex, lanes: Lanes, source: int, target: int, en
 
 def _while_leading(timer: TimerBar, index: TimelineIndex, count: int) -> TimerBar:
     """Let the spare time of a winner end where it crashes or steps down."""
-    if not timer.spare_us:
+    if timer.has_voted or not timer.spare_us:
         return timer
     events = index.spans[timer.lane].column("event")
     at = bisect_right(events, timer.event)

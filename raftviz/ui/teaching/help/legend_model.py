@@ -212,7 +212,7 @@ arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A faint line: a heartbeat 
     If you zoom far out, the timeline omits heartbeats.
 stream | Many messages | A colored area: the messages are too dense for arrows. Zoom in to see them.
 timer_bar | Election timer | A gray bar: a server waits for a leader or for votes. At a dot, the server
-    times out. A paler end is the time that a winner had left.
+    times out. A paler end is the time that a winner or a voter had left.
 fate:lost | Lost | A line that ends in a cross between two rows: the message was lost.
 fate:held | Held | Two bars and a dotted line: the message does not arrive until you release it.
 split | Partition | Gray areas: the network is partitioned. The largest group of servers has the
@@ -305,6 +305,19 @@ def kind_of(look: MessageLook) -> str:
     return "shape:dot" if look.token.is_routine else f"shape:{look.shape}"
 
 
+_ROWS_OF_LOOKS: dict[type, str] = {
+    BandLook: "cell:committed",
+    BlockLook: "cell:snapshot",
+    FoldLook: "cell:fold",
+    ProgressLook: "snapshot:part",
+    ShelfLook: "shelf",
+    SavingLook: "shelf:write",
+    QueueLook: "shelf:queue",
+    CardLook: "card",
+    MachineLook: "machine",
+}
+
+
 def kinds_of_piece(look: Look) -> Iterator[str]:
     """Yield the ids of the rows that explain a piece of the logs. Some of these ids have no row."""
     match look:
@@ -319,25 +332,9 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
                 "cell:memory": look.is_in_memory,
             }
             yield from filter(has.get, has)
-        case BandLook():
-            yield "cell:committed"
-        case BlockLook():
-            yield "cell:snapshot"
-        case ProgressLook():
-            yield "snapshot:part"
-        case ShelfLook():
-            yield "shelf"
-        case SavingLook():
-            yield "shelf:write"
-        case QueueLook():
-            yield "shelf:queue"
-        case CardLook():
-            yield "card"
-        case MachineLook():
-            yield "machine"
         case FactsLook(facts=facts) | NoteLook(facts=facts):
             yield from {"machine:session" for fact in facts if isinstance(fact, SessionFact)}
-        case FoldLook():
-            yield "cell:fold"
         case PointerLook():
             yield f"mark:{look.name}"
+        case _ if type(look) in _ROWS_OF_LOOKS:
+            yield _ROWS_OF_LOOKS[type(look)]

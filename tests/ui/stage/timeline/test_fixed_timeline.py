@@ -14,6 +14,7 @@ from raftviz.ui.base.theme.primitives import Figure, Primitive
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.theme.time_axis import Lanes
 from raftviz.ui.stage.timeline import fixed_timeline
+from raftviz.ui.stage.timeline.election_timers import TimerBar, with_rests_of_voters
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, Saying, placed_words
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
@@ -197,6 +198,24 @@ def test_no_timer_continues_below_a_leader() -> None:
     assert len(figures(four_writes(timers=True))) == len(figures(four_writes()))
 
 
+def rests_of_timers(monkeypatch, start_us: int) -> list[int]:
+    """Return the times at which the painted rests of timers end."""
+    pictures = []
+    monkeypatch.setattr(fixed_timeline, "paint_chart", lambda *given: pictures.append(given[1]))
+    figures(four_writes(start_us=start_us, timers=True))
+    return [timer.end_us + timer.spare_us for timer in pictures[0].timers if timer.spare_us]
+
+
+def test_the_timers_of_voters_show_their_different_timeouts(monkeypatch) -> None:
+    ends = rests_of_timers(monkeypatch, 0)
+
+    assert len({*ends}) == len(ends) > 1
+
+
+def test_a_vote_before_the_timeline_leaves_no_rest_of_a_timer(monkeypatch) -> None:
+    assert rests_of_timers(monkeypatch, ms(100)) == []
+
+
 def lease_timeline(clock: int) -> FixedTimeline:
     run = lease_run(clock)
     return FixedTimeline(run.history, run.branch, run.study.start_us, run.end_us)
@@ -211,3 +230,9 @@ def test_the_bar_of_a_lease_ends_when_the_clock_of_its_leader_says_so(clock: int
 def test_only_a_stale_read_is_a_red_dot(clock: int, dots: int) -> None:
     fills = [figure.fill for figure in figures(lease_timeline(clock))]
     assert fills.count(LIGHT.broken.lower()) == dots
+
+
+def test_the_rest_of_a_voters_timer_replaces_the_timer_that_a_heartbeat_ends() -> None:
+    voted = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True)
+
+    assert [*with_rests_of_voters([voted, TimerBar(1, 100, 130, 9)], 0)] == [voted]

@@ -384,16 +384,24 @@ def test_the_timer_that_starts_an_election_has_expired() -> None:
     )
 
 
-def test_only_the_timer_of_the_winner_has_time_to_spare() -> None:
-    world = played(ms(900))
+def spare_timers(world, *, has_voted: bool) -> list:
     timers = picture_of(world, index_for(world)).timers
+    return [timer for timer in timers if timer.spare_us and timer.has_voted == has_voted]
 
-    assert [timer.lane for timer in timers if timer.spare_us] == [world.hosts[1].server.leader_id]
 
-
-def test_the_spare_time_is_the_rest_of_the_election_timeout() -> None:
+def test_only_the_winner_and_its_voters_have_time_to_spare() -> None:
     world = played(ms(900))
-    (timer,) = (timer for timer in picture_of(world, index_for(world)).timers if timer.spare_us)
+    winner = world.hosts[1].server.leader_id
+
+    assert [timer.lane for timer in spare_timers(world, has_voted=False)] == [winner]
+    voters = {timer.lane for timer in spare_timers(world, has_voted=True)}
+    assert voters == {*world.hosts} - {winner}
+
+
+@pytest.mark.parametrize("has_voted", [False, True])
+def test_the_spare_time_is_the_rest_of_the_election_timeout(has_voted) -> None:
+    world = played(ms(900))
+    timer = spare_timers(world, has_voted=has_voted)[0]
 
     timeout_us = world.timeouts.draw(timer.lane, timer.start_us)
     assert timer.end_us + timer.spare_us == timer.start_us + timeout_us
@@ -405,7 +413,7 @@ def test_the_spare_time_of_a_winner_ends_at_its_crash() -> None:
     world.run_until(ms(80))
     perform(world, act_from_text("crash S1", 5))
     world.run_until(ms(140))
-    (timer,) = (timer for timer in picture_of(world, index_for(world)).timers if timer.spare_us)
+    (timer,) = spare_timers(world, has_voted=False)
 
     assert timer.end_us + timer.spare_us == ms(80)
 
