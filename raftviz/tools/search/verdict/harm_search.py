@@ -12,7 +12,6 @@ import attrs
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
-from raftviz.core.sim.world import World
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import rules_with
 from raftviz.tools.search.verdict.board import Board, BoardPosition
@@ -123,12 +122,10 @@ def harm_from(start: TrialRun) -> Generator[None, None, Moves | None]:
 
     The result is empty if the position already shows harm. Positions with snapshots are not searched.
     """
-    world = start.world
-    has_snapshots = any(host.server.log.snapshot_index for host in world.hosts.values())
-    if not world.network.is_whiteboard or has_snapshots or world.cluster.options.snapshot_every:
+    if not start.fits_board:
         return None
     search = _HarmSearch(start)
-    for limits in _ordered_passes(world.cluster.rules):
+    for limits in _ordered_passes(start.world.cluster.rules):
         if limits.servers == _SIZES[0] and (run := (yield from search.searching(limits))):
             return run.moves
     return None
@@ -139,7 +136,7 @@ class _HarmSearch:
 
     def __init__(self, start: TrialRun) -> None:
         self._start = start
-        self._healthy = start.after(_repairs(start.world))
+        self._healthy = start.repaired()
         tickets = [it.command for it in receipts_at(self._healthy.end) if it.passenger]
         self._board = Board(self._healthy.world, [(it.client, it.serial) for it in tickets])
         self.positions = 0
@@ -186,10 +183,3 @@ class _HarmSearch:
             row = self._board.rows(after)[server - 1]
             if row.leads and row.term >= newest:
                 yield *elections, booking_at(server), acts.Copy(server, others)
-
-
-def _repairs(world: World) -> Iterator[acts.Action]:
-    """Yield the moves after which all servers run and reach each other, as they do on a board."""
-    yield acts.Heal()
-    for server in world.hosts:
-        yield from (acts.Restart(server), acts.Resume(server), acts.FinishWrite(server))

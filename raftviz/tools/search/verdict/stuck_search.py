@@ -6,6 +6,7 @@ starts the clock, because a move on the whiteboard drops some requests that a he
 """
 
 from collections.abc import Generator, Iterator, Sequence
+from math import inf
 
 import attrs
 
@@ -66,13 +67,23 @@ def find_stuck(
     return limits_of(passes, positions)
 
 
-def _suspicions(board: Board, path: BoardPath) -> Iterator[Moves]:
+def suspicions_from(start: TrialRun) -> Iterator[Moves]:
+    """Yield moves after which a run may be stuck. A booking that already waits is tried first."""
+    if start.fits_board:
+        healthy = start.repaired()
+        board = Board(healthy.world, ())
+        for moves in _suspicions(board, BoardPath((), board.start), most_crashes=1):
+            yield healthy.after(move for move in moves if not isinstance(move, acts.Request)).moves
+            yield healthy.after(moves).moves
+
+
+def _suspicions(board: Board, path: BoardPath, most_crashes: float = inf) -> Iterator[Moves]:
     """Yield the ways to be stuck after a path: with all servers, and then with the smallest majorities."""
     if path.position is None:
         yield path.moves
     elif not path.position.held:
         servers = range(1, len(path.position.states) + 1)
-        spare = len(servers) - majority(len(servers))
+        spare = int(min(most_crashes, len(servers) - majority(len(servers))))
         minorities = (tuple(servers[at : at + spare]) for at in range(len(servers) - spare, -1, -1))
         for crashed in dict.fromkeys(((), *minorities)):
             cluster = _HealthyCluster(

@@ -86,6 +86,14 @@ class TrialRun(SideRun):
         return StoryScript(self.world.history.settings, tuple(map(act_to_text, self.moves)))
 
     @property
+    def fits_board(self) -> bool:
+        """Whether a search can begin here: on the whiteboard, and without snapshots."""
+        world = self.world
+        has_snapshots = any(host.server.log.snapshot_index for host in world.hosts.values())
+        takes_snapshots = has_snapshots or world.cluster.options.snapshot_every
+        return world.network.is_whiteboard and not takes_snapshots
+
+    @property
     def new_events(self) -> int:
         """The number of events that this run has added."""
         return len(self.world.branch) - self.world.branch.fork
@@ -111,6 +119,11 @@ class TrialRun(SideRun):
                 run.moves += (played,)
                 run.harm = concluding_harm(run.end, run._violations)
         return run
+
+    def repaired(self) -> "TrialRun":
+        """Return the run after which all servers run and reach each other, as they do on a board."""
+        kinds = acts.Restart, acts.Resume, acts.FinishWrite
+        return self.after([acts.Heal(), *(kind(at) for at in self.world.hosts for kind in kinds)])
 
     def _with_passenger(self, move: acts.Action) -> acts.Action:
         """If a move is a booking without a client, give it the next passenger."""

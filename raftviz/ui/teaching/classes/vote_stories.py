@@ -19,11 +19,12 @@ from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch
 from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
-from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
+from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_belief_here, of_decision
 from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 
 SEARCHING = "raftviz is searching for the effects …"
+OTHER_CLUSTER = "This is another cluster."
 
 
 def story_details(run: LessonRun) -> Details:
@@ -43,8 +44,9 @@ def following_answer(
         opening = story.opening
     elif decision is None:
         belief = asked.question.belief(value)
-        story = of_belief(home, belief, details)
-        opening = f"Suppose that {belief_text(belief)}. {story.opening}"
+        own = yield from of_belief_here(home, asked.start, belief, details)
+        story = own or of_belief(home, belief, details, OTHER_CLUSTER)
+        opening = f"{story.opening} Suppose that {belief_text(belief)}."
     else:
         found = yield from find_consequence(home.checker, asked.start, decision, int(value))
         story = of_decision(home, asked.start, decision, found, answer_name, details)

@@ -1,8 +1,11 @@
 """Prepares what students see after a wrong answer: a run that plays, and then two endings.
 
-A wrong decision continues the student's own cluster. A wrong belief plays the stored story of its bug.
+A wrong decision continues the student's own cluster. A wrong belief plays the stored story of its bug,
+unless it can continue the cluster of a slide.
 The window, slides and homework pages all show the result.
 """
+
+from collections.abc import Generator
 
 import attrs
 
@@ -14,6 +17,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
@@ -22,7 +26,8 @@ from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.consequences.future import harms_of
 from raftviz.tools.search.verdict.adapted import adapted_verdict
-from raftviz.tools.search.verdict.model import Verdict
+from raftviz.tools.search.verdict.continued import continued_verdict
+from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.stage.diagram.events.comparison import compared
@@ -34,12 +39,14 @@ from raftviz.ui.stories.ending_diagrams import (
     decision_scope,
     first_played,
     last_moves,
+    scope_of,
 )
 from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
 
 UNCOVERED = "Now you see all servers."
+SAME_CLUSTER = "We go back to the cluster of the question."
 
 _WITHOUT_STORY = {
     "one_follower_is_enough": (
@@ -108,13 +115,28 @@ def _is_bad_luck(act: acts.Action | None) -> bool:
     return isinstance(act, acts.Crash | acts.Timeout | acts.Elect | acts.Partition | acts.Drop)
 
 
-def of_belief(home: Session, variant: str, details: Details | None = None) -> SideStory:
+def of_belief(
+    home: Session, variant: str, details: Details | None = None, opening: str = ""
+) -> SideStory:
     """Prepare the story of a bug, by default with the details that the session ``home`` shows."""
     verdict, difference = stored_verdict([variant]), ""
     if verdict is not None:
         verdict, difference = adapted_verdict(verdict, home.history.settings.options)
     story = of_changed_rule(variant, of_story(home.spoilers.secrecy, details), verdict=verdict)
-    return attrs.evolve(story, opening=f"{story.opening} {difference}".strip())
+    return attrs.evolve(story, opening=f"{opening or story.opening} {difference}".strip())
+
+
+def of_belief_here(
+    home: Session, asked: Cursor, variant: str, details: Details
+) -> Generator[None, None, SideStory | None]:
+    """Find a story of a bug that continues the cluster of ``home`` from ``asked``, or None."""
+    verdict = stored_verdict([variant])
+    end = Moment(home.history, asked.branch, asked.count, int(asked.time_us))
+    if verdict is None or not (found := (yield from continued_verdict(verdict, end))):
+        return None
+    secrecy, (verdict, moves) = of_story(home.spoilers.secrecy, details), found
+    story = of_changed_rule(variant, secrecy, verdict=verdict, played_moves=max(1, moves))
+    return attrs.evolve(story, opening=SAME_CLUSTER)
 
 
 def of_changed_rule(
@@ -124,10 +146,11 @@ def of_changed_rule(
     *,
     names_raft: bool = False,
     verdict: Verdict | None = None,
+    played_moves: int = 0,
 ) -> SideStory:
     """Prepare the story of a change, by default from its stored verdict.
 
-    If it ``names_raft``, a move also tells how Raft decides.
+    If it ``names_raft``, a move also tells how Raft decides. With ``played_moves``, only the last moves play.
     """
     verdict = verdict or stored_verdict([variant])
     if verdict is not None and verdict.story is not None:
@@ -138,8 +161,11 @@ def of_changed_rule(
         text, moves = f"raft 1\n{statements}\n", ()
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
     texts = [f"{move.text} {move.in_raft}".strip() if names_raft else move.text for move in moves]
-    run = last_moves(broken, moves, texts[first_played(moves, least_moves) :] or [ending])
-    _, scopes = beside_raft(run)
+    first = -played_moves if played_moves else first_played(moves, least_moves)
+    run = last_moves(broken, moves, texts[first:] or [ending])
+    raft, scopes = beside_raft(run)
+    if played_moves and verdict and verdict.safety is not Safety.UNSAFE:
+        scopes = scope_of(run), scope_of(raft)  # An earlier delay is not why the cluster is stuck.
     tables = harm_tables(run, correct)
     endings = (
         RunEnding(WITH_YOUR_RULE, tables[0], ending, "broken", scopes[0]),
