@@ -21,8 +21,9 @@ _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 class DiagramSwitch(QWidget):
     """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``."""
 
-    def __init__(self, cards: QWidget) -> None:
+    def __init__(self, cards: QWidget, *, tells_omitted: bool = True) -> None:
         super().__init__()
+        self._tells_omitted = tells_omitted
         self.cards, self.diagram = cards, DiagramView(LIGHT)
         self._scopes: Sequence[DiagramScope] = ()
         self._wants_cards: bool | None = None
@@ -55,7 +56,6 @@ class DiagramSwitch(QWidget):
     def set_font_px(self, font_px: int) -> None:
         """Set the text size of the diagrams, for a slide."""
         self.diagram.font_px = font_px
-        self.other_ending.setStyleSheet(f"font-size: {font_px}px")
         self._arrange()
 
     @property
@@ -111,7 +111,7 @@ class DiagramSwitch(QWidget):
         line, size = self.other_ending, self._buttons.sizeHint()
         line.setText(
             f"{omitted.heading.title}: {omitted.heading.text}"
-            if omitted and omitted.heading.text
+            if self._tells_omitted and omitted and omitted.heading.text
             else ""
         )
         set_style_property(line, "tone", omitted.heading.tone if omitted else "")

@@ -80,7 +80,8 @@ class EndingsView(Overlay):
         )
         cards = QWidget()
         column_layout(cards, top, (middle, 1), bottom, margins=(0, 2, 0, 0), spacing=10)
-        self.view = DiagramSwitch(cards)
+        # A class would take a line about the omitted run for the caption of the shown one.
+        self.view = DiagramSwitch(cards, tells_omitted=not is_slide)
         self.view.diagram.has_buttons = False
         self.view.diagram.set_theme(stage.theme)
         scopes = [side.titled_scope for side in endings]

@@ -235,6 +235,7 @@ def test_without_room_for_both_diagrams_each_takes_a_press(person: Person, tmp_p
         press(person, key)
         omitted.append(view.omitted_side)
     assert (omitted, view.diagram.isVisible()) == ([1, 0, 1], True)
+    assert not view.other_ending.text()  # It would be about the run that is not shown.
 
 
 @pytest.mark.usefixtures("one_screen")
