@@ -69,6 +69,18 @@ until candidates == 1 within 1s
 run 9ms
 """
 
+UNCOMMITTED = """raft 1
+cluster 5 seed=4 latency=10..15ms machine=seats no_op=off
+timeout S1
+until following == 4 and messages == 0 within 1s
+request "book Ann" to S1 from C1
+run 110ms
+crash S3
+partition S1 S2 S3 | S4 S5
+request "book Bob" to S1 from C2
+run 60ms
+"""
+
 NUMBER_STYLE = "background: #b5179e; color: white; border-radius: 18px; font: bold 20px"
 
 SKILLS = {"Ada Berg": 1, "Ben Okafor": 0.5, "Chen Wei": 0.8, "Dana Ruiz": 0.6, "Emil Novak": 0.9}
@@ -185,6 +197,18 @@ def branches(window: MainWindow) -> QWidget:
     situations.played(session, end_us // 1_000)
     situations.compared(window)
     window.controller.end()
+    return window
+
+
+def why_not(window: MainWindow) -> QWidget:
+    """Ask why a booking is not committed."""
+    window.resize(*animation.SIZE)
+    window.controller.open(Session.of_scenario(parse_scenario(UNCOMMITTED)))
+    window.controller.end()
+    window.context.actions["why"].trigger()
+    image_of(window)
+    links = window.panels["why"].view.list.links
+    next(link for link in links if "not committed" in link.text()).click()
     return window
 
 
@@ -348,7 +372,7 @@ def figure_8(window: MainWindow) -> QWidget:
 SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
-        home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
+        home, numbered_window, lesson, whiteboard, branches, why_not, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
         python_run, real_cluster, terminal,
         finding, recording, log_report, challenge, case, two_endings, figure_8,
     )
