@@ -229,7 +229,7 @@ class RunSource:
         for at in self._chosen(len(plan.slides), self.step):
             with _as_unreadable(Path(self.file)):
                 slide = plan.slides[at]
-                pages += result_of(stop_pages(slide.title, self._prepared(slide)))
+                pages += result_of(stop_pages(slide.shown_title, self._prepared(slide)))
         if not any(page.sides or page.image or page.result for page in pages):
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages

@@ -88,6 +88,7 @@ _ANY_PICTURE = re.compile(r"!\[|<img\s", re.IGNORECASE)
 _PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
+_RESERVE = re.compile(r"Reserve(?P<on_paper>, on paper)?:\s+(?P<title>\S.*)")
 CASE_NEEDS_LESSON = (
     "a slide cannot contain a “{case}”; write it in a lesson beside the plan, "
     "and link to this lesson, as in “[My case](lesson:my-case)”"
@@ -115,7 +116,7 @@ UNSHOWN_LESSON = (
 
 @attrs.frozen(eq=False)
 class Slide:
-    """A part of a class. ``title`` is plain text that the class sees. ``note`` is Markdown for the teacher."""
+    """A part of a class. ``title`` is plain text. ``note`` is Markdown for the teacher."""
 
     minutes: int
     title: str
@@ -152,6 +153,13 @@ class Slide:
     """What has remained plain text, such as pictures. Of these, only ``markup_mistakes`` fail the check."""
     note_source: str = ""
     """The note as it stands in ``source``, with its escapes."""
+
+    @property
+    def shown_title(self) -> str:
+        """The title that the class reads. Only the teacher sees that a slide is marked as a reserve."""
+        if (marked := _RESERVE.fullmatch(self.title)) is None:
+            return self.title
+        return f"On paper: {marked['title']}" if marked["on_paper"] else marked["title"]
 
     @property
     def lesson_name(self) -> str:

@@ -55,7 +55,7 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         )
         lesson = Lesson(
             "",
-            slide.title,
+            slide.shown_title,
             "",
             0,
             0,

@@ -34,7 +34,7 @@ def slider_lesson(slide: Slide) -> GeneratedLesson | None:
         return None
     if (study := read_sliders(sliders)).goal:  # Errors must name the lines of the plan.
         solution_of(study, sliders.line)
-    title = " ".join(slide.title.split())[:200] or "Sliders"
+    title = " ".join(slide.shown_title.split())[:200] or "Sliders"
     head = f"---\ntitle: {json.dumps(title, ensure_ascii=False)}\nseed: 1\n---\n# {title} {{#sliders}}\n"
     return GeneratedLesson(
         "sliders", lambda: head + directive_text(sliders.name, sliders.lines, sliders.rest)

@@ -41,15 +41,15 @@ class SharedSlides:
         runs = self.runs
         if prepared is not None:
             if isinstance(prepared, ExportedPicture):
-                runs.append(_picture_run(slide.title, prepared))
+                runs.append(_picture_run(slide.shown_title, prepared))
             else:
-                runs += prepared.shared_runs(slide.title)
+                runs += prepared.shared_runs(slide.shown_title)
             runs[0] = attrs.evolve(runs[0], passages=(*self._first_texts, *runs[0].passages))
             self._first_texts = []
         elif runs:  # A slide with only a text follows the questions of the previous run.
-            runs[-1] = attrs.evolve(runs[-1], passages=(*runs[-1].passages, slide.title))
+            runs[-1] = attrs.evolve(runs[-1], passages=(*runs[-1].passages, slide.shown_title))
         else:
-            self._first_texts.append(slide.title)
+            self._first_texts.append(slide.shown_title)
 
 
 def _picture_run(title: str, picture: ExportedPicture) -> SharedRun:

@@ -5,6 +5,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import attrs
 from PySide6.QtCore import QMimeData, QObject, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QFileDialog
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
     from raftviz.files.page_file import PageOpening
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening
+    from raftviz.raft.cluster import Options
     from raftviz.tools.experiments.failover_trial import FailoverTrial
     from raftviz.tools.search.results import SearchFinding
 
@@ -57,6 +59,10 @@ OPEN_FAILED = "raftviz cannot open what you chose."
 # Reasons why a session was not opened
 NO_TEXT = "the clipboard contains no text"
 CANCELLED = "you chose Cancel"
+
+
+def _with_no_op_of(options: "Options", settings: "Settings") -> "Settings":
+    return attrs.evolve(settings, options=attrs.evolve(settings.options, no_op=options.no_op))
 
 
 class SessionOpener(QObject):
@@ -93,6 +99,8 @@ class SessionOpener(QObject):
         self._filing = filing
         self._settings: Settings | None = None
         """The settings of the last cluster that the user created in the dialog."""
+        self.class_options: Callable[[], Options | None] = lambda: None
+        """Returns the options of the clusters that a class is looking at, or None outside a class."""
         self._failure: ConfirmDialog | None = None
         self._controller.open_failed.connect(self._show_failure)
 
@@ -102,19 +110,25 @@ class SessionOpener(QObject):
         # The open session can be a lesson, whose settings would surprise the user.
         settings = self._settings or FIRST_CLUSTER
         create = self.new_whiteboard if on_whiteboard else partial(self._create_cluster, then)
-        self.settings_wanted.emit(settings, create)
+        self.settings_wanted.emit(self._as_in_class(settings), create)
 
-    def new_whiteboard(self, settings: "Settings" = FIRST_CLUSTER) -> None:
+    def _as_in_class(self, settings: "Settings") -> "Settings":
+        """Have a no-op only if the slides do, because the class may not know it yet."""
+        options = self.class_options()
+        return _with_no_op_of(options, settings) if options else settings
+
+    def new_whiteboard(self, settings: "Settings | None" = None) -> None:
         """Open an empty whiteboard."""
         try:
-            session = Session.of_whiteboard(settings)
+            session = Session.of_whiteboard(settings or self._as_in_class(FIRST_CLUSTER))
         except ActionError as error:
             self._controller.show_status(f"This whiteboard is not possible: {error}.")
             return
         self._filing.keep_before(lambda: self._controller.open(session))
 
     def _create_cluster(self, then: Then, settings: "Settings") -> None:
-        self._settings = settings
+        own = (self._settings or FIRST_CLUSTER).options
+        self._settings = _with_no_op_of(own, settings) if self.class_options() else settings
         self.play(Session.of_settings(settings), then=then)
 
     def play(self, session: Session, status: str = "", then: Then = nothing) -> None:

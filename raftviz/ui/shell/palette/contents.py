@@ -64,10 +64,10 @@ def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[
                 offer.title, offer.title, "Cluster", (), "", run, formerly=(offer.label,)
             )
     plans = context.get(ClassPlans)
-    if plans.show and plans.is_presenting:
+    if plans.is_presenting:
         from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
 
-        found |= {slide.title: _slide_command(slide) for slide in slide_offers(plans.show)}
+        found |= {slide.title: _slide_command(slide) for slide in slide_offers(plans)}
     return found
 
 

@@ -226,9 +226,9 @@ class PresenterMode(QObject):
         # A student who shows the homework on the whole screen still answers alone.
         polls = has_class and not self._lessons.hides_solutions
         self._lessons.audience.set_polling(polling=polls, enlarged=has_class)
-        window.headline.setText(show.slide.title if show else "")
+        window.headline.setText(show.slide.shown_title if show else "")
         window.headline.setVisible(show is not None)
-        title = show.slide.title if show and show.is_only_title else ""
+        title = show.slide.shown_title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.
         fault = show.cache.faults.get(show.slide.content, "") if show else ""
         if show and show.is_at_end:

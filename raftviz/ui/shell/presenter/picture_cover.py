@@ -41,7 +41,7 @@ class PictureCover(Overlay):
 
     def spoken_texts(self) -> list[str] | None:
         """Return the title of the slide while its picture is shown."""
-        return [self._show.slide.title] if self.isVisible() else None
+        return [self._show.slide.shown_title] if self.isVisible() else None
 
     def _want(self) -> None:
         self._is_wanted = True
@@ -65,7 +65,7 @@ class PictureCover(Overlay):
             QTimer.singleShot(0, self, lambda: show.open(show.number))
         is_shown = self._is_wanted and self._is_projected == self._plans.is_presenting
         picture = show.picture if is_shown and not show.is_at_end else None
-        self.view.show_picture(picture, show.slide.title)
+        self.view.show_picture(picture, show.slide.shown_title)
         (self.cover if picture else self.hide)()
 
     @guarded

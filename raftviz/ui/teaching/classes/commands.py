@@ -35,13 +35,14 @@ def _set_homework(context: AppContext) -> None:
 @requires("Present a slide first.")
 def _presents_slide(context: AppContext) -> bool:
     plans = context.get(ClassPlans)
-    return plans.show is not None and plans.is_presenting
+    return plans.is_presenting and bool(plans.reachable_slides)
 
 
 def _ask_what_if(context: AppContext) -> None:
     if (show := context.get(ClassPlans).show) is None:
-        return
-    if show.is_visible:
+        # The teacher's own run needs no copy. The search finds its actions, and the slides.
+        context.actions["palette"].trigger()
+    elif show.is_visible:
         show.detours.offer_actions()
     else:
         show.detours.choice_wanted.emit()

@@ -86,7 +86,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
     pages: list[StopPage] = []
 
     def take(slide: Slide, prepared: ExportedSlide) -> Generator[None, None, None]:
-        pages.extend((yield from stop_pages(slide.title, prepared)))
+        pages.extend((yield from stop_pages(slide.shown_title, prepared)))
 
     def done(title: str) -> None:
         def save(chosen: list[StopPage], path: Path) -> None:

@@ -9,6 +9,7 @@ import attrs
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.files.scenario_files import file_name_for, path_exists
+from raftviz.raft.cluster import Options
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.activities import (
@@ -36,6 +37,15 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 _NEW_TITLE = "My class"
+
+
+@attrs.frozen
+class _SuspendedClass:
+    """A class that waits while the window shows something else. ``list_slides`` opens its plan again."""
+
+    list_slides: Resume
+    slides: Sequence["Slide"]
+    options: Options | None
 
 
 class ClassPlans(QObject):
@@ -68,8 +78,30 @@ class ClassPlans(QObject):
         self._activities = context.get(Activities)
         self._activities.add_part(self._suspend)
         self._occupation = Occupation(Activity.CLASS)
-        self._listers: dict[Occupation, Resume] = {}
-        """For each suspended class, the function that lists its slides again."""
+        self._suspended: dict[Occupation, _SuspendedClass] = {}
+        context.get(SessionOpener).class_options = self._class_options
+
+    @property
+    def _waiting_talk(self) -> _SuspendedClass | None:
+        """The class that the teacher has left during its talk, for example to show a new cluster."""
+        left = self._activities.last(Activity.CLASS) if self.is_presenting else None
+        return self._suspended.get(left.occupation) if left else None
+
+    @property
+    def reachable_slides(self) -> Sequence["Slide"]:
+        """The slides of the open plan, or else those of the talk that waits."""
+        source = self.show or self._waiting_talk
+        return source.slides if source else ()
+
+    def open_slide(self, number: int) -> None:
+        """Show one of the ``reachable_slides``."""
+        self.fetch_suspended()
+        if self.show is not None:
+            self.show.open(number)
+
+    def _class_options(self) -> Options | None:
+        source = self.show or self._waiting_talk
+        return source.options if source and not self._activities.is_at_home else None
 
     @property
     def folder(self) -> Path | None:
@@ -144,14 +176,15 @@ class ClassPlans(QObject):
             if self.show is not None and place.stop is not None:
                 self.show.open(self.show.number, place.stop)
 
+        suspended = _SuspendedClass(list_slides, self.show.slides, self.show.options)
         self.close()
-        self._listers[self._occupation] = list_slides
+        self._suspended[self._occupation] = suspended
         return resume
 
     def fetch_suspended(self) -> None:
         """If no plan is open, list the slides of the suspended class beside the run, which can become a slide."""
         if self.show is None and (left := self._activities.last(Activity.CLASS)):
-            self._listers.pop(left.occupation)()
+            self._suspended.pop(left.occupation).list_slides()
 
     def start_cluster(self) -> None:
         """Ask for a new cluster, and play it beside the slides."""

@@ -166,7 +166,7 @@ class SlideCache(QObject):
             prepared = self._prepared.get(slide.content)
             has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)
             if prepared is not None and has_cluster and slide.content not in self.previews:
-                self.previews[slide.content] = _preview(slide.title, prepared)
+                self.previews[slide.content] = _preview(slide.shown_title, prepared)
                 if prepared.session.compared is not None:
                     self._context.get(CompareController).prepared_view()
             self.progressed.emit()

@@ -10,6 +10,7 @@ from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
+from raftviz.raft.cluster import Options
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slide_pictures import SlidePicture
@@ -135,7 +136,7 @@ class SlideShow(QObject):
         """Give the question about a moment the slide's title. Slides with other titles can share a run."""
         shown = self.shown
         if shown and shown.moment and shown.run and self._opened == self.slide.content:
-            shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.title)
+            shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.shown_title)
             if shown.run is self._lessons.run:
                 self._lessons.changed.emit()
 
@@ -173,6 +174,14 @@ class SlideShow(QObject):
     def slide(self) -> Slide:
         """The current slide."""
         return self.slides[self.number]
+
+    @property
+    def options(self) -> Options | None:
+        """The options of the latest cluster up to the current slide, or else of the next one that is ready."""
+        for slide in (*self.slides[self.number :: -1], *self.slides[self.number + 1 :]):
+            if (prepared := self.cache.get(slide.content)) and prepared.shows_cluster:
+                return prepared.session.history.settings.options
+        return None
 
     @property
     def is_only_title(self) -> bool:

@@ -121,7 +121,7 @@ def story_of_change(change: str, verdict: Verdict, options: Options) -> SideStor
 def _cluster_with(change: str, slide_options: Options) -> Detour:
     # Leases and local reads could do harm, for which the class would blame the safe rule.
     reads = "index" if slide_options.reads == "index" else "log"
-    options = attrs.evolve(FIRST_CLUSTER.options, reads=reads)
+    options = attrs.evolve(FIRST_CLUSTER.options, reads=reads, no_op=slide_options.no_op)
     session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, options=options, variants=(change,)))
     session.spoilers.of_story = lambda: _SECRECY
     session.seek(int(session.simulate_until(_ELECTED_US)))

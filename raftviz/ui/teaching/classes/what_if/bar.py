@@ -243,7 +243,7 @@ class WhatIfBar(QWidget):
     @guarded
     def _offer_questions(self) -> None:
         if self._is_used:
-            self._offer(self._questions() or slide_offers(self._show))
+            self._offer(self._questions() or slide_offers(self._context.get(ClassPlans)))
 
     def _searched(self) -> list[WhatIfOffer]:
         """Return the slides and the questions. The search also has room for all usual rules and actions."""
@@ -252,7 +252,7 @@ class WhatIfBar(QWidget):
             questions.append(usual_rules(self._detours))
             if not shows_sliders(self._show):
                 questions += action_offers(self._detours, self._controller.session.moment.secrecy)
-        return [*slide_offers(self._show), *questions]
+        return [*slide_offers(self._context.get(ClassPlans)), *questions]
 
     def _questions(self) -> list[WhatIfOffer]:
         """Return the usual questions of a class. Each has the same digit on all slides."""

@@ -2,14 +2,15 @@
 
 from functools import partial
 
-from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
 
-def slide_offers(show: SlideShow) -> list[WhatIfOffer]:
+def slide_offers(plans: ClassPlans) -> list[WhatIfOffer]:
     """Return a choice for each slide, which opens it."""
-    titles = (slide.title.replace("…", "...") for slide in show.slides)  # “…” would mark a group.
+    # “…” would mark a group.
+    titles = (slide.shown_title.replace("…", "...") for slide in plans.reachable_slides)
     return [
-        WhatIfOffer(f"Slide {number + 1}: {title}", partial(show.open, number))
+        WhatIfOffer(f"Slide {number + 1}: {title}", partial(plans.open_slide, number))
         for number, title in enumerate(titles)
     ]

@@ -87,12 +87,12 @@ class HandoutPart:
     def of_slide(cls, slide: Slide, prepared: ExportedSlide) -> "HandoutPart":
         """Return the part for a slide of a class plan. Raises ScriptError."""
         if isinstance(prepared, ExportedPicture):
-            return cls(slide.title, prepared, slide.note)
+            return cls(slide.shown_title, prepared, slide.note)
         if prepared is not None and prepared.moment is not None:
-            return cls(slide.title, prepared.printed_run(slide.title), slide.note)
+            return cls(slide.shown_title, prepared.printed_run(slide.shown_title), slide.note)
         if prepared is not None and prepared.run is not None:
-            return cls(slide.title, (prepared.retold_lesson(), prepared.steps), slide.note)
-        return cls(slide.title, None, slide.note)
+            return cls(slide.shown_title, (prepared.retold_lesson(), prepared.steps), slide.note)
+        return cls(slide.shown_title, None, slide.note)
 
 
 @attrs.frozen
