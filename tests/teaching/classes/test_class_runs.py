@@ -68,7 +68,7 @@ CLAIMS = {
     },
     "A read at a new leader": {
         "read": "waiting == 1 and S3.commit_index == 0",
-        "confirmed": "waiting == 1 and S3.last_applied == 0",
+        "confirmed": "waiting == 1 and match_index(S2) == 2 and S3.last_applied == 0",
         "fresh": 'received("1") and S3.commit_index == 3',
     },
     "A snapshot shortens the log": {
@@ -84,7 +84,9 @@ CLAIMS = {
         "second sale": 'value(S3, "seat 1") == "Bob" and value(S1, "seat 1") == "Cy"',
     },
     "Joint consensus": {
-        "one sale": 'copies("book Bob") == 2 and waiting == 1 and committed("book Cy")'
+        "no sale": 'copies("book Bob") == 2 and waiting == 1 and S3.commit_index == 2',
+        "both majorities": 'received("seat 1") and S3.commit_index == 4 and S3.last_log_index == 5',
+        "new list": "S3.commit_index == 5 and voters == 3 and not joint_consensus",
     },
     "Summary: four more rules": {
         "repeat": 'entry(S2, 4).is_repeated and received("seat 1")',
@@ -208,4 +210,4 @@ def test_the_picture_of_a_handout_shows_what_the_sentences_have_told():
 def test_a_handout_prints_the_title_of_the_sliders_once():
     parts = [HandoutPart.of_slide(titled("Reserve: Pipelining"), live("Reserve: Pipelining"))]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=False)))
-    assert html.count("Reserve: Pipelining") == 1
+    assert html.count("Pipelining") == 1
