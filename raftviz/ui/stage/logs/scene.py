@@ -53,6 +53,8 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
 _KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
 """Groups of symbols, each symbol with its wordings."""
 
+_KeyLine = dict[Look, str]
+
 _SMALLEST_KEY_PX = 14
 
 _LONG_KEY = 54
@@ -218,14 +220,52 @@ def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) ->
         wide = min(text_width(faults, size, bold=True), line.w)
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
         left = line.x + wide
+    # Where a slide has room, its key reaches the wanted size, which is 24 pixels at 1920×1080.
+    is_slide = grid.room.needs and grid.room.has_key_of_cards
+    largest = min(grid.shape.small, grid.room.size) if is_slide else 0
+    room = line._replace(x=left, w=line.x + line.w - left)
+    size, lines = _key_lines(groups, room, size, largest)
+    for at, key in enumerate(lines):
+        high = room.h / len(lines)
+        yield from _key_pieces(key, room._replace(y=room.y + at * high, h=high), size)
+
+
+def _key_lines(
+    groups: _KeyGroups, room: Box, size: int, largest: int
+) -> tuple[int, list[_KeyLine]]:
+    """Return the text size and the lines of the key.
+
+    A complete key can take two lines to grow up to the ``largest`` size. Growing never shortens its words.
+    """
+
+    def worded(part: _KeyGroups, wording: int) -> _KeyLine:
+        return {look: texts[wording] for look, texts in chain(*part)}
+
+    def fits(key: _KeyLine, size: int) -> bool:
+        return sum(_key_widths(key, size)) <= room.w
+
+    wording = 0 if fits(worded(groups, 0), size) else -1
+    for larger, count in product(range(largest, size - 1, -1), range(len(groups), 0, -1)):
+        lines = [worded(part, wording) for part in (groups[:count], groups[count:]) if part]
+        if len(lines) * larger <= room.h and all(fits(key, larger) for key in lines):
+            return larger, lines
     for count, wording in product(range(len(groups), 0, -1), (0, -1)):
-        key = {look: texts[wording] for group in groups[:count] for look, texts in group}
-        widths = [round(text_width(text, size) + 2 * size) for text in key.values()]
-        if (x := line.x + line.w - sum(widths)) >= left:
-            for (look, text), wide in zip(key.items(), widths, strict=True):
-                half = _KEY_HALF_WIDTHS.get(type(look), 0.36) * size
-                yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
-                box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
-                yield Piece(TextLook(text, size, align=-1), box)
-                x += wide
-            return
+        if fits(key := worded(groups[:count], wording), size):
+            return size, [key]
+    return size, []
+
+
+def _key_widths(key: _KeyLine, size: int) -> list[int]:
+    return [round(text_width(text, size) + 2 * size) for text in key.values()]
+
+
+def _key_pieces(key: _KeyLine, line: Box, size: int) -> Iterator[Piece]:
+    """Yield symbols with their words, which end at the right edge of a line."""
+    widths = _key_widths(key, size)
+    x = line.x + line.w - sum(widths)
+    for (look, text), wide in zip(key.items(), widths, strict=True):
+        half = _KEY_HALF_WIDTHS.get(type(look), 0.36) * size
+        yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
+        box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
+        yield Piece(TextLook(text, size, align=-1), box)
+        x += wide
