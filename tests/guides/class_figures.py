@@ -10,6 +10,7 @@ from PySide6.QtCore import QMarginsF, QPointF, QRectF, QSizeF, Qt
 from PySide6.QtGui import (
     QColor,
     QFont,
+    QFontDatabase,
     QGuiApplication,
     QPageSize,
     QPainter,
@@ -20,6 +21,7 @@ from PySide6.QtGui import (
 
 FILE = Path(__file__).parents[2] / "lessons" / "raft-overview.pdf"
 
+FONT = "Noto Sans"
 WIDTH, HEIGHT, MARGIN = 1280, 720, 48
 INK, MUTED, ACCENT, TINT = "#14181f", "#47505c", "#00617a", "#e9f1f5"
 LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
@@ -58,6 +60,43 @@ GUARANTEES = {
     "Leader Completeness": "Once an entry is committed,\nthe leader of each later term has it.",
     "State Machine Safety": "Servers never execute different entries\nat the same index.",
 }
+REASONS = {
+    "Election Safety": (
+        "no term has two leaders",
+        (
+            "A server votes once per term, and saves its vote.\n"
+            "A winner needs a majority, and majorities overlap."
+        ),
+    ),
+    "Leader Append-Only": (
+        "a leader's log only grows",
+        "This is a rule itself: only followers delete entries.",
+    ),
+    "Log Matching": (
+        "equal up to a shared entry",
+        "A term's only leader creates one entry per index.\nA follower checks the previous entry.",
+    ),
+    "Leader Completeness": (
+        "later leaders have\neach committed entry",
+        (
+            "A commit needs a majority for an entry of the\n"
+            "leader's own term. So each later winner needs a\n"
+            "voter that has the entry, and this voter refuses\n"
+            "a log that is less up-to-date than its own."
+        ),
+    ),
+    "State Machine Safety": (
+        "same index, same command",
+        (
+            "Servers execute only committed entries, in order.\n"
+            "By Leader Completeness, no leader replaces them."
+        ),
+    ),
+}
+"""For each guarantee, what it says in short, and the rules that yield it (§5.2 to §5.4.3)."""
+
+TERM_COLORS = {1: ACCENT, 2: "#a84f00", 3: "#45217f"}
+ENTRY_WIDTH, ENTRY_HEIGHT, ENTRY_STEP = 104, 64, 116
 
 
 def write(
@@ -70,7 +109,7 @@ def write(
     bold: bool = False,
     align: Qt.AlignmentFlag = LEFT,
 ) -> None:
-    font = QFont("Noto Sans")
+    font = QFont(FONT)
     font.setPixelSize(size)
     font.setBold(bold)
     painter.setFont(font)
@@ -157,6 +196,88 @@ def draw_guarantees(painter: QPainter) -> None:
         write(painter, card.adjusted(424, 0, 0, 0), meaning, size=32)
 
 
+def draw_log(painter: QPainter, left: int, top: int, server: str, terms: Sequence[int]) -> None:
+    """Draw a server's name and its entries, of which the first begins at ``left``."""
+    write(painter, QRectF(left - 64, top, 60, ENTRY_HEIGHT), server, size=32, bold=True)
+    for column, term in enumerate(terms):
+        box = QRectF(left + column * ENTRY_STEP, top, ENTRY_WIDTH, ENTRY_HEIGHT)
+        painter.setPen(QPen(QColor(TERM_COLORS[term]), 4))
+        painter.setBrush(QColor("white"))
+        painter.drawRoundedRect(box, 10, 10)
+        write(painter, box, f"t{term}", size=32, align=CENTER)
+
+
+def draw_proof_step(
+    painter: QPainter, card: QRectF, claim: str, terms: Sequence[int], reason: str
+) -> int:
+    """Draw a card in which S1 copies its last entry to S2. Return where the logs begin."""
+    draw_card(painter, card)
+    text_left, left = card.left() + 24, int(card.left()) + 88
+    write(painter, QRectF(text_left, 172, card.width(), 56), claim, color=ACCENT, bold=True)
+    for column in range(len(terms)):
+        box = QRectF(left + column * ENTRY_STEP, 228, ENTRY_WIDTH, 40)
+        write(painter, box, f"#{column + 1}", size=26, color=MUTED, align=CENTER)
+    draw_log(painter, left, 270, "S1", terms)
+    draw_log(painter, left, 410, "S2", terms)
+    middle = left + (len(terms) - 1) * ENTRY_STEP + ENTRY_WIDTH / 2
+    draw_arrow(painter, (middle, 340), (middle, 398))
+    write(painter, QRectF(text_left, 556, card.width(), 132), reason, size=28)
+    return left
+
+
+def label_entries(painter: QPainter, left: int, columns: range, label: str) -> None:
+    """Draw a bracket with a label below some entries of the lower log."""
+    start = left + columns[0] * ENTRY_STEP
+    end = left + columns[-1] * ENTRY_STEP + ENTRY_WIDTH
+    painter.setPen(QPen(QColor(MUTED), 3))
+    painter.drawPolyline(
+        [QPointF(start, 484), QPointF(start, 494), QPointF(end, 494), QPointF(end, 484)]
+    )
+    write(painter, QRectF(start, 498, end - start, 40), label, size=26, align=CENTER)
+
+
+def draw_log_matching(painter: QPainter) -> None:
+    draw_title(painter, "Why Log Matching holds")
+    claim = GUARANTEES["Log Matching"].replace("\n", " ")
+    write(painter, QRectF(MARGIN, 92, WIDTH - 2 * MARGIN, 56), claim)
+
+    reason = "A term has at most one leader.\nIt creates at most one entry per\nindex, and entries never move."
+    card = QRectF(MARGIN, 164, 520, 532)
+    left = draw_proof_step(painter, card, "1. This entry is the same", (1, 1, 2), reason)
+    label_entries(painter, left, range(2, 3), "created once")
+
+    reason = (
+        "Empty logs match. S2 appends #4 only if\n"
+        "both logs have t2 at #3 (prevLogTerm).\n"
+        "So each append preserves the guarantee."
+    )
+    card = QRectF(588, 164, 644, 532)
+    left = draw_proof_step(painter, card, "2. So are all earlier entries", (1, 1, 2, 3), reason)
+    for column in range(3):
+        box = QRectF(left + column * ENTRY_STEP, 334, ENTRY_WIDTH, 76)
+        write(painter, box, "=", size=44, color=MUTED, bold=True, align=CENTER)
+    label_entries(painter, left, range(2), "by induction")
+    label_entries(painter, left, range(2, 3), "checked")
+    label_entries(painter, left, range(3, 4), "new")
+
+
+def draw_reasons(painter: QPainter) -> None:
+    draw_title(painter, "Which rules yield each guarantee")
+    top = 100
+    for name, (meaning, rules) in REASONS.items():
+        lines = max(2, len(rules.splitlines()))
+        card = QRectF(MARGIN, top, WIDTH - 2 * MARGIN, 41 * lines + 14)
+        draw_card(painter, card)
+        height = 36 * len(meaning.splitlines())
+        name_box = QRectF(MARGIN + 20, card.center().y() - (height + 42) / 2, 360, 42)
+        write(painter, name_box, name, color=ACCENT, bold=True)
+        meaning_box = QRectF(name_box.left(), name_box.bottom(), 360, height)
+        write(painter, meaning_box, meaning, size=26, color=MUTED)
+        draw_arrow(painter, (480, card.center().y()), (444, card.center().y()))
+        write(painter, card.adjusted(452, 0, 0, 0), rules)
+        top += card.height() + 10
+
+
 def write_figures(path: Path) -> None:
     writer = QPdfWriter(str(path))
     writer.setTitle("Raft's roles, requests and guarantees")
@@ -173,8 +294,14 @@ def write_figures(path: Path) -> None:
         draw_request(painter, title, ends, REQUEST_VOTE, REQUEST_VOTE_RESPONSE)
         writer.newPage()
         draw_guarantees(painter)
+        writer.newPage()
+        draw_log_matching(painter)
+        writer.newPage()
+        draw_reasons(painter)
 
 
 if __name__ == "__main__":
     application = QGuiApplication(["class_figures", "-platform", "offscreen"])
+    if not QFontDatabase.hasFamily(FONT):
+        raise SystemExit(f"Install the font {FONT}. In another font, the texts do not fit.")
     write_figures(FILE)

@@ -18,7 +18,7 @@ from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import FURTHER_BOXES, TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
-from tests.guides.class_figures import APPEND_ENTRIES, REQUEST_VOTE
+from tests.guides.class_figures import APPEND_ENTRIES, GUARANTEES, REASONS, REQUEST_VOTE
 from tests.teaching.classes.prepared_slides import prepared
 from tests.teaching.classes.ready_classes import CLASSES, slides_of, titled
 
@@ -124,6 +124,11 @@ def test_each_figure_has_a_slide_with_its_title():
     assert pages == dict(enumerate(page_titles(lesson_path("raft-overview.pdf")), 1))
 
 
+def test_the_second_class_ends_with_the_rules_for_each_guarantee():
+    *_, last = filterfalse(is_reserve, slides_of("second-class"))
+    assert (last.title, [*REASONS]) == ("Which rules yield each guarantee", [*GUARANTEES])
+
+
 @each_class
 def test_the_plan_names_each_stop_in_its_order(plan):
     written = [name for slide in slides_of(plan) for name in read_choices(slide.stops).sentences]
@@ -168,7 +173,7 @@ def test_each_wrong_decision_causes_harm_or_delay():
             continue
         finding = find_consequence(checker, answer.asked_at, decision, other_answer(decision))
         kinds.append(result_of(finding).kind)
-    assert kinds == ["harm", "harm", "harm", "delay", "harm", "harm"]
+    assert kinds == ["harm", "harm", "harm", "delay", "harm"]
 
 
 def test_the_first_two_classes_introduce_the_names_in_exams(names_in_exams):

@@ -109,14 +109,14 @@ class TestKeys:
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestBeginning:
     def test_the_main_button_begins_with_the_first_slide(self, person: Person) -> None:
-        show = present_slide(person, "A booking without a majority", 1)
+        show = present_slide(person, "Reserve: A booking without a majority", 1)
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
         assert show.progress_text == f"Slide 1 of {len(show.slides)} · {show.slide.minutes}:00 left"
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
-        show = present_slide(person, "A booking without a majority", 1)
+        show = present_slide(person, "Reserve: A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
         assert "slide 7" in button.text()
@@ -235,7 +235,8 @@ def test_a_figure_with_its_key_stays_in_its_area(person: Person, monkeypatch) ->
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestIncludedPlans:
     @pytest.mark.parametrize(
-        "slide", ["Why servers must agree", "A second candidate", "A booking without a majority"]
+        "slide",
+        ["Why servers must agree", "A second candidate", "Reserve: A booking without a majority"],
     )
     def test_a_sentence_is_there_when_its_animation_begins(self, person: Person, slide) -> None:
         show = present_slide(person, slide)
@@ -251,7 +252,7 @@ class TestIncludedPlans:
             looks = [piece.look for piece in person.window.logs.pieces()]
             return any(getattr(look, "lines", ()) in (("Crash",), ("…",)) for look in looks)
 
-        show = present_slide(person, "A booking without a majority", -1)
+        show = present_slide(person, "Reserve: A booking without a majority", -1)
         resize(person, 1366, 768)
         assert not has_buttons()
         show.detours.begin()
@@ -273,7 +274,7 @@ class TestIncludedPlans:
 
     @pytest.mark.parametrize("size", [(1024, 768), (1920, 1080)])
     def test_the_buttons_are_as_large_as_the_text(self, person: Person, size) -> None:
-        present_slide(person, "A booking without a majority")
+        present_slide(person, "Reserve: A booking without a majority")
         resize(person, *size)
         click(person, "what-if")
         QApplication.processEvents()

@@ -31,7 +31,7 @@ __all__ = ["one_screen", "person"]
 def show(person: Person, request: pytest.FixtureRequest):
     for fixture in ("shipped", "one_screen"):
         request.getfixturevalue(fixture)
-    return present_slide(person, "A booking without a majority", -1)
+    return present_slide(person, "Reserve: A booking without a majority", -1)
 
 
 @pytest.fixture

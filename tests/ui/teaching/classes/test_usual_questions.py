@@ -116,9 +116,7 @@ class TestAtAnOpenQuestion:
 
 @pytest.mark.usefixtures("shipped")
 def test_what_is_safe_names_the_passengers(person: Person) -> None:
-    present_slide(person, "Figure 8: A booking from an earlier term").detours.toggle_answer(
-        "safety"
-    )
+    present_slide(person, "Reserve: A booking without a majority").detours.toggle_answer("safety")
     assert person.window.controller.caption == "Ann's booking is safe. Bob's booking can be lost."
 
 
