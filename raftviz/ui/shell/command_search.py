@@ -13,6 +13,9 @@ from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout
 
+SLIDES = "Slides"
+"""The group of the commands that open a slide of a talk."""
+
 _MOST_INITIALS = 3
 
 
@@ -55,9 +58,12 @@ def find_commands(
 
 
 def is_named(typed: str, command: WindowCommand) -> bool:
-    """Return whether the search text is words or initials of a title. A term of Raft must begin the title."""
+    """Return whether the search text is words or initials of a title.
+
+    A term of Raft must begin the title, except that of a slide.
+    """
     text = _normalized(typed)
-    if entry_of(text) is not None:
+    if entry_of(text) is not None and command.group != SLIDES:
         return _normalized(command.title).startswith(text)
     least = MatchQuality.WORD_STARTS if len(text) <= _MOST_INITIALS else MatchQuality.WORD
     return _quality(text, command) >= least

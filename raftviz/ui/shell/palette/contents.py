@@ -33,6 +33,7 @@ from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.panels.rules.commands import open_rules
+from raftviz.ui.shell.command_search import SLIDES
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
@@ -72,7 +73,7 @@ def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[
 
 
 def _slide_command(slide: WhatIfOffer) -> WindowCommand:
-    return WindowCommand(slide.title, slide.title, "Lessons", (), "", lambda _: slide.choose())
+    return WindowCommand(slide.title, slide.title, SLIDES, (), "", lambda _: slide.choose())
 
 
 def _take(offer: Offer, context: AppContext) -> None:

@@ -29,16 +29,16 @@ SLIDE = """
 """
 PLAN = (
     "---\ntitle: A class\n---\n"
-    + SLIDE.format(title="Apples", no_op="off")
+    + SLIDE.format(title="An election", no_op="off")
     + "\n- 2 min: Only a text\n"
-    + SLIDE.format(title="Pears", no_op="on")
+    + SLIDE.format(title="Why a no-op", no_op="on")
 )
 
 
 @pytest.fixture
 def show(person, one_screen, tmp_path):
-    (tmp_path / "fruit.plan.md").write_text(PLAN, encoding="utf-8")
-    return present(person, "fruit", 0, folder=tmp_path)
+    (tmp_path / "talk.plan.md").write_text(PLAN, encoding="utf-8")
+    return present(person, "talk", 0, folder=tmp_path)
 
 
 def open_dialog(person, kind):
@@ -61,9 +61,9 @@ def test_the_key_for_what_if_finds_a_slide(person):
     begin_cluster(person)
     press(person, "what-if")
     line = open_dialog(person, CommandPalette).line
-    QTest.keyClicks(line, "Pears")
+    QTest.keyClicks(line, "no-op")
     QTest.keyClick(line, "\r")
-    assert (person.window.presenter.showing, person.window.headline.text()) == (True, "Pears")
+    assert (person.window.presenter.showing, person.window.headline.text()) == (True, "Why a no-op")
     assert person.window.class_plans.show.is_visible
 
 
@@ -94,3 +94,11 @@ def test_a_cluster_after_the_talk_has_a_no_op_again(person):
 def test_a_cluster_with_a_safe_rule_follows_the_slide(person, show):
     show_change(show.detours, "always_saves")
     assert (show.detours.current is not None, has_no_op(person)) == (True, False)
+
+
+@pytest.mark.usefixtures("show")
+def test_esc_returns_from_a_second_cluster_to_the_slide(person):
+    begin_cluster(person)
+    begin_cluster(person)
+    press(person, "leave-mode")
+    assert person.window.class_plans.show.is_visible
