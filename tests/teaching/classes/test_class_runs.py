@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
+from raftviz.raft.server import Leader
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.tools.consequences.consequence import find_consequence
@@ -25,40 +26,49 @@ CLAIMS = {
         "ticket": 'received("seat 1")',
     },
     "How many copies are enough?": {"majority": 'copies("book Bob") == 3 and received("seat 2")'},
-    "Reserve: Followers learn of the commit": {
-        "leader knows": "S1.commit_index == 2 and S2.commit_index == 1",
-        "all know": "S5.commit_index == 2",
+    "A second candidate": {"refused": "leader == S4 and S5.term == 2 and votes(S5) == 2"},
+    "The network splits": {
+        "two leaders": 'leaders == 2 and S4.term == 2 and copies("book Bob") == 5',
+        "one commit": 'received("seat 3") and committed("book Dan") and waiting == 2',
     },
-    "The partition heals": {
-        "step down": 'S1.term == 2 and S1.role == "follower"',
-        "one log": 'copies("book Bob") == 5 and copies("book Cy") == 0',
-    },
+    "The partition heals": {"step down": 'S4.term == 3 and S4.role == "follower"'},
+    "Who may become the leader?": {"refused": "votes(S4) == 2 and not can_win(S4)"},
     "The leader repairs the log": {
-        "first rejection": "next_index(S4) == 4",
-        "second rejection": "next_index(S4) == 3",
+        "request": "next_index(S4) == 4 and in_flight(Heartbeat) == 4",
+        "rejection": "next_index(S4) == 4 and in_flight(AppendEntriesResponse) >= 2",
+        "second request": "next_index(S4) == 3 and requests_with_entries(S4) == 1",
+        "repaired": 'copies("book Dan") == 5 and copies("book Cy") == 0 and waiting == 2',
+    },
+    "Summary: four rules": {
+        "commit": 'copies("book Eve") == 3 and committed("book Cy") and waiting == 0',
+        "protect": "crashed(S3) and not can_win(S5)",
+        "elect": "leader == S1",
+        "repair": 'has(S5, "book Eve")',
+    },
+    "Reserve: Followers learn of the commit": {
+        "leader knows": "S1.commit_index == 6 and S2.commit_index == 5",
+        "all know": "logs_agree and S5.commit_index == 6",
     },
     "Reserve: A split vote": {
         "split vote": "votes(S2) == 2 and votes(S5) == 2",
-        "next term": "leader == S3 and S3.term == 3",
+        "next term": "leader == S3 and S3.term == 9",
     },
-    "A booking without a majority": {
+    "Reserve: A booking without a majority": {
         "loss": 'not has(S2, "book Bob") and not committed("book Bob")'
+    },
+    "Messages get lost": {
+        "lost": 'copies("book Ann") == 2 and not committed("book Ann")',
+        "again": 'committed("book Ann")',
     },
     "A committed booking survives": {
         "refused": "not can_win(S5) and refusals(S5) == 2",
         "elected": 'any_leader and has(leader, "book Bob")',
     },
-    "Figure 8: A booking from an earlier term": {
-        "old leader": "leader == S1 and S1.term == 4 and term_at(S5, 2) == 3"
+    "Figure 8: Leaders crash": {
+        "(c)": 'copies("x=B") == 3 and not committed("x=B")',
+        "(d)": 'S5.term == 5 and copies("x=B") == 0',
     },
-    "Figure 8: The third copy": {
-        "three copies": 'copies("book Bob") == 3 and S1.commit_index == 1 and can_win(S5)',
-        "replaced": 'leader == S5 and copies("book Bob") == 1 and not committed("book Bob")',
-    },
-    "Figure 8: An entry of the leader's own term": {
-        "committed": 'committed("book Bob") and committed("book Dan")',
-        "refused": "votes(S5) == 2 and not can_win(S5)",
-    },
+    "Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
     "A repeated request": {"two seats": 'logs_agree and value(S1, "seat 2") == "Bob"'},
     "Bob asks a new leader": {"one seat": 'entry(S2, 2).is_repeated and received("seat 1")'},
     "A stale read": {"stale": 'received("1") and not linearizable'},
@@ -105,11 +115,8 @@ CLAIMS = {
 }
 """For the title of a slide, what the sentences of its stops claim."""
 
-FIGURE_8 = [
-    "Figure 8: A booking from an earlier term",
-    "Figure 8: The third copy",
-    "Figure 8: An entry of the leader's own term",
-]
+FIGURE_8 = ["Figure 8: Leaders crash", "Figure 8: Another ending"]
+LOST = "Messages get lost"
 CLIENTS = [
     "A repeated request",
     "Bob asks a new leader",
@@ -134,17 +141,38 @@ def votes():
     return [moment for moment in moments if moment and moment.prediction]
 
 
-@pytest.mark.parametrize("title", FIGURE_8[::2] + CLIENTS)
-def test_figure_8_and_the_stories_of_clients_have_a_diagram(title):
+@pytest.mark.parametrize("title", [LOST, *CLIENTS])
+def test_a_lost_message_and_the_stories_of_clients_have_a_diagram(title):
     assert any(map(live(title).diagram_at, live(title).stops))
 
 
-def test_figure_8_goes_on_where_its_vote_has_ended():
-    vote, sequel = live(FIGURE_8[1]), live(FIGURE_8[2])
-    vote.restore(vote.stops[-2])
-    sequel.restore(sequel.stops[0])
-    terms = [slide.session.moment.state.hosts[5].server.current_term for slide in (vote, sequel)]
-    assert terms == [4, 4]
+def states_of_figure_8():
+    """Yield each stop's name, its leader, its crashed servers, and the terms in each log."""
+    for slide in map(live, FIGURE_8):
+        for stop in slide.stops:
+            slide.restore(stop)
+            hosts = slide.session.moment.state.hosts.values()
+            crashed = {host.id for host in hosts if not host.is_up}
+            leaders = {host.id for host in hosts if isinstance(host.server.role, Leader)}
+            logs = ("".join(str(entry.term) for entry in host.server.log) for host in hosts)
+            yield stop.name, leaders - crashed, crashed, " ".join(logs)
+
+
+def test_figure_8_has_the_states_of_the_paper_and_returns_to_c_before_e():
+    assert [*states_of_figure_8()] == [
+        ("(a)", {1}, set(), "12 12 1 1 1"),
+        ("(b)", {5}, {1}, "12 12 1 1 13"),
+        ("(c)", {1}, {5}, "124 12 12 1 13"),
+        ("(d)", {5}, set(), "13 13 13 13 13"),
+        ("(c)", {1}, {5}, "124 12 12 1 13"),
+        ("(e)", {1}, {5}, "124 124 124 1 13"),
+    ]
+
+
+@pytest.mark.parametrize("title", FIGURE_8)
+def test_figure_8_shows_only_the_logs(title):
+    slide = live(title)
+    assert (slide.picture, slide.diagram_at) == ("figure", None)
 
 
 @pytest.mark.parametrize(
@@ -169,10 +197,10 @@ def test_only_the_slides_with_a_bug_violate_a_property():
 def test_the_right_answers_have_different_letters(votes):
     predictions = [vote.prediction for vote in votes]
     places = [[*asked.question.choices(5)].index(asked.correct) for asked in predictions]
-    assert places == [2, 2, 1, 0, 2, 0, 1, 0]
+    assert places == [1, 2, 1, 1, 2, 1, 0, 2, 0, 1, 0]
 
 
-@pytest.mark.parametrize("index", range(8))
+@pytest.mark.parametrize("index", range(11))
 def test_each_vote_has_a_wrong_answer_with_a_consequence(votes, index):
     checker, prediction = votes[index].session.checker, votes[index].prediction
     question = prediction.question
@@ -197,13 +225,13 @@ def test_the_wrong_snapshot_begins_with_the_logs_and_terms_of_its_slide():
 
 
 def test_a_page_begins_at_the_first_bookmark():
-    (run,) = live(FIGURE_8[0]).shared_runs("A")
-    assert run.stretches[0].start == live(FIGURE_8[0]).stops[0].cursor
+    (run,) = live(LOST).shared_runs("A")
+    assert run.stretches[0].start == live(LOST).stops[0].cursor
 
 
 def test_the_picture_of_a_handout_shows_what_the_sentences_have_told():
-    run = HandoutPart.of_slide(titled(FIGURE_8[0]), live(FIGURE_8[0])).content
-    assert run.stretches[0].start == live(FIGURE_8[0]).stops[-1].cursor
+    run = HandoutPart.of_slide(titled(LOST), live(LOST)).content
+    assert run.stretches[0].start == live(LOST).stops[-1].cursor
 
 
 @pytest.mark.usefixtures("qapp")

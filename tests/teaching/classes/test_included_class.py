@@ -144,14 +144,14 @@ def test_a_stop_has_the_heartbeats_that_its_sentence_names():
 def test_the_handout_has_the_sentences_in_place_of_the_lesson():
     parts = [
         HandoutPart.of_slide(slide, prepared(slide))
-        for slide in map(titled, ("Why servers must agree", "A second candidate"))
+        for slide in map(titled, ("Why servers must agree", "The candidate asks again"))
     ]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=True)))
     sheets, solutions = html.split("Solutions:")
     assert "seat 2 to Bob" in sheets
-    assert "Now S5 asks, too." in sheets
-    assert ("One vote per term." in sheets, "One vote per term." in solutions) == (False, True)
-    assert "remembers its vote" not in html
+    assert "Now S5 times out" in sheets
+    assert ("only for term 1" in sheets, "only for term 1" in solutions) == (False, True)
+    assert "You have heard nothing more" not in html
 
 
 @each_class
@@ -207,8 +207,10 @@ def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
 
 
 def test_no_slide_draws_the_indexes_that_it_does_not_explain():
-    slides = (prepared(slide) for slide in slides_of(*CLASSES[:2]) if slide.stops)
-    assert not any("indexes" in slide.session.moment.secrecy.details for slide in slides)
+    slides = (slide for slide in slides_of(*CLASSES[:2]) if slide.stops)
+    drawn = [it for it in slides if "indexes" in prepared(it).session.moment.secrecy.details]
+    assert [slide.title for slide in drawn] == ["The leader repairs the log"]
+    assert "(nextIndex)" in prepared(drawn[0]).stops[0].sentence
 
 
 def test_a_slide_withholds_the_indexes_that_a_played_move_would_add():
