@@ -188,3 +188,13 @@ def test_a_heartbeat_does_not_share_the_label_of_a_copy_for_another_server():
     diagram = AnswerDraft(scope_for(end, [sent, *endings])).diagrams()[0]
     origin = columns_of(diagram, (), is_tight=False)[0][0]
     assert {arrow.flight.target for arrow in origin.tokens} == {2, 3}
+
+
+def test_the_narrowest_diagram_keeps_the_responses_that_a_result_has_counted():
+    end = after_script("raft 1\ncluster 5 seed=1\ntimeout S1\nrun 100ms\n").moment
+    commit = events_of(end, Kind.COMMIT)[0]
+    scope = scope_for(end, [commit], steps=(WhyStep(as_phrase("S1 committed #1"), (commit,)),))
+    outline = AnswerDraft(scope).outline()
+    responders = {it.flight.source for it in outline.arrows if it.is_response}
+    assert len(responders) == 2
+    assert responders <= {mark.lane for mark in outline.marks}

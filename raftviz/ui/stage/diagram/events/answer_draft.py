@@ -90,10 +90,11 @@ class AnswerDraft(DiagramDraft):
         """Return the narrowest diagram. It has only its last gap, and leaves the words to the lines beside it."""
         bare, cited = self.diagrams()[-1], self.scope.cited
         told = {at for step in cited.steps for at in step.events}
+        ends = told.union(at for result in told for at, _ in self._counts.get(result, ()))
         arrows = [
             it
             for it in bare.arrows
-            if not told or min(it.lanes) < 0 or (it.end or it.origin) in told
+            if not told or min(it.lanes) < 0 or (it.end or it.origin) in ends
         ]
         shown = (told or cited.events).union(*((it.origin, it.end or it.origin) for it in arrows))
         named = [] if told else [it.broadcast for it in (*arrows[:1], *arrows[-1:])]
