@@ -168,6 +168,7 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     empty if no other server decides.
     """
     deciding = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
+    deciding = [_without_futile_repeat(past, line) for line in deciding]
     brief = _grouped(past, [*map(_brief, deciding)])
     attempts = [(_grouped(past, deciding), True), (brief, True), (brief, False)]
     attempts += [
@@ -195,6 +196,15 @@ def _with_joints(clauses: list[Phrase]) -> Iterator[Text]:
         if place:
             yield ", " if place + 1 < len(clauses) else ", and "
         yield clause
+
+
+def _without_futile_repeat(past: RunPast, line: ExchangeLine) -> ExchangeLine:
+    """If a repeated message came too late to matter, return the line of the earlier ones that actions stopped."""
+    main, *earlier = line.exchanges
+    is_pending = main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) and not main.blamed
+    if past.is_over and is_pending and line.blamed:
+        return line_of(past, line.topic, earlier, decides=line.decides)
+    return line
 
 
 def _brief(line: ExchangeLine) -> ExchangeLine:

@@ -9,6 +9,7 @@ from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.session.session import Session
+from tests.core.explain.pages import scripted_pasts
 
 WAITS, RESULT, REPEATED = QuestionKind.WAITS, QuestionKind.RESULT, QuestionKind.REPEATED
 
@@ -127,3 +128,11 @@ def test_an_uncommitted_booking_tells_its_redirection():
 def test_only_a_client_that_asks_again_has_the_rule_of_retries(wait, rule):
     past = past_of("crash S1", f"request book Ann to S1 {wait}from C1", "run 80ms")
     assert ask(past, WAITS).rule == rule
+
+
+def test_a_past_attempt_names_the_stopped_copies_although_they_were_sent_again():
+    past = scripted_pasts.past_of(
+        "cluster 5 seed=1 machine=seats; timeout S1; run 100ms; partition S1; "
+        "request book Bob to S1 wait from C1; run 840ms; heal; run 300ms; wake C1; run 400ms"
+    )
+    assert str(ask(past, RESULT).steps[0].text).endswith("stopped the copies to S2, S3, S4 and S5")
