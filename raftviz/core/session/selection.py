@@ -5,6 +5,7 @@ from enum import Enum, auto
 
 import attrs
 
+from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address
 
 
@@ -196,6 +197,15 @@ def server_of(picked: Picked | None) -> int | None:
         ):
             return server
     return None
+
+
+def is_unsent(selected: Picked, moment: Moment) -> bool:
+    """Return whether the selected thing is a message that is sent only after a moment."""
+    if not isinstance(selected, PickedMessage):
+        return False
+    ending = moment.branch.ending_of(selected.flight_id)
+    has_ended = ending is not None and ending < moment.count
+    return not (has_ended or selected.flight_id in moment.state.flights)
 
 
 def has_servers_of(picked: Picked | None, servers: Collection[int]) -> bool:

@@ -55,7 +55,7 @@ def questions_at(
 ) -> list[WhyQuestion]:
     """Return the few questions that the list shows about the cluster, or about a selected thing."""
     questions = all_questions(causality, moment, checker)
-    if selected is None:
+    if selected is None or selection.is_unsent(selected, moment):
         return _chosen([it for it in questions if it.group is not QuestionGroup.ON_REQUEST])
     past = RunPast(causality, moment)
     if own := [question for question in questions if is_about(question, selected, past)]:

@@ -3,7 +3,7 @@
 from raftviz.core.explain.findings.committed_entries import commits_at, is_shown
 from raftviz.core.explain.findings.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedVote
+from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedVote, is_unsent
 from raftviz.core.sim.history import State
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.server import Leader
@@ -21,7 +21,8 @@ def explain_caption(context: AppContext) -> None:
 
 def _ask(context: AppContext) -> None:
     """Explain the selected item, or else the sentence below the stage."""
-    if (selected := context.controller.selected) is None:
+    selected = context.controller.selected
+    if selected is None or is_unsent(selected, context.controller.session.moment):
         explain_caption(context)
     else:
         context.show_in_panel(PanelId.WHY, selected)

@@ -19,7 +19,7 @@ from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES, fired
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, Subject
+from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, Subject, is_unsent
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
@@ -269,7 +269,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         listed = partial(questions_at, causality, moment, checker=checker)
         questions = (listed(selected) or listed(None)) if moment.count else []
         if isinstance(subject, Picked):
-            own = listed(subject)
+            own = [] if is_unsent(subject, moment) else listed(subject)
             subject = first_subject(own) if own else subject_at(moment, subject)
         if isinstance(subject, PickedEvent) and moment.count <= subject.number < len(moment.branch):
             moment = moment_after(moment, subject.number + 1)

@@ -64,6 +64,15 @@ def test_a_selected_message_has_one_question():
     assert [question.subject for question in listed(asked, selected)] == [selected]
 
 
+def test_before_a_selected_message_is_sent_the_list_is_about_the_cluster():
+    asked = AskedRun().play("timeout S1", 100)
+    earlier = asked.at(len(asked.branch))
+    asked.play("timeout S3", 5)
+    selected = selection.PickedMessage(max(asked.at().state.flights))
+    about_cluster = questions_at(asked.causality, earlier)
+    assert questions_at(asked.causality, earlier, selected) == about_cluster != []
+
+
 def test_a_violation_comes_first():
     asked = AskedRun(3).play("variant-on next_index_is_len", 1000)
     assert asked.ask(listed(asked)[0].subject).violations

@@ -10,7 +10,13 @@ from PySide6.QtWidgets import QApplication, QMenu
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.pages import questions as questions_module
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedClient, PickedQuestion, PickedServer, QuestionKind
+from raftviz.core.session.selection import (
+    PickedClient,
+    PickedMessage,
+    PickedQuestion,
+    PickedServer,
+    QuestionKind,
+)
 from raftviz.ui.base.qt.svg_file import painted_text
 from raftviz.ui.base.session.question_source import QuestionSource, question_source
 from raftviz.ui.panels.why import page as page_module
@@ -122,6 +128,29 @@ class TestAskingAgain:
     def test_other_pages_do_not_offer_it(self, person, page):
         person.window.context.show_in_panel(PanelId.WHY, PickedQuestion(QuestionKind.NO_LEADER))
         assert not page.ask_again.isVisible()
+
+
+class TestBeforeTheSelectedMessageIsSent:
+    @pytest.fixture
+    def person(self, shared_window):
+        person = shared_window.open(played(ELECTED + "run 100ms\ntimeout S3\nrun 8ms"))
+        controller = person.window.controller
+        controller.select(PickedMessage(max(person.state.flights)))
+        controller.seek_event(played(ELECTED).count)
+        QApplication.processEvents()
+        assert isinstance(controller.selected, PickedMessage)
+        return person
+
+    def test_selection_lists_the_questions_about_the_cluster(self, person):
+        assert QuestionKind.LEADS in kinds(person.inspector.questions)
+
+    def test_the_key_explains_the_past(self, person, page):
+        assert page.answer.event < person.window.controller.session.count
+
+    def test_the_page_explains_the_message_on_request(self, person):
+        controller = person.window.controller
+        person.window.context.show_in_panel(PanelId.WHY, controller.selected)
+        assert why_page(person).answer.event >= controller.session.count
 
 
 class TestSelection:
