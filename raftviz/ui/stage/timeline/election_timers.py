@@ -59,15 +59,15 @@ def ended_timer(number: int, record: Record, before: Host, after: Host) -> Timer
 def with_rests_of_voters(timers: Iterable[TimerBar], start_us: int) -> Iterator[TimerBar]:
     """Yield the timers so that the random timeouts of voters can be compared from ``start_us`` on.
 
-    The rest of a voter's timer replaces the next timer, unless that one expires or is still running.
+    The rest of a voter's timer replaces the next timer if it covers that one.
     The rest of a winner's timer is omitted, because it would look as if a leader had an election timer.
     """
-    votes = set[tuple[int, int]]()
+    rest_ends_us: dict[int, int] = {}
     for timer in sorted(timers, key=lambda timer: timer.start_us):
         if timer.has_voted and timer.end_us >= start_us:
-            votes.add((timer.lane, timer.end_us))
+            rest_ends_us[timer.lane] = timer.end_us + timer.spare_us
             yield timer
-        elif timer.has_expired or timer.event == NEVER or (timer.lane, timer.start_us) not in votes:
+        elif timer.has_expired or timer.end_us > rest_ends_us.get(timer.lane, -1):
             yield attrs.evolve(timer, spare_us=0)
 
 

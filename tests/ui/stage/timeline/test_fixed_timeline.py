@@ -232,7 +232,8 @@ def test_only_a_stale_read_is_a_red_dot(clock: int, dots: int) -> None:
     assert fills.count(LIGHT.broken.lower()) == dots
 
 
-def test_the_rest_of_a_voters_timer_replaces_the_timer_that_a_heartbeat_ends() -> None:
-    voted = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True)
+@pytest.mark.parametrize(("end_us", "is_drawn"), [(110, False), (130, True)])
+def test_the_timer_after_a_vote_is_drawn_if_it_outlasts_the_rest(end_us, is_drawn) -> None:
+    voted, later = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True), TimerBar(1, 100, end_us, 9)
 
-    assert [*with_rests_of_voters([voted, TimerBar(1, 100, 130, 9)], 0)] == [voted]
+    assert (later in with_rests_of_voters([voted, later], 0)) is is_drawn
