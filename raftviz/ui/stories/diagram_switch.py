@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QEvent, QSize
+from PySide6.QtCore import QEvent, QSize, Signal
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -20,6 +20,9 @@ _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 
 class DiagramSwitch(QWidget):
     """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``."""
+
+    arranged = Signal()
+    """Emitted when the choice of the shown pictures may have changed."""
 
     def __init__(self, cards: QWidget, *, tells_omitted: bool = True) -> None:
         super().__init__()
@@ -66,6 +69,7 @@ class DiagramSwitch(QWidget):
     def _show_other_run(self) -> None:
         self._side = 1 - self._side
         self._show_alone(self._side)
+        self.arranged.emit()
 
     def _arrange(self) -> None:
         if not (self.isVisible() and self._scopes):
@@ -78,6 +82,7 @@ class DiagramSwitch(QWidget):
             self._place(self.cards)
         self.cards.setVisible(shows_cards)
         self.diagram.setVisible(not shows_cards)
+        self.arranged.emit()
 
     def _show_diagrams(self) -> bool:
         """Show the diagrams together, or else one at a time. Return whether each of them is whole."""

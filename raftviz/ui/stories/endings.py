@@ -88,6 +88,15 @@ class EndingsView(Overlay):
         self.view.show_scopes(scopes)
         column_layout(self, (self.view, 1), self._explanation, margins=(10, 6, 10, 4), spacing=2)
         self._explanation.setVisible(bool(explanation))
+        if explanation and explanation == story.opening:
+            policy = self._explanation.sizePolicy()
+            policy.setRetainSizeWhenHidden(True)  # More room would change which diagrams fit.
+            self._explanation.setSizePolicy(policy)
+            self.view.arranged.connect(self._show_premise)
+
+    def _show_premise(self) -> None:
+        """Show what the story supposes, unless Raft's run is shown alone. That run does not suppose it."""
+        self._explanation.setVisible(self.view.omitted_side != 0)
 
     def spoken_texts(self) -> list[str] | None:
         """Return the titles and the lines of both endings while they are shown."""

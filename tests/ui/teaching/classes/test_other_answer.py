@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from raftviz.teaching.classes.asked_question import RIGHT, asked_question
 from raftviz.teaching.classes.stop_choices import read_choices
@@ -236,6 +237,27 @@ def test_without_room_for_both_diagrams_each_takes_a_press(person: Person, tmp_p
         omitted.append(view.omitted_side)
     assert (omitted, view.diagram.isVisible()) == ([1, 0, 1], True)
     assert not view.other_ending.text()  # It would be about the run that is not shown.
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_the_wrong_rule_is_no_caption_of_rafts_run(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, MOMENT + ON_REQUEST, presents=True)
+    next_stop(person)
+    click(person, "wrong-answer")
+    finish_search(show)
+    resize(person, 1280, 720)
+    endings = show.wrong_answer.player.endings
+    (premise,) = (it for it in endings.findChildren(QLabel) if "Suppose that" in it.text())
+    for height in range(900, 200, -20):
+        endings.view.setFixedHeight(height)
+        if endings.view.omitted_side == 1:
+            break
+    shown = [premise.isVisible()]
+    for key in ("present-next", "present-back"):
+        press(person, key)
+        shown.append(premise.isVisible())
+    assert shown == [True, False, True]
 
 
 @pytest.mark.usefixtures("one_screen")
