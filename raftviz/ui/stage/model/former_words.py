@@ -43,7 +43,7 @@ REWORDED = (
     ("hidden: who knows of a commit", "known commits are hidden"),
     ("committed: hidden", "commits are hidden"),
     ("not shown", "commits are {state}"),
-    ("{server} would need", "{server} needs these {count}"),
+    ("{server} would need", "a majority for {server}"),
     ("Ask for {server}", "Vote {server}?"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
