@@ -80,9 +80,10 @@ REASONS = {
         "later leaders have\neach committed entry",
         (
             "A commit needs a majority for an entry of the\n"
-            "leader's own term. So each later winner needs a\n"
-            "voter that has the entry, and this voter refuses\n"
-            "a log that is less up-to-date than its own."
+            "leader's own term. So a later winner needs a voter\n"
+            "with the entry. It votes only for an up-to-date log:\n"
+            "one that contains its own, or comes from a newer\n"
+            "leader, which had the entry too (by induction)."
         ),
     ),
     "State Machine Safety": (
@@ -263,10 +264,10 @@ def draw_log_matching(painter: QPainter) -> None:
 
 def draw_reasons(painter: QPainter) -> None:
     draw_title(painter, "Which rules yield each guarantee")
-    top = 100
+    top = 92
     for name, (meaning, rules) in REASONS.items():
         lines = max(2, len(rules.splitlines()))
-        card = QRectF(MARGIN, top, WIDTH - 2 * MARGIN, 41 * lines + 14)
+        card = QRectF(MARGIN, top, WIDTH - 2 * MARGIN, 41 * lines + 10)
         draw_card(painter, card)
         height = 36 * len(meaning.splitlines())
         name_box = QRectF(MARGIN + 20, card.center().y() - (height + 42) / 2, 360, 42)
@@ -275,7 +276,7 @@ def draw_reasons(painter: QPainter) -> None:
         write(painter, meaning_box, meaning, size=26, color=MUTED)
         draw_arrow(painter, (480, card.center().y()), (444, card.center().y()))
         write(painter, card.adjusted(452, 0, 0, 0), rules)
-        top += card.height() + 10
+        top += card.height() + 6
 
 
 def write_figures(path: Path) -> None:

@@ -60,7 +60,7 @@ def correct_words(answer: Answer | None) -> str | None:
 
 _TEXTS: Mapping[str, str] = {
     "commit_any_term": "an entry is committed as soon as a majority stores it",
-    "vote_not_persisted": "a server forgets its term and its vote when it crashes",
+    "vote_not_persisted": "a server saves its term and its vote only when its log changes",
 }
 """The wrong beliefs of students that fit a variant of Raft, by the name of the variant.
 
