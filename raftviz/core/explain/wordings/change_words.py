@@ -144,7 +144,7 @@ LABELS = {
     Kind.REDIRECT: "not the leader",
     Kind.DELETION: "deletes",
     Kind.COMMIT: "commits #{index}",
-    Kind.KNOWN_COMMIT: "marks #{index} committed",
+    Kind.KNOWN_COMMIT: "marks {entry} committed",
     Kind.SNAPSHOT: "snapshot",
     Kind.INSTALL: "installs",
     Kind.FINISHED_WRITE: "writes",

@@ -45,6 +45,7 @@ REWORDED = (
     ("not shown", "commits are {state}"),
     ("{server} would need", "a majority for {server}"),
     ("Ask for {server}", "Vote {server}?"),
+    ("marks #{index} committed", "marks {entry}"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

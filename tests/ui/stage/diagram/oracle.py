@@ -162,7 +162,7 @@ def _facts(record):
         "DELETION": (r"deletes|replaces #\d+", loses),
         "LOST_ENTRIES": ("loses entries", loses),
         "COMMIT": (rf"commits( [^:]+)?(: {_COUNT})?( \(.+ with it\))?", commits and (led or leads)),
-        "KNOWN_COMMIT": (f"marks #{new.commit_index} committed", commits),
+        "KNOWN_COMMIT": (f"marks (#{new.commit_index}|[^#].*) committed", commits),
         "SNAPSHOT": ("snapshot", compacts),
         "INSTALL": ("installs", compacts and receives),
         "FINISHED_WRITE": ("writes|not saved", isinstance(event, Wrote)),

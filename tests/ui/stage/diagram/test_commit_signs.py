@@ -33,3 +33,10 @@ def test_an_earlier_entry_that_reads_like_the_counted_one_is_named_by_its_index(
     *_, commit = (it for it in DiagramDraft(scope_of(session)).marks if it.kind is Kind.COMMIT)
     assert commit.words == "commits x=A: S1, S3 (#1 with it)"
     assert commit.notes[0].short == "commits #1 with x=A"
+
+
+def test_a_tick_beside_the_tile_of_a_later_entry_names_the_committed_entry():
+    moves = "elect S1 with S2; request x=A to S1; copy S1 -> S2; request x=B to S1; copy S1 -> S2"
+    marks = DiagramDraft(scope_of(board(moves, "3"))).marks
+    *_, copy = (it for it in marks if it.lane == 2)
+    assert [note.text for note in copy.notes] == ["marks x=A committed"]

@@ -16,6 +16,7 @@ from raftviz.raft.sentences import say
 from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.tiles import entry_label
 
 _LONGEST_VALUE = 22
 
@@ -24,9 +25,10 @@ _ALWAYS_TOLD = {*INTERRUPTIONS, Kind.LOST_VOTE, Kind.WIN, Kind.COMMIT}
 
 def change_label(template: str, change: Change, moment: Moment) -> str:
     """Return the words beside the mark of a change."""
-    phrase = say(
-        template, term=change.term, index=change.value, other=moment.naming.name(change.source)
-    )
+    entry, other = f"#{change.value}", moment.naming.name(change.source)
+    if change.kind is Kind.KNOWN_COMMIT and change.entries and not moment.secrecy.hides_cards:
+        entry = entry_label(change.entries[-1], change.server.log, moment)
+    phrase = say(template, term=change.term, index=change.value, entry=entry, other=other)
     return str(phrase if moment.secrecy.shows_terms else phrase.without("terms"))
 
 
