@@ -130,6 +130,8 @@ def draw_note(look: NoteLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     titles, ink = max(1, note.harm_lines), theme.broken if note.harm_lines else theme.text
     # To make room for facts, a note can become shorter, but it loses none of its parts.
     whole = [parts for parts in wordings(note.lines) if len(parts) == len(note.lines)]
+    # If it shrank to one word, such as “deleted”, that word would seem to be about the facts.
+    whole[1:] = [parts for parts in whole[1:] if len(parts[-1].split()) > 1]
     with_facts = [parts + facts for parts in whole for facts in fact_wordings(look.facts) if facts]
     for parts in (*with_facts, *wordings(note.lines)):
         for bold in (titles, 0):

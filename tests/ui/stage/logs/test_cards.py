@@ -223,3 +223,10 @@ def test_no_seat_is_folded_beside_free_room():
     grid = grid_for(table, LogsRoom(1000, 800))
     look = looks.MachineLook(table.rows[0].machine, grid.shape.small)
     assert fixed_texts(look, *grid.machine[2:])[0] == "seat 1"
+
+
+def test_facts_do_not_shorten_a_note_to_a_word_that_seems_to_be_about_them():
+    note = RowNote((NotePart("deleted the entries 3 and 4", "deleted"),))
+    look = looks.NoteLook(note, 12, ("matchIndex 0",))
+    labels = draw_look(look, Box(0, 0, 230, 16), LIGHT, FixedTypeface())
+    assert [label.text for label in labels] == ["deleted the entries 3 and 4"]
