@@ -11,13 +11,13 @@ from raftviz.ui.teaching.lessons.cards.boxes import MARK
 _SMALLEST, _STEP = 0.7, 0.94
 """The smallest text size as a factor of the normal one, and the ratio of two sizes that are tried."""
 
-_FOR_TEACHER = "forTeacher"
+_SHARE = "shareOfZoom"
 
 
-def keep_small(*widgets: QWidget) -> None:
-    """Never enlarge these widgets, because only the teacher reads them."""
+def keep_small(*widgets: QWidget, share: float = 0.0) -> None:
+    """Enlarge these widgets only to a ``share`` of the page's text. What only the teacher reads needs none."""
     for widget in widgets:
-        widget.setProperty(_FOR_TEACHER, "true")
+        widget.setProperty(_SHARE, share)
 
 
 def keep_numbers_with_words(page: QWidget) -> None:
@@ -48,7 +48,8 @@ class PageZoom:
     def set_scale(self, scale: float) -> None:
         """Use this text size."""
         for widget, font in reversed(self._fonts):  # A widget can adapt the fonts of its children.
-            own_scale = min(scale, 1.0) if widget.property(_FOR_TEACHER) else scale
+            share = widget.property(_SHARE)
+            own_scale = scale if share is None else max(min(scale, 1.0), share * scale)
             widget.setFont(changed_font(font, own_scale))
         for mark, size in self._marks:
             mark.setFixedSize(size * scale)

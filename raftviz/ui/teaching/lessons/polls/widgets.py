@@ -21,7 +21,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.lessons.polls.vote_keys import VoteKeys
 
-_ROW_GAP = 4
+_ROW_GAP, _FOOTER_SHARE = 4, 0.6
 _FIRST, _SECOND = "First vote", "Second vote"
 
 
@@ -132,7 +132,7 @@ class _Footer(QWidget):
         row_layout(self, None, *parts, margins=0, spacing=8)
         for part in parts:
             part.setStyleSheet("padding-top: 0; padding-bottom: 0")
-        keep_small(self, *parts)
+        keep_small(self, *parts, share=_FOOTER_SHARE)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
 
     @guarded(default=QSize())
