@@ -23,9 +23,9 @@ ROWS: Rows = {
     clients.ASK: "{me} sent {the_request} to {other}.",
     clients.FOLLOW_HINT: "{me} was told <that> {other} is the <leader>, and sent {the_request} to {other}.",
     clients.WAIT_FOR_LEADER: ReasonWords(
-        "{me} does not know yet which server is the <leader>. {me} waits for a short time and then sends the "
+        "{me} does not know of a <leader> yet. {me} waits for a short time and then sends the "
         "request to another server.",
-        exception="{me} does not know which server is the <leader>. {me} asks again when you say so.",
+        exception="{me} does not know of a <leader>. {me} asks again when you say so.",
     ),
     clients.IGNORE_HINT: ReasonWords(
         "The response names {leader} as the <leader>, but {me} has already tried {leader} without success. {me} "
