@@ -157,13 +157,13 @@ def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_bef
     assert [it.lanes for it in arrows if it.note == "sent before"] == [(1, 2)]
 
 
-@pytest.mark.parametrize(("fault", "lines"), [("", 1), ("partition S1 S3", 0)])
-def test_no_line_of_an_earlier_response_passes_a_partition(fault, lines):
+def test_the_line_of_an_earlier_response_arrives_before_a_later_partition():
     start = "whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2\n"
     first = scope_after(start, "5 no_op=off").end.count
-    scope = scope_after(f"{start}{fault}\ncopy S1 -> S3", "5 no_op=off")
+    scope = scope_after(f"{start}partition S1 S3\ncopy S1 -> S3", "5 no_op=off")
     (panel,) = sheet_of(attrs.evolve(scope, first=first)).panels
-    assert len(panel.places.links) == lines
+    (link,), (partition, *_) = panel.places.links, panel.places.marks
+    assert (partition.mark.lane, link.path[1][0] < partition.box.x) == (NETWORK, True)
 
 
 def test_with_the_clock_a_message_on_its_way_reaches_the_last_event():

@@ -77,6 +77,13 @@ def continuation(route: Route, result: Box, font: float) -> Route:
     return (x, y), (x, margin), (max(x, tip[0] - 0.6 * font), margin), tip
 
 
+def arriving_before(x: float, route: Route, result: Box, font: float) -> Route:
+    """Return the line of a response from before the diagram. It must not seem to pass the fault at ``x``."""
+    start = route[0]
+    _, *along = continuation(((max(start[0], x - font / 2), start[1]),), result, font)
+    return start, *along
+
+
 def routes_into(
     sign: Box, origins: Mapping[int, Box], taken: Sequence[Box], font: float, *, is_tight: bool
 ) -> dict[int, Route] | None:

@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Container, Iterator
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
 import attrs
 
@@ -134,10 +134,7 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
         has_sign = head and arrow.start in answers and start and start.mark
         if start is None or arrow.note or (not has_sign and _needs_token(arrow, evident, diagram)):
             _add_token(arrow, start or goal, diagram.since)
-    # After a change of the network, the line of an earlier response would seem to pass through it.
-    for mark in takewhile(
-        lambda it: it.lane != NETWORK, sorted(marks.values(), key=lambda it: it.spot)
-    ):
+    for mark in diagram.marks:
         for number, lane in mark.counted:
             if number < diagram.since and lane in diagram.starts:
                 stations[mark.spot].counted.setdefault(lane, None)

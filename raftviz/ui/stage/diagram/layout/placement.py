@@ -9,8 +9,20 @@ import attrs
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow, Spot
-from raftviz.ui.stage.diagram.layout.counted_lines import Route, continuation, covers
+from raftviz.ui.stage.diagram.events.model import (
+    NETWORK,
+    EventMark,
+    LaneNote,
+    LaneSign,
+    MessageArrow,
+    Spot,
+)
+from raftviz.ui.stage.diagram.layout.counted_lines import (
+    Route,
+    arriving_before,
+    continuation,
+    covers,
+)
 from raftviz.ui.stage.diagram.layout.folding import content_of
 from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, SIGN_HEIGHT, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
@@ -114,6 +126,7 @@ class Placement:
         self._uncover_crosses()
         self.links = [*self._links(events)]
         self._routes = [route for placed in events for route in placed.routes.values()]
+        self._routes += (link.path for link in self.links)
         self._open_ends = [path[-1] for it, path in self._paths.items() if it.fate != "arrived"]
         self._lines = [
             (arrow, line)
@@ -143,11 +156,15 @@ class Placement:
 
     def _links(self, events: list[PlacedStation]) -> Iterator[CountLink]:
         routes = {arrow.arrival: route for arrow, route in self._counted.items()}
+        fault = next((it for it in events if it.station.spot[1] == NETWORK), None)
         for placed in events:
             spot, mark = placed.station.spot, placed.station.mark
             for number, lane in mark.counted if mark else ():
                 route, own = routes.get((number, lane)), placed.routes.get(lane)
                 path = continuation(route, placed.signs[0], self.sizes.font) if route else own
+                if own and not route and fault and fault.station.spot < spot:
+                    early = arriving_before(fault.box.x, own, placed.signs[0], self.sizes.font)
+                    path = own if _is_covered(early, placed, events) else early
                 if path and not (route and route is own):
                     yield CountLink(spot, (number, lane), path)
 
@@ -347,6 +364,14 @@ class Placement:
         ]
         if rated and (own or min(rated)[0] < 2):
             placed.notes[key] = min(rated)[1]
+
+
+def _is_covered(route: Route, result: PlacedStation, events: list[PlacedStation]) -> bool:
+    """Return whether a note, or a sign other than the result, lies on a line."""
+    notes = (box for placed in events for box in placed.notes.values())
+    others = (it for it in events if it is not result and it.station.mark)
+    signs = (box for placed in others if placed.station.spot[1] != NETWORK for box in placed.signs)
+    return any(covers(box, [route]) for box in (*notes, *signs))
 
 
 def _placed_mark(placed: PlacedStation, mark: EventMark) -> PlacedMark:
