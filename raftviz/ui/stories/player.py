@@ -186,6 +186,11 @@ class StoryPlayer(QObject):
         return self._shown.forward_text if self._shown else ""
 
     @property
+    def shows_only_raft(self) -> bool:
+        """Whether a slide shows Raft's ending without the other one."""
+        return self._omitted_side == _YOURS
+
+    @property
     def _omitted_side(self) -> int | None:
         """If a slide has room for only one of two diagrams, the index of the other one."""
         is_slide = self._controller.session.spoilers.is_slide

@@ -45,7 +45,7 @@ def groups(argument):
 
 def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     point = told(board(REFUSED))
-    assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "a majority for S5": {3, 4, 5}}
+    assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "S5 would need": {3, 4, 5}}
     assert str(point.phrase) == (
         "S5 cannot win: every majority includes a server whose log is more up-to-date. "
         "S3 is in both groups, and refuses: its last term 2 is newer than S5's last term 1."
@@ -88,14 +88,14 @@ def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
 
 def test_votes_that_are_already_given_make_the_argument():
     argument = told(board("elect S1 with S2 S3; elect S5 with S3 S4")).subject.argument
-    assert groups(argument) == {"voted for S1": {1, 2, 3}, "a majority for S5": {3, 4, 5}}
+    assert groups(argument) == {"voted for S1": {1, 2, 3}, "S5 would need": {3, 4, 5}}
 
 
 def test_half_of_an_even_cluster_is_enough_to_refuse():
     argument = told(
         board(f"{WRITTEN}; copy S1 -> S2; elect S4; elect S4 with S2 S3", "4")
     ).subject.argument
-    assert groups(argument) == {"have x=A": {1, 2}, "a majority for S4": {2, 3, 4}}
+    assert groups(argument) == {"have x=A": {1, 2}, "S4 would need": {2, 3, 4}}
 
 
 @pytest.mark.parametrize(
@@ -193,14 +193,14 @@ def test_an_open_question_hides_the_majorities_of_the_position():
 
 def test_a_defeat_shows_the_majority_that_the_user_has_chosen():
     argument = told(board(f"{COMMITTED}; elect S4 with S1; reach S4 -> S3")).subject.argument
-    assert (groups(argument)["a majority for S4"], argument.witness) == ({1, 3, 4}, 3)
+    assert (groups(argument)["S4 would need"], argument.witness) == ({1, 3, 4}, 3)
 
 
 def test_a_spare_server_is_in_no_majority():
     moment = board(f"{WRITTEN}; copy S1 -> S2; elect S3 with S2", "5 members=3").moment
     assert groups(defeat_argument(moment, 3, [2])) == {
         "have x=A": {1, 2},
-        "a majority for S3": {2, 3},
+        "S3 would need": {2, 3},
     }
 
 

@@ -43,7 +43,6 @@ REWORDED = (
     ("hidden: who knows of a commit", "known commits are hidden"),
     ("committed: hidden", "commits are hidden"),
     ("not shown", "commits are {state}"),
-    ("{server} would need", "a majority for {server}"),
     ("Ask for {server}", "Vote {server}?"),
     ("marks #{index} committed", "marks {entry}"),
 )

@@ -85,7 +85,9 @@ class WrongAnswerSlot(QObject):
 
     @property
     def headline(self) -> str:
-        """What replaces the slide's title, or an empty text."""
+        """What replaces the slide's title, or an empty text. A wrong answer is no title for Raft's run."""
+        if self.player.shows_only_raft and self._title != SAME_MOVES:
+            return ""
         return f"{self._title} {SEARCHING}" if self.player.is_searching else self._title
 
     @property

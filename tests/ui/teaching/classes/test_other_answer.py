@@ -253,11 +253,11 @@ def test_the_wrong_rule_is_no_caption_of_rafts_run(person: Person, tmp_path: Pat
         endings.view.setFixedHeight(height)
         if endings.view.omitted_side == 1:
             break
-    shown = [premise.isVisible()]
+    shown = [(premise.isVisible(), "What if" in person.window.headline.text())]
     for key in ("present-next", "present-back"):
         press(person, key)
-        shown.append(premise.isVisible())
-    assert shown == [True, False, True]
+        shown.append((premise.isVisible(), "What if" in person.window.headline.text()))
+    assert shown == [(True, True), (False, False), (True, True)]
 
 
 @pytest.mark.usefixtures("one_screen")
