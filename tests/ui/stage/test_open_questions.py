@@ -92,7 +92,7 @@ where: value(it, "x") == "1"
 ```
 """
 
-HIDDEN_KEY = {"known commits are hidden"}
+HIDDEN_KEY = {"commits are hidden", "known commits are hidden"}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(

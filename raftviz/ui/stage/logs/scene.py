@@ -221,8 +221,8 @@ def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) ->
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
         left = line.x + wide
     # Where a slide has room, its key reaches the wanted size, which is 24 pixels at 1920×1080.
-    is_slide = grid.room.needs and grid.room.has_key_of_cards
-    largest = min(grid.shape.small, grid.room.size) if is_slide else 0
+    can_grow = grid.room.needs and grid.room.has_key_of_cards
+    largest = min(grid.shape.small, grid.room.size) if can_grow else 0
     room = line._replace(x=left, w=line.x + line.w - left)
     size, lines = _key_lines(groups, room, size, largest)
     for at, key in enumerate(lines):

@@ -104,6 +104,11 @@ class DiagramReader:
         self._check_senders(mark)
         if learned := re.search(r"#(\d+) committed", mark.words):
             server.committed = int(learned[1])
+        elif learned := re.search(r"marks (.+?) committed", mark.words):
+            named = (at for at, entry in server.log.items() if entry.text == learned[1])
+            server.committed = min(
+                (at for at in named if at > server.committed), default=server.committed
+            )
         for ticket in mark.texts("ticket"):
             self._check_ticket(ticket.removesuffix(" (resent)"), mark, server)
 

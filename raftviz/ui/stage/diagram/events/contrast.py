@@ -26,7 +26,10 @@ _ALWAYS_TOLD = {*INTERRUPTIONS, Kind.LOST_VOTE, Kind.WIN, Kind.COMMIT}
 def change_label(template: str, change: Change, moment: Moment) -> str:
     """Return the words beside the mark of a change."""
     entry, other = f"#{change.value}", moment.naming.name(change.source)
-    if change.kind is Kind.KNOWN_COMMIT and change.entries and not moment.secrecy.hides_cards:
+    has_name = change.entries and not (
+        change.entries[-1].configuration or moment.secrecy.hides_cards
+    )
+    if change.kind is Kind.KNOWN_COMMIT and has_name:
         entry = entry_label(change.entries[-1], change.server.log, moment)
     phrase = say(template, term=change.term, index=change.value, entry=entry, other=other)
     return str(phrase if moment.secrecy.shows_terms else phrase.without("terms"))
