@@ -102,13 +102,7 @@ class DiagramReader:
         if "confirmation" in mark.words and "needs" not in mark.words:
             self._confirm(mark, server)
         self._check_senders(mark)
-        if learned := re.search(r"#(\d+) committed", mark.words):
-            server.committed = int(learned[1])
-        elif learned := re.search(r"marks (.+?) committed", mark.words):
-            named = (at for at, entry in server.log.items() if entry.text == learned[1])
-            server.committed = min(
-                (at for at in named if at > server.committed), default=server.committed
-            )
+        self._learn_commit(mark, server)
         for ticket in mark.texts("ticket"):
             self._check_ticket(ticket.removesuffix(" (resent)"), mark, server)
 
@@ -196,6 +190,15 @@ class DiagramReader:
             and line.right <= result.box.x + result.box.w
             and re.match(replies, line.token)
         }
+
+    def _learn_commit(self, mark, server):
+        if learned := re.search(r"#(\d+) committed", mark.words):
+            server.committed = int(learned[1])
+        elif learned := re.search(r"marks (.+?) committed", mark.words):
+            named = (at for at, entry in server.log.items() if entry.text == learned[1])
+            server.committed = min(
+                (at for at in named if at > server.committed), default=server.committed
+            )
 
     def _check_senders(self, mark):
         """Check that thick arrows come from no other servers than those that a result counts."""
