@@ -60,13 +60,13 @@ def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[
     return lesson.steps[-1] in done and any(
         stored >= {*order[:at]} and missing <= {*lesson.steps_passed_over(order[at], order)}
         for name in (lesson.name, *lesson.former_names)
-        for order in archived_orders(name)
+        for order in archived_step_ids(name)
         for at in range(1, len(order))
     )
 
 
 @cache
-def archived_orders(name: str) -> tuple[tuple[str, ...], ...]:
+def archived_step_ids(name: str) -> tuple[tuple[str, ...], ...]:
     """Return the ids of a lesson's steps in each archived edition, the latest first.
 
     The first edition is omitted, because it stored no places.

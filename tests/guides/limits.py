@@ -180,7 +180,7 @@ NOT_FOR_USERS = {
     "teaching.lessons.running.correct_answer.MAX_EVENTS",
     "teaching.lessons.running.misjudged_election._MOST_TIMEOUTS",
     "teaching.lessons.running.move_search.MOST_EVENTS",
-    "teaching.lessons.running.outlook._MOST_PLANS",
+    "teaching.lessons.running.look_ahead._MOST_PLANS",
     "teaching.lessons.running.step_progress.MOST_HANDS",
     "teaching.lessons.running.trials.MAX_EVENTS",
     "teaching.lessons.running.trials._MOST_TIMEOUTS",

@@ -73,7 +73,7 @@ class DetailChange:
     """The details that earlier steps of the lesson have shown."""
     postponed: Details = frozenset()
     """The details that the whole lesson hides."""
-    answering: Details = frozenset()
+    spoiling: Details = frozenset()
     """The details that only a question hides, because they show its answer."""
 
     @property
@@ -93,7 +93,7 @@ class DetailChange:
             shown=shown | later.shown,
             hidden=hidden | later.hidden,
             named=named,
-            answering=self.answering | later.answering,
+            spoiling=self.spoiling | later.spoiling,
         )
 
     def applied_to(self, level: Details) -> Details:

@@ -189,7 +189,7 @@ def test_fates_of_impossible_logs_have_a_caveat():
     answers = about("1 | 2")
     titles = [answer_text.group_title([fate]) for fate in answers.fates]
     assert [title.endswith("if this position could occur") for title in titles] == [True, True]
-    assert "cannot occur" in str(answer_text.safety_outlook(answers))
+    assert "cannot occur" in str(answer_text.safety_forecast(answers))
 
 
 def test_impossible_logs_promise_nothing_about_applying():

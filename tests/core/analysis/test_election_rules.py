@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.analysis.answers import possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.explain.findings.election import Prospect, shown_election
-from raftviz.core.explain.wordings.answer_text import candidacy_text, safety_outlook
+from raftviz.core.explain.wordings.answer_text import candidacy_text, safety_forecast
 from raftviz.core.sim.actions import types as acts
 from raftviz.system.generators import result_of
 from tests.core.sim.whiteboards import board, play, sentence
@@ -76,7 +76,7 @@ def test_a_refusal_by_a_changed_rule_does_not_get_the_reason_of_raft():
 def test_the_answers_that_hold_only_for_raft_are_unknown():
     found = answers(changed(LONGER_WINS))
     assert (found.origin.is_possible, found.fates) == (None, ())
-    assert "only for the rules of Raft" in str(safety_outlook(found))
+    assert "only for the rules of Raft" in str(safety_forecast(found))
 
 
 def test_the_answers_do_not_reveal_a_hidden_bug():

@@ -6,7 +6,7 @@ import pytest
 from raftviz.core.analysis.answers import answers_at
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at
-from raftviz.core.explain.wordings.answer_text import election_outlook
+from raftviz.core.explain.wordings.answer_text import election_forecast
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import (
@@ -156,7 +156,7 @@ def test_a_restarted_server_that_had_applied_nothing_repeats_nothing():
 
 def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
     moment = board(TERM_2_TAKEN).moment
-    caption = str(election_outlook(result_of(answers_at(moment)), moment))
+    caption = str(election_forecast(result_of(answers_at(moment)), moment))
     assert "S1 and S2 must time out more than once" in caption
 
 

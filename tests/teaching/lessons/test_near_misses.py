@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.running.wanderer import follow_way, make_move, outlook_of, wait
+from tests.teaching.lessons.running.wanderer import follow_way, forecast_of, make_move, wait
 
 pytestmark = pytest.mark.slow
 
@@ -44,7 +44,7 @@ def played(lesson: int, step: int, moves: list[str | int]) -> LessonRun:
 )
 def test_a_near_miss_gets_a_note_and_no_tick(lesson, step, moves):
     run = played(lesson, step, moves)
-    assert outlook_of(run).dead_end
+    assert forecast_of(run).dead_end
     wait(run, 600_000)
     assert not run.current.done_tasks
 
@@ -63,11 +63,11 @@ def test_another_way_finishes_the_task(lesson, step, moves):
 
 def test_a_note_says_that_further_actions_finish_the_task():
     run = played(15, 7, ["partition S1"])
-    outlook = outlook_of(run)
-    assert "can still finish" in outlook.dead_end.sentence
-    follow_way(run, outlook.way)
+    forecast = forecast_of(run)
+    assert "can still finish" in forecast.dead_end.sentence
+    follow_way(run, forecast.way)
     assert run.current.is_done
 
 
 def test_a_note_promises_no_way_after_a_wrong_action():
-    assert "has not finished" in outlook_of(played(13, 8, ["crash S2"])).dead_end.sentence
+    assert "has not finished" in forecast_of(played(13, 8, ["crash S2"])).dead_end.sentence

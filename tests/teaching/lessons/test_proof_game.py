@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.blocks import ProofLine
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.theme import LIGHT
 from tests.course import shipped_lessons
-from tests.teaching.lessons.running.wanderer import make_move, outlook_of
+from tests.teaching.lessons.running.wanderer import forecast_of, make_move
 
 VOTE_FIRST, COMMITTED, NEWER_ENTRY, OLD_BOOKING = range(4)
 VOTERS = [(1, 2), (2, 3), (1, 4), (3, 4)]
@@ -85,7 +85,7 @@ def test_the_game_for_votes_ends_when_a_voter_has_refused_the_thief(candidates):
     run = game(COMMITTED)
     for candidate in candidates:
         assert not run.current.is_done
-        assert outlook_of(run).dead_end is None
+        assert forecast_of(run).dead_end is None
         make_move(run, Elect(candidate, tuple(sorted({1, 2, 3, 5} - {candidate}))))
     assert run.current.is_done
 

@@ -28,7 +28,7 @@ from tests.random_runs import runs
 from tests.teaching.lessons.running.wanderer import (
     finishes_or_is_told,
     follow_advice,
-    outlook_of,
+    forecast_of,
     runs_at_tasks,
     wander,
     wander_with_clock,
@@ -121,7 +121,7 @@ def test_random_actions_with_the_clock_leave_a_way_or_a_note(found: LessonFile, 
     assert found.lesson is not None
     for run in runs_at_tasks(found.lesson, on_whiteboard=False):
         block = run.current.block_index
-        assert outlook_of(run).dead_end is None
+        assert forecast_of(run).dead_end is None
         wander_with_clock(run, Random(f"{seed} {run.current.step.id}"))
         assert finishes_or_is_told(run, block), run.current.step.id
 

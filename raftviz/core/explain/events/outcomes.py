@@ -442,7 +442,7 @@ _SOON_US = 10_000_000
 def protection_note(moment: Moment) -> str:
     """If followers block an election to protect their leader, say so, unless this could answer a question."""
     secrecy = moment.secrecy
-    if not secrecy.shows_outlook or secrecy.precedes_terms or moment.history.is_bug_hunt:
+    if not secrecy.shows_forecasts or secrecy.precedes_terms or moment.history.is_bug_hunt:
         return ""
     return str(blocked_election(moment))
 
@@ -474,7 +474,7 @@ def silence(moment: Moment) -> str:
     timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
     expires, first = min(timers, default=(NEVER, 0))
     is_soon = expires - moment.time_us < _SOON_US
-    is_secret = not moment.secrecy.shows_outlook
+    is_secret = not moment.secrecy.shows_forecasts
     next_timer = (
         f" {moment.naming.name(first)}'s timer runs out next." if is_soon and not is_secret else ""
     )

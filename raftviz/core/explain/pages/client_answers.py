@@ -347,7 +347,7 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
         )
     elif applied >= 0 and (bug := _changed_rule(course, host.id, "execute", applied)):
         what_follows = course.say("{server} also executed {index:entry}{bug}.", bug=bug, **values)
-    elif not (moment.variants or moment.history.is_recording) and moment.secrecy.shows_outlook:
+    elif not (moment.variants or moment.history.is_recording) and moment.secrecy.shows_forecasts:
         what_follows = course.say(
             "The serial numbers are equal, so the <servers> execute it at most once."
         )

@@ -64,7 +64,7 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
     what_follows = NOTHING_SAID
     if is_idle and moment.is_free_play and idle.sentence not in page.sentences:
         what_follows = idle.text
-    elif has_timeout and moment.secrecy.shows_outlook and not moment.history.is_recording:
+    elif has_timeout and moment.secrecy.shows_forecasts and not moment.history.is_recording:
         settings = moment.grown_settings
         retrying, _ = clients.time_out(client, settings.servers, client.wake_us, settings)
         assert retrying.operation is not None

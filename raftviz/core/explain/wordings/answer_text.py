@@ -45,7 +45,7 @@ def winners_text(answers: PositionAnswers) -> Text:
     return say(template, winners=_NAMES.mentions(winners), unknown=_NAMES.mentions(unknown))
 
 
-def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
+def election_forecast(answers: PositionAnswers, moment: Moment) -> Text:
     """Say who can win, briefly enough for a slide."""
     sentences = [say("Who can win the next election? {winners}", winners=winners_text(answers))]
     if late := [
@@ -58,7 +58,7 @@ def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
     return paragraph(*sentences)
 
 
-def safety_outlook(answers: PositionAnswers, moment: Moment | None = None) -> Text:
+def safety_forecast(answers: PositionAnswers, moment: Moment | None = None) -> Text:
     """Say what is safe, briefly enough for a slide. The bookings of a ``moment`` have their passengers' names."""
     if answers.knows_only_elections:
         return "What is safe is known only for the rules of Raft, with fixed members."

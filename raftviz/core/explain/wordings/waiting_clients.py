@@ -99,7 +99,9 @@ def is_request_deleted(moment: Moment, operation: Operation) -> bool:
 
 
 def _shows_reasons(moment: Moment) -> bool:
-    return moment.is_free_play and not moment.secrecy.hides_cluster and moment.secrecy.shows_outlook
+    return (
+        moment.is_free_play and not moment.secrecy.hides_cluster and moment.secrecy.shows_forecasts
+    )
 
 
 def _last_sending(moment: Moment, operation: Operation) -> int:

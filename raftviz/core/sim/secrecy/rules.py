@@ -59,7 +59,7 @@ class Secrecy:
     withheld: Details = frozenset()
     withheld_by_step: Details = frozenset()
     introduced: Details = frozenset()
-    answering: Details = frozenset()
+    spoiling: Details = frozenset()
     needs: Needs = NO_NEEDS
     case_end: int = NEVER
 
@@ -134,7 +134,7 @@ class Secrecy:
         return self.hides_conclusions and self.hides_later_events
 
     @property
-    def shows_outlook(self) -> bool:
+    def shows_forecasts(self) -> bool:
         """Whether a sentence may tell what will happen."""
         return self.phase is _FREE and not self.hides_later_events
 
@@ -284,7 +284,7 @@ class Secrecy:
     @property
     def says_disks_hidden(self) -> bool:
         """Whether the key says that a question hides the shelves."""
-        return "memory" in self.answering & self.withheld
+        return "memory" in self.spoiling & self.withheld
 
     @property
     def shows_saving(self) -> bool:
@@ -359,14 +359,16 @@ class Secrecy:
     def only_facts(self) -> "Secrecy":
         """This secrecy while a question is asked."""
         details = self.details & (FACT_DETAILS | self.given)
-        return attrs.evolve(self, phase=max(self.phase, _ASKED), details=details).without_answering
+        return attrs.evolve(
+            self, phase=max(self.phase, _ASKED), details=details
+        ).without_spoiling_details
 
     @property
-    def without_answering(self) -> "Secrecy":
+    def without_spoiling_details(self) -> "Secrecy":
         """This secrecy without the details that an author hides for a question."""
-        if not self.answering:
+        if not self.spoiling:
             return self
-        return attrs.evolve(self.without(self.answering), withheld=self.withheld | self.answering)
+        return attrs.evolve(self.without(self.spoiling), withheld=self.withheld | self.spoiling)
 
     @property
     def with_open_question(self) -> "Secrecy":

@@ -28,7 +28,7 @@ def of_step(
         given=given,
         withheld=change.hidden,
         introduced=change.introduced,
-        answering=change.answering,
+        spoiling=change.spoiling,
         withheld_by_step=withheld_by_step,
         untaught=change.untaught,
         needs=needs,
@@ -55,9 +55,9 @@ def of_slide(
     if step is None and change is NO_CHANGE and level is USUAL_DETAILS:
         step = NO_SECRETS
     base = step or Secrecy(details=change.applied_to(level), given=given_by_slide(change))
-    if change.answering:  # A class looks at the picture long before it votes.
-        base = attrs.evolve(base, answering=change.answering)
-        base = base.without_answering if base.hides_conclusions else base
+    if change.spoiling:  # A class looks at the picture long before it votes.
+        base = attrs.evolve(base, spoiling=change.spoiling)
+        base = base.without_spoiling_details if base.hides_conclusions else base
     if not (change.hidden or needs):
         return base
     withheld = base.withheld | change.hidden

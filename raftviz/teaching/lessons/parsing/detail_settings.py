@@ -33,8 +33,8 @@ def read_details(
 
     shown = details(named("show", DETAIL_TITLES))
     hidden = named("hide", (*can_hide, "shelves", *DETAIL_TITLES))
-    answering = _SHELVES if "shelves" in hidden else frozenset()
-    change = DetailChange(shown, details(hidden), named=shown, answering=answering)
+    spoiling = _SHELVES if "shelves" in hidden else frozenset()
+    change = DetailChange(shown, details(hidden), named=shown, spoiling=spoiling)
     if both := change.shown & change.hidden:
         message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
         raise error(message, settings["hide"][1])

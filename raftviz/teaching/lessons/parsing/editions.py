@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from raftviz.compat.archived_lessons import (
     ARCHIVED,
     UNNAMED_EDITIONS,
-    archived_orders,
+    archived_step_ids,
     archived_text,
     first_edition,
 )
@@ -112,7 +112,7 @@ def todays_number(lesson: "Lesson", number: int) -> int:
     """
     if number <= len(lesson.steps):
         return number
-    former = (order[number - 1] for order in archived_orders(lesson.name) if number <= len(order))
+    former = (order[number - 1] for order in archived_step_ids(lesson.name) if number <= len(order))
     heirs = map(lesson.ids.step_index, former)
     return next((heir + 1 for heir in heirs if heir is not None), number)
 

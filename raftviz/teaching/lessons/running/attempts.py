@@ -6,7 +6,7 @@ from raftviz.core.explain.captions.hidden_ideas import shown_chronicle, shown_te
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.session.session import Session
-from raftviz.teaching.lessons.running.outlook import NO_WAY, DeadEnd, Outlook
+from raftviz.teaching.lessons.running.look_ahead import NO_WAY, DeadEnd, TaskForecast
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
@@ -34,24 +34,24 @@ class AttemptFeedback:
         return f"{self.happened} {self.advice}".strip()
 
 
-def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | None:
+def feedback_of(run: LessonRun, forecast: TaskForecast | None) -> AttemptFeedback | None:
     """Return what the student reads while the picture rests, or None if the task says enough.
 
-    The search for a way can take seconds, so a move gets its words before its ``outlook`` is known.
+    The search for a way can take seconds, so a move gets its words before its ``forecast`` is known.
     """
-    outlook = outlook or Outlook()
-    session, step, dead_end = run.session, run.current, outlook.dead_end
+    forecast = forecast or TaskForecast()
+    session, step, dead_end = run.session, run.current, forecast.dead_end
     if (
         not step.current_tasks
         or step.open_measurements
-        or (outlook.needs_time and not outlook.loss)
+        or (forecast.needs_time and not forecast.loss)
     ):
         return None
     at = run.reveals.present
     actions = run.look_ahead.actions(step.position, at)
     if not (actions or dead_end):
         return None
-    retry = way_back(outlook)
+    retry = way_back(forecast)
     if result := run.look_ahead.shown_result(step, at):
         has_no_way = retry and session.is_on_whiteboard and not retry.is_proven
         advice = f"{result.sentence} {NO_WAY}" if has_no_way else result.sentence
@@ -61,26 +61,26 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
         title = played_title(session.history, at.branch, max(actions), at.count)
         happened = f"{shown_text(title, session.moment)}."
     rules = run.lesson.rules
-    is_lost = outlook.loss or (rules and run.observer.count_actions().obstacle(rules))
+    is_lost = forecast.loss or (rules and run.observer.count_actions().obstacle(rules))
     if is_lost or dead_end:
         # After a loss, the result of the task says why.
         advice = dead_end.sentence if dead_end and not is_lost else ""
     elif run.lesson.is_challenge:
         advice = NEXT_MOVE if session.is_on_whiteboard else PLAY_OR_ACT
     elif not (actions and run.look_ahead.follows_solution(step, at)):
-        advice = ACT_NOW if outlook.is_urgent else GO_ON
+        advice = ACT_NOW if forecast.is_urgent else GO_ON
         if session.is_on_whiteboard and not session.history.own_rules:
             # A way is known, or the search for one is still running.
             advice = NEXT_MOVE
     else:
-        waits = AttemptFeedback(ACT_NOW if outlook.is_urgent else YOUR_TURN)
+        waits = AttemptFeedback(ACT_NOW if forecast.is_urgent else YOUR_TURN)
         return None if session.is_on_whiteboard else waits
     return AttemptFeedback(advice, retry, happened)
 
 
-def way_back(outlook: Outlook) -> DeadEnd | None:
+def way_back(forecast: TaskForecast) -> DeadEnd | None:
     """Return where *Try again* leads. A move that merely has not won yet needs no new attempt."""
-    return None if outlook.way else outlook.dead_end
+    return None if forecast.way else forecast.dead_end
 
 
 def history_since(session: Session, first: int) -> str:

@@ -65,7 +65,7 @@ class MoveSearch:
     def exploring(self) -> Generator[None, None, Plan | None]:
         """Return a way that begins with any moves, or None. Positions with fewer moves come first."""
         last_event = self._events + MOST_EVENTS
-        if way := (yield from self._recovering(last_event)):
+        if way := (yield from self._recovery_plan(last_event)):
             return way
         queue, seen = deque([self._start]), {_position(self._start.trial)}
         last_event = self._events + MOST_EVENTS
@@ -83,7 +83,7 @@ class MoveSearch:
                     queue.append(end)
         return None
 
-    def _recovering(self, last_event: int) -> Generator[None, None, Plan | None]:
+    def _recovery_plan(self, last_event: int) -> Generator[None, None, Plan | None]:
         """Return a way that repairs faults, follows a guide, and then serves the clients, or None."""
         world = self._start.trial.world
         restarts = [acts.Restart(server) for server in world.hosts]

@@ -96,7 +96,7 @@ def secrecy_of(
     # A step can also hide what would answer a later question, or what students have not learned yet.
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     if is_playing:
-        change = attrs.evolve(change, answering=frozenset())
+        change = attrs.evolve(change, spoiling=frozenset())
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
     hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
     returning = hidden & {"commits", "values", "disks", "memory"}

@@ -34,13 +34,13 @@ from raftviz.teaching.lessons.running.challenge import ACTIVITIES
 from raftviz.teaching.lessons.running.client_plan import client_plan
 from raftviz.teaching.lessons.running.folding import Folding, PassageFolder
 from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
+from raftviz.teaching.lessons.running.look_ahead import DeadEnd, LookAhead
 from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.open_questions import (
     continued_question,
     secrecy_of,
     staging_of,
 )
-from raftviz.teaching.lessons.running.outlook import DeadEnd, LookAhead
 from raftviz.teaching.lessons.running.passage_texts import PassageText, work_of
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.replays import Demonstration

@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.session.moves import rests
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model.blocks import Block, MeasurementTask, PlayedAction, Task
-from raftviz.teaching.lessons.running.outlook import Outlook
+from raftviz.teaching.lessons.running.look_ahead import TaskForecast
 from raftviz.teaching.lessons.running.passage_texts import work_of
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import StepProgress
@@ -22,7 +22,7 @@ class TaskResult:
     sentence: str = ""
 
 
-def task_result(run: LessonRun, outlook: Outlook | None) -> TaskResult:
+def task_result(run: LessonRun, forecast: TaskForecast | None) -> TaskResult:
     """Return the result of the latest task. A loss waits until the picture shows its reason."""
     session, step, rules = run.session, run.current, run.lesson.rules
     if run.is_demonstrating:
@@ -31,13 +31,13 @@ def task_result(run: LessonRun, outlook: Outlook | None) -> TaskResult:
         return _final_result(run)
     if rules and (obstacle := run.observer.count_actions().obstacle(rules)):
         return TaskResult("lost", obstacle)
-    if outlook is None or not outlook.loss:
+    if forecast is None or not forecast.loss:
         return TaskResult()
     if session.is_on_whiteboard:
         is_shown = rests(session.moment)
     else:
-        is_shown = session.count >= (outlook.stop_count or 0)
-    return TaskResult("lost", outlook.loss) if is_shown else TaskResult()
+        is_shown = session.count >= (forecast.stop_count or 0)
+    return TaskResult("lost", forecast.loss) if is_shown else TaskResult()
 
 
 def _final_result(run: LessonRun) -> TaskResult:

@@ -93,7 +93,7 @@ class RunOutcome:
             if it.is_up and isinstance(it.server.role, Leader)
         ]
         working = [server.id for server in leaders]
-        if moment.secrecy.shows_outlook and not moment.history.is_recording:
+        if moment.secrecy.shows_forecasts and not moment.history.is_recording:
             working = WorkingLeaders(moment.history, moment.state).servers
         clauses = (
             f"{moment.naming.name(server.id)} leads"

@@ -40,8 +40,8 @@ class MembersDialog(ScrollingDialog):
             box.setChecked(server in self._wanted)
             box.toggled.connect(self._describe)
             grid.addWidget(box, *divmod(server - 1, _COLUMNS))
-        self.outlook = text_label()
-        self.outlook.setMinimumHeight(3 * self.fontMetrics().lineSpacing())
+        self.plan_label = text_label()
+        self.plan_label.setMinimumHeight(3 * self.fontMetrics().lineSpacing())
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
         label = literal(f"Change members{acting_leader_words(moment)}")
         self.confirm = buttons.addButton(label, QDialogButtonBox.ButtonRole.AcceptRole)
@@ -49,7 +49,7 @@ class MembersDialog(ScrollingDialog):
         buttons.accepted.connect(self.accept)
         buttons.rejected.connect(self.reject)
         question = text_label("Which servers should vote after the change?", bold=True)
-        self.fill(question, grid, self.outlook, foot=(buttons,))
+        self.fill(question, grid, self.plan_label, foot=(buttons,))
         self._describe()
 
     @property
@@ -60,7 +60,7 @@ class MembersDialog(ScrollingDialog):
     def _describe(self) -> None:
         obstacle = self._obstacle()
         self.confirm.setEnabled(not obstacle)
-        self.outlook.setText(obstacle or self._plan())
+        self.plan_label.setText(obstacle or self._plan())
 
     def _obstacle(self) -> str:
         voters = self.voters

@@ -56,7 +56,7 @@ def ended_timer(number: int, record: Record, before: Host, after: Host) -> Timer
     return TimerBar(before.id, start_us, now_us, number, has_expired, spare_us, has_voted)
 
 
-def with_rests_of_voters(timers: Iterable[TimerBar], start_us: int) -> Iterator[TimerBar]:
+def with_timer_remainders(timers: Iterable[TimerBar], start_us: int) -> Iterator[TimerBar]:
     """Yield the timers so that the random timeouts of voters can be compared from ``start_us`` on.
 
     The rest of a voter's timer replaces the next timer if it covers that one.

@@ -25,7 +25,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.timeline import marker_painter, scene
-from raftviz.ui.stage.timeline.election_timers import with_rests_of_voters
+from raftviz.ui.stage.timeline.election_timers import with_timer_remainders
 from raftviz.ui.stage.timeline.hit_test import mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import Pill, Word
@@ -100,7 +100,7 @@ class FixedTimeline:
         picture = attrs.evolve(
             picture,
             marks=tuple(marks),
-            timers=tuple(with_rests_of_voters(picture.timers, self._start_us)),
+            timers=tuple(with_timer_remainders(picture.timers, self._start_us)),
             ticks=ticks(scale, 84 * style.unit, axis),
         )
         pills, words = placed_labels(index, picture, style, (), describe=_told_action)

@@ -87,29 +87,29 @@ class RandomStudent:
 
     def _follow_screen(self) -> None:
         run = self.run
-        step, outlook = run.current, wanderer.outlook_of(run, is_paused=True)
-        feedback, done = feedback_of(run, outlook), len(step.done_tasks)
+        step, forecast = run.current, wanderer.forecast_of(run, is_paused=True)
+        feedback, done = feedback_of(run, forecast), len(step.done_tasks)
         back = run.look_ahead.before_last_move(step, run.session.cursor)
         if feedback:
             self.sentences.append(feedback.sentence)
         if feedback and run.lesson.is_challenge:
             self.counts["retries"] += 1
             run.reset()  # No hint names a move, so the student clicks “Start again”.
-        elif outlook.needs_time:
+        elif forecast.needs_time:
             wanderer.wait(run, 10 * WAITING_US, lambda: len(step.done_tasks) > done)
-        elif outlook.next_move:
-            wanderer.make_move(run, outlook.next_move.move)
+        elif forecast.next_move:
+            wanderer.make_move(run, forecast.next_move.move)
         elif feedback and feedback.retry:
             self.counts["retries"] += 1
             run.undo(feedback.retry)
-        elif feedback and outlook.way and back and self._chance.random() < 0.5:
+        elif feedback and forecast.way and back and self._chance.random() < 0.5:
             self.counts["undos"] += 1
             run.undo(back)
         else:
             if not feedback and run.look_ahead.actions(step.position, run.session.cursor):
                 self._fail("silence")
             with suppress(ActionError):
-                wanderer.follow_way(run, outlook.way or solution_of(step))
+                wanderer.follow_way(run, forecast.way or solution_of(step))
 
     def _answer(self) -> None:
         run = self.run

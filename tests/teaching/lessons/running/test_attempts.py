@@ -6,10 +6,10 @@ from raftviz.core.sim.actions.types import Crash, Elect, Heal, Partition, Reques
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.attempts import ACT_NOW, AttemptFeedback, feedback_of
-from raftviz.teaching.lessons.running.outlook import NO_WAY
+from raftviz.teaching.lessons.running.look_ahead import NO_WAY
 from raftviz.teaching.lessons.running.task_result import task_result
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
-from tests.teaching.lessons.running.wanderer import act_and_watch, make_move, outlook_of
+from tests.teaching.lessons.running.wanderer import act_and_watch, forecast_of, make_move
 from tests.teaching.lessons.sample_lessons import FIVE, lesson, start_lesson
 
 TWO_LEADERS = """
@@ -61,7 +61,7 @@ crash S1
 def feedback_after(run, *actions):
     for action in actions:
         act_and_watch(run, action)
-    return feedback_of(run, outlook_of(run, is_paused=True))
+    return feedback_of(run, forecast_of(run, is_paused=True))
 
 
 def attempt(text, action, head=FIVE):
@@ -81,7 +81,7 @@ def test_try_again_returns_to_the_task_and_ends_the_feedback():
     run, feedback = attempt(TWO_LEADERS, Crash(1))
     run.undo(feedback.retry)
     assert run.session.count == run.current.student_start.count
-    assert feedback_of(run, outlook_of(run)) is None
+    assert feedback_of(run, forecast_of(run)) is None
 
 
 def test_playback_pauses_where_the_authors_sentence_becomes_true():
@@ -115,9 +115,9 @@ def short_search(monkeypatch):
 def test_a_search_that_fails_offers_a_new_attempt_but_loses_no_task():
     run, feedback = attempt(KEEP_CONTACT, CUT_OFF, BOARD)
     assert feedback.advice == NO_WAY
-    assert task_result(run, outlook_of(run)).state == "open"
+    assert task_result(run, forecast_of(run)).state == "open"
     run.undo(feedback.retry)
-    assert outlook_of(run).next_move
+    assert forecast_of(run).next_move
 
 
 @pytest.mark.usefixtures("short_search")

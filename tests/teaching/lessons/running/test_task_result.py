@@ -17,7 +17,7 @@ from tests.course import shipped_lessons
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.teaching.lessons.running import wanderer
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
-from tests.teaching.lessons.running.wanderer import make_move, outlook_of
+from tests.teaching.lessons.running.wanderer import forecast_of, make_move
 from tests.teaching.lessons.sample_lessons import FIVE, start_lesson
 
 pytestmark = pytest.mark.slow
@@ -33,14 +33,14 @@ def challenge(goal, rules, head=FIVE):
 def result_after(run, *moves):
     for move in moves:
         make_move(run, move)
-    return task_result(run, outlook_of(run))
+    return task_result(run, forecast_of(run))
 
 
 @pytest.mark.parametrize("lesson", CHALLENGES, ids=lambda lesson: lesson.name)
 def test_no_position_of_a_solution_is_lost(lesson, monkeypatch):
     def checked_move(run, move):
         make_move(run, move)
-        assert not outlook_of(run).loss
+        assert not forecast_of(run).loss
 
     monkeypatch.setattr(wanderer, "make_move", checked_move)
     run = LessonRun(lesson)
@@ -53,22 +53,22 @@ def test_no_position_of_a_solution_is_lost(lesson, monkeypatch):
 def test_the_result_comes_only_after_the_run_has_gone_on(servers):
     run = LessonRun(read_file(find_lesson("repair")))
     assert result_after(run, *map(Restart, servers)).state == "open"
-    outlook = outlook_of(run)
+    forecast = forecast_of(run)
     wanderer.wait(run, 10_000_000)
-    assert task_result(run, outlook).state == ("won" if servers == (1, 2, 3) else "lost")
+    assert task_result(run, forecast).state == ("won" if servers == (1, 2, 3) else "lost")
 
 
 @pytest.mark.parametrize("goal", ["time_since(partition) >= 9000", "time - 9000 > 0", "term >= 40"])
 def test_a_goal_that_only_needs_a_long_time_is_not_lost(goal):
     run = challenge(goal, "acts: 1")
     make_move(run, Partition(((5,),)))
-    assert not outlook_of(run).loss
+    assert not forecast_of(run).loss
 
 
 def test_the_endless_elections_of_a_minority_do_not_delay_a_loss():
     run = challenge("leader == S5", "acts: 1")
     make_move(run, Partition(((5,),)))
-    assert "no action left" in outlook_of(run).loss
+    assert "no action left" in forecast_of(run).loss
 
 
 @pytest.mark.parametrize(("rules", "state"), [("allow: [copy, elect]", "lost"), ("", "open")])

@@ -15,10 +15,10 @@ from raftviz.core.sim.actions.types import (
 )
 from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.hints import whiteboard_hints
-from raftviz.teaching.lessons.running.outlook import NO_WAY, DeadEnd
+from raftviz.teaching.lessons.running.look_ahead import NO_WAY, DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
-from tests.teaching.lessons.running.wanderer import follow_advice, make_move, outlook_of, wander
+from tests.teaching.lessons.running.wanderer import follow_advice, forecast_of, make_move, wander
 from tests.teaching.lessons.sample_lessons import start_lesson
 
 
@@ -30,13 +30,13 @@ def after(*moves: Action, text: str = LOSE, head: str = BOARD) -> LessonRun:
 
 
 def dead_end_of(run: LessonRun) -> DeadEnd:
-    dead_end = outlook_of(run).dead_end
+    dead_end = forecast_of(run).dead_end
     assert dead_end is not None
     return dead_end
 
 
 def hints_of(run: LessonRun, *, has_acted: bool = True, names_move: bool = True) -> list[str]:
-    next_move = outlook_of(run).next_move
+    next_move = forecast_of(run).next_move
     hints = whiteboard_hints(run.current, next_move, has_acted=has_acted, names_move=names_move)
     return [hint.text for hint in hints]
 
@@ -60,7 +60,7 @@ def with_goal(goal: str, solution: str = "elect S2 with S3 S4") -> str:
 
 def test_with_a_bug_in_votes_only_an_entry_in_all_logs_is_safe() -> None:
     head = BOARD.replace("  request", "  variant-on no_log_check\n  request")
-    assert outlook_of(after(Copy(1, (2, 3)), head=head)).next_move
+    assert forecast_of(after(Copy(1, (2, 3)), head=head)).next_move
     assert "no server without x=1" in first_word(after(Copy(1, (2, 3, 4, 5)), head=head)).sentence
 
 
@@ -96,7 +96,7 @@ def test_a_lost_command_can_be_sent_again(monkeypatch: pytest.MonkeyPatch) -> No
 
 def test_a_task_is_possible_while_one_of_its_alternatives_is() -> None:
     text = with_goal('copies("x=1") == 0 or leader == S2')
-    assert outlook_of(after(Copy(1, (2, 3)), text=text)).next_move
+    assert forecast_of(after(Copy(1, (2, 3)), text=text)).next_move
 
 
 def test_a_bug_that_loses_terms_allows_no_proof_about_them(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -128,7 +128,7 @@ def test_a_dead_end_from_an_earlier_step_restarts_with_the_lessons_position() ->
     )
     run.next()
     run.undo(dead_end_of(run))
-    assert outlook_of(run).next_move
+    assert forecast_of(run).next_move
 
 
 def test_a_move_that_only_spoils_the_solution_is_no_dead_end() -> None:
@@ -146,7 +146,7 @@ def test_the_authors_hint_comes_before_the_next_move() -> None:
 def test_the_opened_next_move_stays_open_after_a_move() -> None:
     run = after()
     before, later = (
-        whiteboard_hints(run.current, outlook_of(run).next_move, has_acted=acted, names_move=True)
+        whiteboard_hints(run.current, forecast_of(run).next_move, has_acted=acted, names_move=True)
         for acted in (False, True)
     )
     assert later[-1] == before[-1]
@@ -191,7 +191,7 @@ def test_the_search_finds_a_way_around_a_server_with_a_later_term() -> None:
     text = LOSE.replace('not has(leader, "x=1")', "violated(election_safety)")
     run = after(Copy(1, (3,)), Elect(3), text=text.replace("elect S2", "elect S5"), head=head)
     assert not any(run.look_ahead.looking(run.current, run.session.cursor))
-    assert outlook_of(run).next_move
+    assert forecast_of(run).next_move
 
 
 def test_homework_gets_only_the_idea() -> None:
@@ -229,7 +229,7 @@ def test_the_search_copies_a_part_of_a_log_to_a_majority() -> None:
     text = text.replace("elect S2 with S3 S4", "copy S1 -> S2 S3")
     run = after(Request("x=2", 1), text=text, head=head)
     assert not any(run.look_ahead.looking(run.current, run.session.cursor))
-    assert outlook_of(run).next_move
+    assert forecast_of(run).next_move
 
 
 @pytest.mark.parametrize(("voters", "falls"), [((2, 4), False), ((4, 5), True)])
@@ -275,4 +275,4 @@ def test_faults_that_can_be_repaired_leave_a_way(
 
 def test_a_way_uses_another_client_if_the_solutions_client_is_busy() -> None:
     text = with_goal('has(S1, "y=7") and not committed("z=1")', "request y=7 to S1 from C2")
-    assert outlook_of(after(Request("z=1", 1, 2), text=text)).next_move
+    assert forecast_of(after(Request("z=1", 1, 2), text=text)).next_move

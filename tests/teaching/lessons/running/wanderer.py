@@ -11,7 +11,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import next_command, possible_moves, reachable
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.running.outlook import Outlook
+from raftviz.teaching.lessons.running.look_ahead import TaskForecast
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.trials import (
     WAITING_US,
@@ -32,7 +32,7 @@ def make_move(run: LessonRun, move: acts.Action) -> None:
     run.reveals.leave()
 
 
-def outlook_of(run: LessonRun, *, is_paused: bool = False) -> Outlook:
+def forecast_of(run: LessonRun, *, is_paused: bool = False) -> TaskForecast:
     """Return what the lesson knows about the student's position."""
     return result_of(
         run.look_ahead.looking(run.current.copy(), run.session.cursor, is_paused=is_paused)
@@ -60,14 +60,14 @@ def follow_advice(run: LessonRun, block: int) -> list[str]:
     for _ in range(MOST_HINTS):
         if run.current.block_index != block or not run.session.is_on_whiteboard:
             return told
-        outlook = outlook_of(run)
-        if outlook.dead_end:
-            told.append(outlook.dead_end.sentence)
-            run.undo(outlook.dead_end)
+        forecast = forecast_of(run)
+        if forecast.dead_end:
+            told.append(forecast.dead_end.sentence)
+            run.undo(forecast.dead_end)
             run.observe()
         else:
-            assert outlook.next_move, "the lesson is silent"
-            make_move(run, outlook.next_move.move)
+            assert forecast.next_move, "the lesson is silent"
+            make_move(run, forecast.next_move.move)
     raise AssertionError(f"the advice does not lead to the goal: {told}")
 
 
@@ -88,7 +88,7 @@ def act_and_watch(run: LessonRun, action: acts.Action) -> None:
     """Act while the clock runs, and watch for as long as the window plays."""
     block = run.current.block_index
     make_move(run, action)
-    if run.current.block_index == block and (stop := outlook_of(run).stop_count):
+    if run.current.block_index == block and (stop := forecast_of(run).stop_count):
         wait(run, 10 * WAITING_US, lambda: run.session.count >= stop)
 
 
@@ -151,11 +151,11 @@ def finishes_or_is_told(run: LessonRun, block: int) -> bool:
     for _ in range(len(run.current.step.tasks) + 1):
         if run.current.block_index != block:
             return True
-        outlook, done = outlook_of(run, is_paused=True), len(run.current.done_tasks)
-        if outlook.dead_end and not outlook.way:
+        forecast, done = forecast_of(run, is_paused=True), len(run.current.done_tasks)
+        if forecast.dead_end and not forecast.way:
             return True
-        if not outlook.needs_time:
-            follow_way(run, outlook.way or solution_of(run.current))
+        if not forecast.needs_time:
+            follow_way(run, forecast.way or solution_of(run.current))
             break
         wait(run, 10 * WAITING_US, lambda done=done: len(run.current.done_tasks) > done)
     return run.current.block_index != block

@@ -51,7 +51,7 @@ def test_one_undo_removes_all_new_servers(shared_window):
 )
 def test_an_impossible_choice_says_why(shared_window, servers, words):
     dialog = toggled(shared_window.open(board(COMMITTED)), *servers)
-    assert words in dialog.outlook.text()
+    assert words in dialog.plan_label.text()
     assert not dialog.confirm.isEnabled()
     dialog.reject()
 

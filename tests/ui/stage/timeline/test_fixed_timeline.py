@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.primitives import Figure, Primitive
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.theme.time_axis import Lanes
 from raftviz.ui.stage.timeline import fixed_timeline
-from raftviz.ui.stage.timeline.election_timers import TimerBar, with_rests_of_voters
+from raftviz.ui.stage.timeline.election_timers import TimerBar, with_timer_remainders
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, Saying, placed_words
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
@@ -236,4 +236,4 @@ def test_only_a_stale_read_is_a_red_dot(clock: int, dots: int) -> None:
 def test_the_timer_after_a_vote_is_drawn_if_it_outlasts_the_rest(end_us, is_drawn) -> None:
     voted, later = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True), TimerBar(1, 100, end_us, 9)
 
-    assert (later in with_rests_of_voters([voted, later], 0)) is is_drawn
+    assert (later in with_timer_remainders([voted, later], 0)) is is_drawn

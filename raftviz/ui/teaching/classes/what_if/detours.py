@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.analysis.answers import PositionAnswers, possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
-from raftviz.core.explain.wordings.answer_text import election_outlook, safety_outlook
+from raftviz.core.explain.wordings.answer_text import election_forecast, safety_forecast
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.moves import is_within_move
 from raftviz.core.session.refusal import refusal_of
@@ -420,11 +420,11 @@ class Detours(QObject):
         answers = yield from possible_answers_at(moment)
         sentences = []
         if "winners" in self.revealed:
-            sentences.append(election_outlook(answers, moment))
+            sentences.append(election_forecast(answers, moment))
         else:
             answers = attrs.evolve(answers, candidacies=())
         if "safety" in self.revealed:
-            sentences.append(safety_outlook(answers, moment))
+            sentences.append(safety_forecast(answers, moment))
         else:
             answers = attrs.evolve(answers, fates=())
         self._show(answers, str(paragraph(*sentences)))
@@ -433,8 +433,8 @@ class Detours(QObject):
         if error is not None:
             self._show(None, f"raftviz does not know the answers, because {error}.")
 
-    def _show(self, answers: PositionAnswers | None, outlook: str) -> None:
+    def _show(self, answers: PositionAnswers | None, forecast: str) -> None:
         self.answers = answers
         if self.current:
-            self._controller.show_caption(generated_caption(outlook))
+            self._controller.show_caption(generated_caption(forecast))
         self.changed.emit()

@@ -63,7 +63,7 @@ class LessonPanel(View):
         super().__init__()
         self.lessons = lessons = context.get(LessonController)
         self._theme: Theme = LIGHT
-        self._outlook: tuple[object, ...] = ()
+        self._task_state: tuple[object, ...] = ()
         self._shown_run: LessonRun | None = None
         self.counter, self.sentence = ActionCounter(), ResultLine(context)
         self._actions, self._pause = context.actions, context.controller.pause
@@ -110,7 +110,7 @@ class LessonPanel(View):
         )
         self._add_footer()
         self._connect(context)
-        self._show_outlook()
+        self._show_task_state()
         self.refresh()
 
     def _add_footer(self) -> None:
@@ -125,13 +125,13 @@ class LessonPanel(View):
         lessons.changed.connect(self.refresh)
         self._page.focus_changed.connect(self.update)
         lessons.audience.slide_text_changed.connect(self.refresh)
-        lessons.tasks.changed.connect(self._show_outlook)
+        lessons.tasks.changed.connect(self._show_task_state)
         lessons.active.view.focus_changed.connect(self.refresh)
         context.actions["lesson-tools"].enabledChanged.connect(self._show_hide_tools)
         context.actions["play"].triggered.connect(self._play_next_action)
         context.get(Stage).logs.moves.skip_wanted.connect(lessons.steps.play_on)
         context.controller.session_changed.connect(self._show_leave)
-        context.controller.state_changed.connect(self._show_outlook)
+        context.controller.state_changed.connect(self._show_task_state)
 
     def _play_next_action(self) -> None:
         """At the end of the events so far, *Play* below the stage does the same as the main button."""
@@ -343,23 +343,23 @@ class LessonPanel(View):
             return text
         return ("Pause" if self.lessons.tasks.is_playing else "Play") if self._plays else ""
 
-    def _show_outlook(self) -> None:
-        if self._context.controller.views.postpone(self._show_outlook, UpdateOrder.PLAYBACK):
+    def _show_task_state(self) -> None:
+        if self._context.controller.views.postpone(self._show_task_state, UpdateOrder.PLAYBACK):
             return
         tasks, run = self.lessons.tasks, self.lessons.run
         can_undo = self.lessons.moves.can_undo
         if self.buttons.undo.hasFocus() and not can_undo:
             self._page.setFocus()
         self.buttons.undo.setEnabled(can_undo)
-        outlook = (
+        task_state = (
             self._play_text,
             run.folding if run and not run.is_slide else None,
             tasks.hints,
             tasks.result,
             self._page.widgets.task_note,
         )
-        if outlook != self._outlook:
-            self._outlook = outlook
+        if task_state != self._task_state:
+            self._task_state = task_state
             # A session that is still opening would remove the question of a new page from the stage.
             if run is self._shown_run:
                 self.refresh()

@@ -9,7 +9,7 @@ from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
 
 if TYPE_CHECKING:
-    from raftviz.teaching.lessons.running.outlook import DeadEnd
+    from raftviz.teaching.lessons.running.look_ahead import DeadEnd
     from raftviz.teaching.lessons.running.runner import LessonRun
 
 

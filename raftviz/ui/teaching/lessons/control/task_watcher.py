@@ -19,12 +19,12 @@ from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.attempts import AttemptFeedback
     from raftviz.teaching.lessons.running.hints import OfferedHint
-    from raftviz.teaching.lessons.running.outlook import Looking, Outlook
+    from raftviz.teaching.lessons.running.look_ahead import Looking, TaskForecast
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.running.task_result import TaskResult
 
 _UNJUDGED_EVENTS = 5
-"""During playback, the outlook is calculated again after this number of events."""
+"""During playback, the forecast is calculated again after this number of events."""
 
 
 class TaskWatcher(QObject):
@@ -42,18 +42,18 @@ class TaskWatcher(QObject):
         self._gives_points = gives_points
         self._controller, self._active = controller, active
         self._attempt: tuple[object, ...] = ()
-        """The step, the branch and the student's actions for which the outlook is calculated."""
+        """The step, the branch and the student's actions for which the forecast is calculated."""
         self._progress: tuple[object, ...] = ()
         """How far the step has come in this attempt."""
-        self._outlook: Outlook | None = None
+        self._forecast: TaskForecast | None = None
         self._looking: Looking | None = None
         self._judged_count = 0
-        """The number of events at the position for which the outlook is calculated."""
+        """The number of events at the position for which the forecast is calculated."""
         self._plays_on = False
         """Whether the student has acted, and playback waits to learn how far the effects reach."""
         self._pause: object = None
         self._feedback: tuple[object, AttemptFeedback | None] = None, None
-        """The position and the outlook for which the feedback was written, and this feedback."""
+        """The position and the forecast for which the feedback was written, and this feedback."""
         self._background = BackgroundSteps(self, perf_counter, slice_s=0)
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)
@@ -96,30 +96,30 @@ class TaskWatcher(QObject):
         from raftviz.teaching.lessons.running import task_result  # noqa: PLC0415 - slow to import
 
         run = self._run
-        return task_result.task_result(run, self._outlook) if run else task_result.TaskResult()
+        return task_result.task_result(run, self._forecast) if run else task_result.TaskResult()
 
     @property
     def feedback(self) -> "AttemptFeedback | None":
         """What has come of the student's attempt. It waits until the picture shows this result."""
         from raftviz.teaching.lessons.running import attempts  # noqa: PLC0415 - slow to import
 
-        run, outlook, session = self._run, self._outlook, self._controller.session
+        run, forecast, session = self._run, self._forecast, self._controller.session
         has_clock = not session.is_on_whiteboard
         if run is None or not self._attempt or not (has_clock or rests(session.moment)):
             return None
         if self._effects_wait:
             return None if self.is_playing else attempts.AttemptFeedback(attempts.PLAY_OR_ACT)
-        if has_clock and outlook is None:
+        if has_clock and forecast is None:
             return None
-        if has_clock and outlook and self.is_playing:
+        if has_clock and forecast and self.is_playing:
             # If the student lets the clock run, no pause will come.
-            dead_end = None if session.pauses_after else outlook.dead_end
-            if dead_end is None or outlook.loss:
+            dead_end = None if session.pauses_after else forecast.dead_end
+            if dead_end is None or forecast.loss:
                 return None
-            return attempts.AttemptFeedback(dead_end.sentence, attempts.way_back(outlook))
-        key = session.branch, session.count, self._progress, outlook
+            return attempts.AttemptFeedback(dead_end.sentence, attempts.way_back(forecast))
+        key = session.branch, session.count, self._progress, forecast
         if key != self._feedback[0]:
-            self._feedback = key, attempts.feedback_of(run, outlook)
+            self._feedback = key, attempts.feedback_of(run, forecast)
         return self._feedback[1]
 
     @property
@@ -132,12 +132,12 @@ class TaskWatcher(QObject):
             return []
         step = run.current
         if not run.session.is_on_whiteboard or run.lesson.is_challenge or step.question:
-            repairs = self._outlook.repairs if self._outlook else ()
+            repairs = self._forecast.repairs if self._forecast else ()
             return [
                 *hints.repair_hints(repairs, run.session.history.naming),
                 *hints.written_hints(step),
             ]
-        next_move = self._outlook.next_move if self._outlook else None
+        next_move = self._forecast.next_move if self._forecast else None
         has_acted = bool(run.look_ahead.actions(step.student_start, run.reveals.present))
         return hints.whiteboard_hints(
             step, next_move, has_acted=has_acted, names_move=not self._gives_points()
@@ -162,7 +162,7 @@ class TaskWatcher(QObject):
         if run.current.is_done or self.result.state == "lost":
             return False
         is_shown = run.is_demonstrating or run.current.hidden_answer is not None
-        return is_shown or self._effects_wait or bool(self._outlook and self._outlook.needs_time)
+        return is_shown or self._effects_wait or bool(self._forecast and self._forecast.needs_time)
 
     @property
     def is_playing(self) -> bool:
@@ -172,8 +172,8 @@ class TaskWatcher(QObject):
     def play(self) -> None:
         """Play until waiting has finished the task."""
         has_stop = self._run is not None and self._run.reveals.plays_action
-        if self._outlook and self._outlook.done_count is not None and not has_stop:
-            self._pause_at(self._outlook.done_count)
+        if self._forecast and self._forecast.done_count is not None and not has_stop:
+            self._pause_at(self._forecast.done_count)
         self._controller.play()
 
     def _pause_at(self, count: int) -> None:
@@ -227,7 +227,7 @@ class TaskWatcher(QObject):
             self._plays_on = False
         if attempt != self._attempt and session.pauses_after is self._pause:
             session.pauses_after = None
-        self._attempt, self._progress, self._outlook, self._looking = attempt, progress, None, None
+        self._attempt, self._progress, self._forecast, self._looking = attempt, progress, None, None
         if run is not None and attempt:
             self._begin_looking(run, is_paused=False)
         self.changed.emit()
@@ -238,12 +238,12 @@ class TaskWatcher(QObject):
         if run is None or not self._attempt or run.session.is_on_whiteboard or self.is_looking:
             return
         count = run.reveals.present.count
-        if self._outlook is None or self._outlook.needs_time or count == self._judged_count:
+        if self._forecast is None or self._forecast.needs_time or count == self._judged_count:
             return
-        is_lost = self._outlook.dead_end and not self._outlook.way
+        is_lost = self._forecast.dead_end and not self._forecast.way
         if is_lost and self.is_playing and count > self._judged_count:
             return
-        expected = self._outlook.stop_count or self._judged_count
+        expected = self._forecast.stop_count or self._judged_count
         is_due = not run.session.playback.playing or count > expected + _UNJUDGED_EVENTS
         if is_due and count >= run.current.position.count:
             self._plays_on = False
@@ -269,13 +269,13 @@ class TaskWatcher(QObject):
         try:
             known, self._looking = next(looking), looking
             if known and known.dead_end:
-                self._outlook = known
+                self._forecast = known
                 self.changed.emit()
             elif known and self._plays_on and known.stop_count is not None:
                 self._plays_on = False
                 self._play_effects(known.stop_count)
         except StopIteration as end:
-            self._outlook, plays_on, self._plays_on = end.value, self._plays_on, False
+            self._forecast, plays_on, self._plays_on = end.value, self._plays_on, False
             if plays_on and end.value.stop_count is not None:
                 self._play_effects(end.value.stop_count)
             elif plays_on and self.can_play and not (self.is_playing or self._student_starts_clock):

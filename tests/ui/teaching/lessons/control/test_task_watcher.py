@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.sim.actions.types import Copy, Crash, Partition, Request, Restart
 from raftviz.teaching.lessons.running.attempts import PLAY_OR_ACT
-from raftviz.teaching.lessons.running.outlook import NO_WAY
+from raftviz.teaching.lessons.running.look_ahead import NO_WAY
 from raftviz.ui.teaching.lessons.cards.boxes import MARK
 from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file

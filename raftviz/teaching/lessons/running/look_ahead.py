@@ -85,7 +85,7 @@ class DeadEnd:
 
 
 @attrs.frozen
-class Outlook:
+class TaskForecast:
     """What the future holds for the open tasks if the student does nothing, or follows the solution."""
 
     needs_time: bool = False
@@ -113,12 +113,12 @@ class Outlook:
         return self.spent
 
 
-Looking = Generator[Outlook | None, None, Outlook]
-"""Yields every few milliseconds, and sometimes the part of the outlook that is already known."""
+Looking = Generator[TaskForecast | None, None, TaskForecast]
+"""Yields every few milliseconds, and sometimes the part of the forecast that is already known."""
 
 
 class LookAhead:
-    """Remembers the progress before each action of the student, and calculates the ``Outlook``."""
+    """Remembers the progress before each action of the student, and calculates the ``TaskForecast``."""
 
     def __init__(self, session: Session, blocks: BlockRunner, lesson: Lesson) -> None:
         self._session, self._blocks, self._lesson = session, blocks, lesson
@@ -227,22 +227,22 @@ class LookAhead:
         return [restart] if self._lesson.is_challenge else [*ways, restart]
 
     def looking(self, step: StepProgress, at: Cursor, *, is_paused: bool = False) -> Looking:
-        """Calculate the outlook at a position. Unless ``is_paused``, the last action plays its effects first."""
+        """Calculate the forecast at a position. Unless ``is_paused``, the last action plays its effects first."""
         tasks = [task for n, task in step.current_tasks.items() if n not in step.done_tasks]
         if not tasks or step.open_measurements:
-            return Outlook()
+            return TaskForecast()
         is_spent = 0 < self.most_moves <= len(self.move_starts(step, at))
-        if is_spent and (outlook := (yield from self._after_last_move(step, at))):
-            return outlook
+        if is_spent and (forecast := (yield from self._after_last_move(step, at))):
+            return forecast
         if self._session.history.own_rules:
-            return Outlook()
+            return TaskForecast()
         if self._lesson.is_challenge:
-            return self._proven_outlook(step, at)
+            return self._proven_forecast(step, at)
         if self._session.history.network_at(at.branch, at.count).is_whiteboard:
             return (yield from self._looking_for_moves(step, at))
         return (yield from self._looking_with_clock(step, at, is_paused=is_paused))
 
-    def _proven_outlook(self, step: StepProgress, at: Cursor) -> Outlook:
+    def _proven_forecast(self, step: StepProgress, at: Cursor) -> TaskForecast:
         """In a challenge, the student chooses the route and the time of each action. So only a proof counts."""
         trial = StepTrial(self._session, at, step)
         if trial.world.network.is_whiteboard:
@@ -251,25 +251,25 @@ class LookAhead:
         awaited = tuple(placed for action in step.waiting_actions for placed in action.statements)
         if proof := why_impossible(conditions, trial.world, awaited, self._lesson.rules):
             sentence = _IMPOSSIBLE.format(proof)
-            return Outlook(dead_end=DeadEnd(sentence, step.start, None, is_proven=True))
-        return Outlook()
+            return TaskForecast(dead_end=DeadEnd(sentence, step.start, None, is_proven=True))
+        return TaskForecast()
 
     def _after_last_move(
         self, step: StepProgress, at: Cursor
-    ) -> Generator[None, None, Outlook | None]:
+    ) -> Generator[None, None, TaskForecast | None]:
         """Let the run go on until it wins or stands still. Return None if the last move may still win."""
         rules, trial = self._lesson.rules, StepTrial(self._session, at, step)
         unit = rules.unit if rules else "move"
         made = [event.act for event in self.actions(step.student_start, at).values()]
         if self._count(made) > self.most_moves:
-            return Outlook(spent=f"You used more than {counted(self.most_moves, unit)}.")
+            return TaskForecast(spent=f"You used more than {counted(self.most_moves, unit)}.")
         spent = f"You have no {unit} left, and the cluster has settled without reaching the goal."
         if not trial.world.network.is_whiteboard:
             conditions = [task.condition for task in trial.open.values()]
             conditions += [action.when for action in step.waiting_actions if action.when]
             if (count := (yield from standing_still(trial, conditions))) is None:
-                return Outlook(needs_time=True)
-            return Outlook(needs_time=True, stop_count=count, done_count=count, spent=spent)
+                return TaskForecast(needs_time=True)
+            return TaskForecast(needs_time=True, stop_count=count, done_count=count, spent=spent)
         trial.finish_move()
         if not trial.open:
             return None
@@ -278,7 +278,7 @@ class LookAhead:
             may_win = any(self._count([*made, move]) == self.most_moves for move in moves)
         else:
             may_win = yield from completing_last_move(trial, made)
-        return None if may_win else Outlook(spent=spent)
+        return None if may_win else TaskForecast(spent=spent)
 
     def _looking_with_clock(self, step: StepProgress, at: Cursor, *, is_paused: bool) -> Looking:
         rest = next(self._plans(step, at))
@@ -289,21 +289,21 @@ class LookAhead:
             done = yield from self._waiting(step, at, rest)
         is_untouched = at.count <= step.position.count and not self.actions(step.student_start, at)
         if not recent and (is_untouched or done is not None):
-            return Outlook(done is not None or only_waits, done, done)
+            return TaskForecast(done is not None or only_waits, done, done)
         # If the student is halfway through the solution, the clock must not do the other half.
         is_halfway = not only_waits and len(rest) < len(solution_of(step))
         if done is not None and not is_halfway:
-            return Outlook(needs_time=True, stop_count=done, done_count=done)
+            return TaskForecast(needs_time=True, stop_count=done, done_count=done)
         stop, is_urgent = at.count, False
         if recent:
             effects, is_urgent = yield from self._effects(step, at, rest)
             if not is_paused:
                 stop = yield from self._awaiting_leader(step, at, rest, effects)
         if done is not None:
-            return Outlook(needs_time=True, stop_count=min(stop, done), done_count=done)
+            return TaskForecast(needs_time=True, stop_count=min(stop, done), done_count=done)
         if recent and not is_paused:
             stop = yield from self._playing_out(step, at, rest, stop)
-        yield Outlook(stop_count=stop)
+        yield TaskForecast(stop_count=stop)
         judged = yield from self._judging(step, at, rest, plays_on=stop > at.count)
         return attrs.evolve(judged, stop_count=stop, is_urgent=is_urgent)
 
@@ -321,9 +321,9 @@ class LookAhead:
         """On the whiteboard, find the next move. A dead end is told before the shortest way back is known."""
         found = yield from self._ways.finding(step, at)
         if not isinstance(found, NoWay):
-            return Outlook(next_move=found)
-        yield Outlook(dead_end=(yield from self._wrong_move(step, at, found, explores=False)))
-        return Outlook(dead_end=(yield from self._wrong_move(step, at, found, explores=True)))
+            return TaskForecast(next_move=found)
+        yield TaskForecast(dead_end=(yield from self._wrong_move(step, at, found, explores=False)))
+        return TaskForecast(dead_end=(yield from self._wrong_move(step, at, found, explores=True)))
 
     def _wrong_move(
         self, step: StepProgress, at: Cursor, found: NoWay, *, explores: bool
@@ -358,23 +358,23 @@ class LookAhead:
 
     def _judging(
         self, step: StepProgress, at: Cursor, rest: Plan, *, plays_on: bool
-    ) -> Generator[None, None, Outlook]:
+    ) -> Generator[None, None, TaskForecast]:
         """If waiting does not finish a task, find out whether further actions do."""
         waited = None
         if rest and not any(map(word_of, rest)):
             waited = StepTrial(self._session, at, step)
             if (yield from waited.running(rest)) is None:
-                return Outlook(needs_time=True)
+                return TaskForecast(needs_time=True)
         trial = yield from self._solving(step, at, waits_first=plays_on and waited is not None)
         if trial.open:
             failed = waited if waited and waited.open else trial
-            return Outlook(dead_end=(yield from self._dead_end(step, at, _MISSED, failed)))
+            return TaskForecast(dead_end=(yield from self._dead_end(step, at, _MISSED, failed)))
         needed = yield from self._safe_repairs(step, at, trial.plan)
-        outlook = Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
+        forecast = TaskForecast(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
         if waited is None or not waited.open:
-            return outlook
+            return forecast
         note = yield from self._dead_end(step, at, _INCOMPLETE, waited)
-        return attrs.evolve(outlook, dead_end=note)
+        return attrs.evolve(forecast, dead_end=note)
 
     def _effects(
         self, step: StepProgress, at: Cursor, rest: Plan

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Action, Crash, Partition, Request, Restart
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
-from raftviz.teaching.lessons.running.outlook import Outlook
+from raftviz.teaching.lessons.running.look_ahead import TaskForecast
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.running.sample_tasks import IN_TIME
 from tests.teaching.lessons.running.wanderer import act_and_watch, wait
@@ -56,23 +56,23 @@ def after(*actions: Action, text: str = TWO_LEADERS) -> LessonRun:
     return run
 
 
-def outlook(run: LessonRun) -> Outlook:
+def forecast(run: LessonRun) -> TaskForecast:
     looking = run.look_ahead.looking(run.current, run.session.cursor)
     while True:
         try:
             next(looking)
         except StopIteration as end:
-            found: Outlook = end.value
+            found: TaskForecast = end.value
             return found
 
 
 def test_a_task_that_needs_an_action_does_not_play() -> None:
-    assert outlook(after()) == Outlook()
+    assert forecast(after()) == TaskForecast()
 
 
 def test_another_way_than_the_solution_only_needs_time() -> None:
     run = after(Partition(((1, 2),)))
-    count = outlook(run).done_count
+    count = forecast(run).done_count
     assert count is not None
     while not run.current.is_done:
         run.session.step()
@@ -81,7 +81,7 @@ def test_another_way_than_the_solution_only_needs_time() -> None:
 
 
 def test_a_harmless_action_is_no_dead_end() -> None:
-    assert outlook(after(Crash(5))).dead_end is None
+    assert forecast(after(Crash(5))).dead_end is None
 
 
 @pytest.mark.slow
@@ -93,7 +93,7 @@ def test_a_harmless_action_is_no_dead_end() -> None:
     ],
 )
 def test_a_dead_end_names_its_cause(actions, cause) -> None:
-    sentence = outlook(after(*actions)).dead_end.sentence
+    sentence = forecast(after(*actions)).dead_end.sentence
     assert cause in sentence
 
 
@@ -101,18 +101,18 @@ def test_a_dead_end_names_its_cause(actions, cause) -> None:
 def test_undo_goes_back_over_any_number_of_actions() -> None:
     text = TWO_LEADERS.replace("leaders == 2", "leaders == 2 and did(crash) == 0")
     run = after(Crash(5), *(Request(f"x={value}", 1) for value in range(5)), text=text)
-    dead_end = outlook(run).dead_end
+    dead_end = forecast(run).dead_end
     assert (dead_end.cursor, dead_end.progress is None) == (run.current.student_start, False)
 
 
 @pytest.mark.slow
 def test_a_fault_that_a_restart_repairs_is_no_dead_end() -> None:
-    assert outlook(after(Crash(1), text=CRASH_TWO)).dead_end is None
+    assert forecast(after(Crash(1), text=CRASH_TWO)).dead_end is None
 
 
 def test_an_action_that_finishes_no_task_plays_until_it_has_had_its_effects() -> None:
     run = after(Request("y=2", 1), text=CRASH_TWO)
-    count = outlook(run).stop_count
+    count = forecast(run).stop_count
     while run.session.count < count:
         run.session.step()
     assert all(host.server.commit_index for host in run.session.moment.state.hosts.values())
@@ -121,13 +121,13 @@ def test_an_action_that_finishes_no_task_plays_until_it_has_had_its_effects() ->
 @pytest.mark.slow
 def test_a_resumed_lesson_still_knows_its_dead_end() -> None:
     run = after(Partition(((4,),)))
-    assert outlook(resumed_run(run.lesson, place_of(run))).dead_end is not None
+    assert forecast(resumed_run(run.lesson, place_of(run))).dead_end is not None
 
 
 @pytest.mark.slow
 def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> None:
     run = after(Crash(5), Partition(((4,),)))
-    dead_end = outlook(run).dead_end
+    dead_end = forecast(run).dead_end
     assert dead_end is not None
     assert run.current.done_tasks
     run.undo(dead_end)
@@ -138,14 +138,14 @@ def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> Non
 
 
 @pytest.mark.slow
-def test_the_outlook_names_the_restart_that_the_solution_needs() -> None:
-    assert outlook(after(Crash(1), text=CRASH_TWO)).repairs == (Restart(1),)
+def test_the_forecast_names_the_restart_that_the_solution_needs() -> None:
+    assert forecast(after(Crash(1), text=CRASH_TWO)).repairs == (Restart(1),)
 
 
 def test_waiting_too_long_is_a_dead_end_that_can_be_undone() -> None:
     run = after(text=IN_TIME)
     wait(run, 200_000)
-    run.undo(outlook(run).dead_end)
+    run.undo(forecast(run).dead_end)
     run.session.dispatch(Crash(1))
     run.observe()
     assert run.current.is_done
@@ -154,7 +154,7 @@ def test_waiting_too_long_is_a_dead_end_that_can_be_undone() -> None:
 @pytest.mark.slow
 def test_a_forbidden_action_is_named_as_the_cause() -> None:
     text = TWO_LEADERS.replace("\npartitioned", "\npartitioned and did(crash) == 0")
-    assert "you may not" in outlook(after(Crash(5), text=text)).dead_end.sentence
+    assert "you may not" in forecast(after(Crash(5), text=text)).dead_end.sentence
 
 
 def test_a_message_that_comes_again_is_no_missed_moment() -> None:
@@ -162,13 +162,13 @@ def test_a_message_that_comes_again_is_no_missed_moment() -> None:
     run = after(text=text.replace("crash S1", "drop Heartbeat S1 -> S3"))
     wait(run, 200_000)
     wait(run, 200_000, lambda: not run.session.moment.state.flights)
-    assert outlook(run).dead_end is None
+    assert forecast(run).dead_end is None
 
 
 def test_a_read_is_not_taken_for_the_write_of_the_solution():
     text = CRASH_TWO.replace("x=1 to S1\n", "x=1 to S1\nrun 100ms\n")
     run = after(Crash(4), Crash(5), Request("get x", 1), text=text)
-    assert outlook(run).dead_end is None
+    assert forecast(run).dead_end is None
 
 
 def test_an_action_that_comes_too_early_plays_its_effects():
@@ -185,7 +185,7 @@ request x=1 to S1
 ```
 """
     run = after(Request("x=2", 1), text=text)
-    assert outlook(run).stop_count > run.session.count
+    assert forecast(run).stop_count > run.session.count
 
 
 WRITE = """
@@ -229,8 +229,8 @@ until committed("x=1") within 1s
 
 
 @pytest.mark.slow
-def test_the_outlook_names_no_restarts_after_which_playing_loses_the_task() -> None:
-    found = outlook(after(*map(Crash, (2, 3, 4, 5)), text=THREE_COPIES))
+def test_the_forecast_names_no_restarts_after_which_playing_loses_the_task() -> None:
+    found = forecast(after(*map(Crash, (2, 3, 4, 5)), text=THREE_COPIES))
     assert found.way
     assert not found.repairs
 
@@ -238,5 +238,5 @@ def test_the_outlook_names_no_restarts_after_which_playing_loses_the_task() -> N
 @pytest.mark.slow
 def test_a_limit_of_crashes_counts_all_servers_together() -> None:
     text = CRASH_TWO.replace("crashed(S4) and", "did(crash) <= 2 and crashed(S4) and")
-    found = outlook(after(*map(Crash, (3, 4, 5)), text=text))
+    found = forecast(after(*map(Crash, (3, 4, 5)), text=text))
     assert "only 2 times in total" in found.dead_end.sentence
