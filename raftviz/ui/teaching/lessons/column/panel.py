@@ -233,7 +233,9 @@ class LessonPanel(View):
     @guarded(default=False)
     def focusNextPrevChild(self, next: bool) -> bool:  # noqa: A002, FBT001 - a method of Qt
         """From the page, Tab leads to what the student needs next. Scroll to the focused widget."""
-        target = self._next_control() if next and self._page.hasFocus() else None
+        # A page that vanishes passes the focus on as Tab does, but this must not select a server.
+        is_tab = next and self._page.hasFocus() and self._page.isVisible()
+        target = self._next_control() if is_tab else None
         if target is not None:
             target.setFocus(Qt.FocusReason.TabFocusReason)
             if self._page.pinned is not None:
