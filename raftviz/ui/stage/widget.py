@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 import attrs
-from PySide6.QtCore import QPointF, QRectF, QSize, QVariantAnimation, Signal
+from PySide6.QtCore import QPointF, QRectF, QSignalBlocker, QSize, QVariantAnimation, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
@@ -130,8 +130,10 @@ class Stage(QWidget):
             yield
         finally:
             self._open_batches -= 1
-            self._show_frame()
-            self._place_parts()
+            if self._moment is None:
+                self._place_parts()
+            else:
+                self._show_frame(is_resized=True)
 
     def begin_scene(self) -> None:
         """Show that the picture does not follow from the previous one."""
@@ -175,7 +177,7 @@ class Stage(QWidget):
         self._settled = self._moment.count if self._moment else 0
         self._show_frame()
 
-    def _show_frame(self) -> None:
+    def _show_frame(self, *, is_resized: bool = False) -> None:
         moment = self._moment
         if moment is None or self._open_batches:
             return
@@ -205,8 +207,10 @@ class Stage(QWidget):
         can_change = (
             self._slide or not self._has_empty_logs or hid_cards != moment.secrecy.hides_cards
         )
-        if can_change and (before is None or before.state is not frame.state):
-            self._place_parts()  # Otherwise the ring would first be laid out for its old size.
+        if is_resized or (can_change and (before is None or before.state is not frame.state)):
+            # The ring must be laid out neither for its old size nor with its old frame.
+            with QSignalBlocker(self.canvas):
+                self._place_parts()
         self.canvas.show_frame(frame)
         self._show_cards()
 
