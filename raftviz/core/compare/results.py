@@ -30,7 +30,7 @@ class ReceivedResult:
 
 
 class BranchResults:
-    """The results of a branch, oldest first. It reads each event once, also if the branch grows."""
+    """The election wins, commits and client results of a branch, oldest first. Each event is read only once."""
 
     def __init__(self, history: History, branch: Branch) -> None:
         self.branch = branch
@@ -42,7 +42,7 @@ class BranchResults:
         self._read = 0
 
     def read(self, count: int) -> None:
-        """Read the branch until at least ``count`` events are known."""
+        """Collect the results of the branch's first ``count`` events. Events that were read before are skipped."""
         for number, record in enumerate(self.branch.records(self._read, count), self._read):
             before, after = record.before, record.after
             if isinstance(before, Host) and isinstance(after, Host):

@@ -1,4 +1,4 @@
-"""The words for the reasons that the simulator records: one ``row`` for each reason, in a module for each topic.
+"""The words for the reasons that the simulator records.
 
-Other code reads the rows through ``table``.
+Each reason has one ``ReasonWords``, called its row, in the module of its topic. The module ``table`` looks them up.
 """

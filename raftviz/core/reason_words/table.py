@@ -30,12 +30,12 @@ ROWS = {
 
 
 def words_for(reason: Reason) -> ReasonWords:
-    """Return the row of a reason. A reason that only a recording knows has only its recorded sentence."""
+    """Return the texts for a reason. An unknown reason from a recording gets only its recorded sentence."""
     return ROWS.get(reason) or ReasonWords(reason.statement)
 
 
 def words_about(because: Explanation) -> ReasonWords:
-    """Return the row of a reason with the words that fit the values of an event."""
+    """Return the texts for a recorded reason. Use its ``after_restart`` texts if the server knew no leader."""
     row = words_for(because.reason)
     has_restarted = row.after_restart and because.values.get("leader") == 0 and not because.wording
     return attrs.evolve(row, **row.after_restart) if has_restarted else row  # type: ignore[arg-type]
@@ -67,7 +67,7 @@ def reason_title(because: Explanation) -> Phrase:
 
 
 def say_about(because: Explanation, template: str, most: int | None = None) -> Phrase:
-    """Fill at ``most`` this number of sentences of a template with the values of an event."""
+    """Fill a template with the values of an event. If ``most`` is given, keep only that many sentences."""
     values = Values(because.values, because.naming)
 
     def field(key: str) -> object:

@@ -45,7 +45,7 @@ def _old_sentences() -> dict[tuple[str, str], list[tuple[Reason, str]]]:
 
 
 def form_of(because: Explanation, sentence: str) -> SentenceForm | None:
-    """Recognize the form of a reason by the sentence that releases without the key ``form`` wrote for it."""
+    """Return the form of a reason in an old recording without the key ``form``, by matching its recorded sentence."""
     for form, template in _old_forms().get(because.reason.id, {}).items():
         with suppress(KeyError):  # The recording can lack a value.
             if str(say_about(because, template)) == sentence:

@@ -520,9 +520,9 @@ def act_from_text(
 ) -> Action:
     """Parse an action, such as ``crash S1``, for a cluster with this number of servers.
 
-    If a person has typed the action, ``machine`` is the state machine of the cluster, such as ``map``.
-    Then a command that is unknown or looks mistyped is an error. Raises ScriptError with the column
-    of the first wrong word. A client can also have its name in ``naming``.
+    If a person has typed the action, pass the cluster's state machine as ``machine``, such as ``map``. Then a command
+    that is unknown or looks mistyped is an error. Clients can also be called by their names in ``naming``. Raises
+    ScriptError with the column of the first wrong word.
     """
     line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers, machine)
     line.client_names = naming.clients

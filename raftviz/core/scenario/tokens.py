@@ -56,7 +56,7 @@ _MISTYPED = re.compile(
     """,
     re.VERBOSE,
 )
-"""Commands that the state machine executes, but probably not as the person means."""
+"""Matches commands that are valid, but are probably typing errors."""
 
 MESSAGE_KINDS = tuple(KIND_WORDS)
 """The names of message types in the language. ``message`` means any type."""
@@ -128,7 +128,7 @@ class TokenStream:
         self.client_names: Mapping[int, str] = {}
         self.warnings: list[ScriptError] = []
         self.typing_errors: list[ScriptError] = []
-        """The valid commands that look mistyped. A file may contain them, so they are no warnings."""
+        """Errors for valid commands that look mistyped. These are not ``warnings``, as a file may have such commands."""
 
     def error(self, message: str, word: Token | None = None) -> ScriptError:
         """Return an error with the line and column of ``word``. If ``word`` is None, use the next word."""

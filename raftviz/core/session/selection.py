@@ -200,7 +200,7 @@ def server_of(picked: Picked | None) -> int | None:
 
 
 def is_unsent(selected: Picked, moment: Moment) -> bool:
-    """Return whether the selected thing is a message that is sent only after a moment."""
+    """Return whether the selected thing is a message that has not been sent yet at this moment."""
     if not isinstance(selected, PickedMessage):
         return False
     ending = moment.branch.ending_of(selected.flight_id)

@@ -169,7 +169,7 @@ class Session(HistoryCursor):
         return session
 
     def go_to_outcomes(self) -> None:
-        """If a scenario has two branches, compare them at their end. A whiteboard waits for its moves."""
+        """If exactly two branches are visible, compare them and go to their end. Do nothing on the whiteboard."""
         others = [branch for branch in self.history.visible if branch is not self.branch]
         if len(others) != 1 or self.is_on_whiteboard:
             return

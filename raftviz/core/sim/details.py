@@ -55,7 +55,7 @@ LEVELS: tuple[Details, ...] = (
     USUAL_DETAILS,
     frozenset(get_args(Detail)) - {"memory"},
 )
-"""The levels of detail, from the fewest details to the most. “memory” needs much height."""
+"""The levels of detail, from the fewest details to the most. None includes “memory”, which needs much height."""
 
 NAMED_LEVELS = dict(zip(("basic", "normal", "full"), LEVELS, strict=True))
 """The levels by the names that the option ``--detail`` uses."""
@@ -74,7 +74,7 @@ class DetailChange:
     postponed: Details = frozenset()
     """The details that the whole lesson hides."""
     spoiling: Details = frozenset()
-    """The details that only a question hides, because they show its answer."""
+    """The details that are hidden only during a question, because they would give away its answer."""
 
     @property
     def untaught(self) -> Ideas:

@@ -160,7 +160,7 @@ class Branch:
         """The time before the first event. It is not 0 if older events were deleted."""
         self.hidden = False
         self.scripted_count: int = min(fork, parent.scripted_count) if parent else 0
-        """The number of events at the start that an opened scenario caused, and not the user."""
+        """How many of the branch's first events came from an opened scenario, and not from the user."""
         self.latest_proof: tuple[int, RunProof | None] | None = None
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
         self.passengers: Passengers | None = None

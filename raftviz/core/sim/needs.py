@@ -39,7 +39,11 @@ def spaced(label: str) -> str:
 
 
 def former_wordings(text: str, quote: str, reworded: Sequence[tuple[str, str]]) -> list[str]:
-    """Return a drawn text and its former wordings. If the text lacks a former value, that of ``quote`` fits."""
+    """Return a drawn text, followed by the wordings that it had in earlier releases.
+
+    ``reworded`` holds pairs of an old template and its successor. If an old template has a field that its successor
+    lacks, the value is taken from ``quote``.
+    """
     texts = [" ".join(text.split())]
     for former, successor in reversed(reworded):
         for found in [it for known in texts for it in _pattern(successor).finditer(known)]:

@@ -1,7 +1,7 @@
 """Find the actions that stopped a message, and the messages that an action stopped.
 
-An action is given by the number of its event. It is blamed only for a message that it stopped, or kept from
-being sent. Random loss blames no action.
+An action is given by the number of its event. It is blamed only for a message that it stopped, or kept from being sent.
+No action is blamed for a random loss.
 """
 
 from collections.abc import Iterable, Iterator
@@ -48,13 +48,13 @@ def blame_for(past: RunPast, loss: int) -> Blame:
 
 
 def blame_for_stop(past: RunPast, server: int) -> Blame:
-    """Return the action because of which a server is not running. A server that stopped with an error has none."""
+    """Return the action that crashed or paused a server. The result is empty if it runs, or stopped with an error."""
     stop = past.stopped_at(server)
     return (stop,) if stop >= 0 and action_of(past.record(stop)) else ()
 
 
 def blame_for_link(past: RunPast, link: Link) -> Blame:
-    """Return the oldest fault in force that blocks a link. A fault that is over stops nothing."""
+    """Return the oldest cut or partition that still blocks a link."""
     oldest, network = -1, past.moment.network
     seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
     changes = past.index.facts.backwards("network", past.moment.count)
@@ -89,7 +89,7 @@ def blame_for_disk(past: RunPast, server: int) -> Blame:
 
 
 def losses_by(past: RunPast, action: int, most: int = 50) -> list[int]:
-    """Return the first events, at ``most`` this number, in which a message was lost while an action stopped it."""
+    """Return the first events in which a message was lost because of this action. ``most`` limits their number."""
     record, end = past.record(action), end_of(past, action)
     act = action_of(record)
     if act is None:
@@ -152,7 +152,7 @@ def _actions(past: RunPast, count: int) -> Iterator[tuple[int, acts.Action]]:
 
 
 def _move_before(past: RunPast, event: int) -> Blame:
-    """Return the move on the whiteboard to which an event belongs, if it loses or holds anything."""
+    """Return the whiteboard move to which an event belongs, if that move loses or holds messages."""
     for number, act in _actions(past, event + 1):
         if reach := act.reach:
             return (number,) if reach.mishap or reach.holds_all else ()
@@ -177,10 +177,10 @@ _NOUNS: dict[type, str] = {
 
 
 def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase:
-    """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”, with the end of a fault that is over.
+    """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”.
 
-    Actions of one kind share their noun: “your crashes of S1 at 225 ms and of S2 at 263 ms”. If a lesson or
-    a scenario performed one of them, the phrase begins with “the”.
+    If a fault is over, the phrase also says when it ended. Actions of one kind share their noun: “your crashes of S1 at
+    225 ms and of S2 at 263 ms”. If a lesson or a scenario performed one of them, the phrase begins with “the”.
     """
     past, details = past.present, dict[str, list[Text]]()
     for action in sorted(set(actions)):
@@ -199,12 +199,12 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
 
 
 def blamed_by(blames: Iterable[Blame]) -> Blame:
-    """Return all actions of several blames, each once."""
+    """Merge several tuples of blamed actions into one, oldest first and without duplicates."""
     return tuple(sorted({action for blame in blames for action in blame}))
 
 
 def _noun(past: RunPast, action: int) -> tuple[str, Text]:
-    """Return what an action is called, and the words after this noun."""
+    """Return the noun for an action and the words that follow it, such as “crash” and “ of S1”."""
     record, mention = past.record(action), past.moment.naming.mention
     act, after = action_of(record), record.after
     noun = _NOUNS.get(type(act), "move" if act and act.reach else "action")

@@ -1,4 +1,4 @@
-"""Find where an entry is, who has created it, and who has deleted it."""
+"""Find which logs have an entry, and which events created, committed and deleted it."""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -11,7 +11,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.server import Leader
 
 _MOST_DELETIONS = 20
-"""Only this number of each server's latest deletions is searched."""
+"""A search for deletions reads at most this many per server, the latest first."""
 
 
 def known_hosts(moment: Moment) -> list[Host]:
@@ -21,7 +21,7 @@ def known_hosts(moment: Moment) -> list[Host]:
 
 
 def has_entry(host: Host, entry: Entry) -> bool:
-    """Return whether a server's log has an entry. A snapshot tells this only for its last entry."""
+    """Return whether a server's log has an entry. Of the entries in a snapshot, only the last one counts."""
     return shown_log(host).term_at(entry.index) == entry.term
 
 
@@ -41,7 +41,7 @@ def leaders(moment: Moment) -> list[Host]:
 
 
 def commit_event(moment: Moment, entry: Entry) -> int | None:
-    """Return the event that has committed an entry, -1 if that was before the first event, or None."""
+    """Return the event that committed an entry: -1 if it was committed from the start, None if it is uncommitted."""
     first = moment.committed.first_entry_at(entry.index)
     if first and first.term != entry.term:  # ``event_of`` can take a compacted rival for the entry.
         return moment.committed.event_of_entry(entry)
@@ -55,7 +55,7 @@ def creation(past: RunPast, index: int, term: int) -> int:
 
 
 def find_entry(past: RunPast, index: int, term: int) -> Entry | None:
-    """Return an entry that a log has or has had."""
+    """Return the entry with this index and term, even if it has been deleted since. Return None if it is unknown."""
     found = [*past.moment.committed.log.entries_at(index)]
     for host in known_hosts(past.moment):
         found += shown_log(host).slice_with_compacted(index, index)
@@ -66,7 +66,7 @@ def find_entry(past: RunPast, index: int, term: int) -> Entry | None:
 
 
 def deletions(past: RunPast, server: int) -> Iterator[tuple[int, tuple[Entry, ...]]]:
-    """Yield the latest events in which entries have left a server's log, each with these entries."""
+    """Yield the recent events that deleted entries from a server's log, latest first, each with the deleted entries."""
     cuts = past.index.facts.backwards(("stored", "cut", server), past.moment.count)
     for event, _ in islice(cuts, _MOST_DELETIONS):
         if entries := deleted_in(past, event):
@@ -74,7 +74,7 @@ def deletions(past: RunPast, server: int) -> Iterator[tuple[int, tuple[Entry, ..
 
 
 def deleted_in(past: RunPast, event: int) -> tuple[Entry, ...]:
-    """Return the entries that an event has deleted. A snapshot does not delete what it contains."""
+    """Return the entries that an event deleted from a log. Entries that moved into a snapshot do not count."""
     before, after = (record := past.moment.branch[event]).before, record.after
     if not (isinstance(before, Host) and isinstance(after, Host)) or "log" in after.unknown:
         return ()
@@ -89,14 +89,17 @@ def deleted_in(past: RunPast, event: int) -> tuple[Entry, ...]:
 
 
 def last_deletion(past: RunPast, entry: Entry, server: int = 0) -> int:
-    """Return the last event in which this server, or any server, has deleted an entry, or -1."""
+    """Return the last event in which ``server`` deleted an entry, or -1. Without ``server``, search all servers."""
     servers = [server] if server else past.moment.servers
     events = (event for it in servers for event, lost in deletions(past, it) if entry in lost)
     return max(events, default=-1)
 
 
 def committed_rival(moment: Moment, entry: Entry) -> Entry | None:
-    """Return a committed entry that no log can have together with this entry, if Raft's guarantees hold."""
+    """Return a committed entry that conflicts with this uncommitted entry, or None.
+
+    The result is always None if Raft's guarantees do not hold in this run.
+    """
     if commit_event(moment, entry) is not None or not guarantees_hold(moment):
         return None
     rival = moment.committed.first_entry_at(min(entry.index, moment.committed.last_index))
@@ -104,7 +107,7 @@ def committed_rival(moment: Moment, entry: Entry) -> Entry | None:
 
 
 def unaware_hosts(moment: Moment, entry: Entry) -> list[Host]:
-    """Return the servers that show a committed entry as uncommitted."""
+    """Return the servers that store an entry, but whose commit index has not reached it."""
     return [
         host
         for host in known_hosts(moment)
@@ -114,7 +117,10 @@ def unaware_hosts(moment: Moment, entry: Entry) -> list[Host]:
 
 
 def last_leadership(past: RunPast, entry: Entry) -> tuple[Host, int] | None:
-    """Return the last leader that has had an entry, and the number of events after which it still led."""
+    """Return the last leader whose log had an entry, and the event that ended its leadership.
+
+    If it still leads, the second value is ``past.moment.count``.
+    """
     moment, ended = past.moment, []
     for host in leaders(moment):
         if has_entry(host, entry) or (

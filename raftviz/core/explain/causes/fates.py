@@ -1,7 +1,7 @@
-"""Follow a request and its response to their recorded fate. ``blames.py`` finds the actions that stopped them.
+"""Find out what became of a request and its response: whether they arrived, were lost, or still wait.
 
-Nothing here predicts: a message that will be lost is still on its way. To ask what had become of a request at an
-earlier event, pass ``past.as_of(event)``.
+``blames.py`` finds the actions that stopped them. This module predicts nothing: a message that will be lost later
+counts as on its way. To ask what had become of a request at an earlier event, pass ``past.as_of(event)``.
 """
 
 from collections.abc import Iterable, Iterator
@@ -41,7 +41,7 @@ RESPONSE_TYPES: dict[type, tuple[type, ...]] = {
     raft.ClientRequest: (raft.ClientResponse, raft.NotLeader),
     raft.TimeoutNowRequest: (),
 }
-"""The types of all requests, with those of their responses."""
+"""For each type of request, the types of its responses."""
 
 FROM_LEADER = raft.AppendEntriesRequest, raft.InstallSnapshotRequest
 """The requests that copy entries or serve as heartbeats."""
@@ -82,16 +82,16 @@ class Exchange:
     response: Flight | None = None
     """None until the response is sent."""
     concerns_response: bool = False
-    """Whether the ``fate`` is that of the response."""
+    """Whether ``fate`` describes the response instead of the request."""
     agrees: bool | None = None
-    """Whether the receiver has said yes, even if its response was never sent. None if it has not decided."""
+    """Whether the receiver accepted the request, even if its response was never sent. None if it has not decided."""
     arrived: int = -1
     """The event in which the receiver handled the request."""
     ended: int = -1
     """The event that decided the fate: an arrival, a loss or a crash. It is -1 while the message is pending."""
     waits: bool = False
     reason: Explanation | None = None
-    """Why the receiver refused, or else why a message was ignored, as recorded."""
+    """The recorded reason why the receiver refused the request, or else why a message was ignored."""
     blamed: Blame = ()
     """The actions that stopped the message, or kept it from being sent."""
 
@@ -102,7 +102,7 @@ class Exchange:
 
     @property
     def flight(self) -> Flight | None:
-        """The message that has the ``fate``, if it was sent."""
+        """The message that ``fate`` describes, or None if it was not sent."""
         return self.response if self.concerns_response else self.request
 
     @property
@@ -118,7 +118,7 @@ class Exchange:
 
 
 def exchange_of(past: RunPast, request: Flight) -> Exchange:
-    """Return what has become of a request. If the message is a response, return the exchange that it ends."""
+    """Return what has become of a request. Given a response, return the exchange to which the response belongs."""
     if type(request.message) not in RESPONSE_TYPES:
         return _exchange_of_response(past, request)
     begun = Exchange(request.source, request.target, Fate.UNKNOWN, request)
@@ -144,7 +144,7 @@ def exchanges_between(
 ) -> Iterator[Exchange]:
     """Yield the exchanges of the requests that were sent in the event ``since`` or later, the latest first.
 
-    A duplicate is a request of its own. If there is none, ``unsent_exchange`` says why.
+    A duplicated request has its own exchange. If no request was sent, ``unsent_exchange`` finds out why.
     """
     facts, count = past.index.facts, past.moment.count
     sent = merge(
@@ -157,10 +157,12 @@ def exchanges_between(
 def unsent_exchange(
     past: RunPast, sender: int, receiver: int, types: tuple[type, ...], since: int = NEVER
 ) -> Exchange:
-    """Say why a server has sent no request: it waits for the disk, or the server has stopped after ``since``.
+    """Return an exchange without messages, whose fate says why ``sender`` has sent no request.
 
-    Pass ``since`` only if a running server would have sent the request. Otherwise, the fate is ``NEVER_SENT``. On
-    the whiteboard, this includes the requests that no move let through.
+    The request may wait for the disk, or the sender may have crashed or been paused in the event ``since`` or later.
+    Pass ``since`` only if a running server would have sent the request. Without such a cause, the fate is
+    ``NEVER_SENT``, or ``UNKNOWN`` in an incomplete recording. On the whiteboard, ``NEVER_SENT`` also covers the
+    requests that no move let through.
     """
     history, stop = past.moment.history, past.stopped_at(sender)
     if _waiting(past.host(sender), receiver, types):
@@ -178,7 +180,7 @@ def _as_sent(past: RunPast, flight_id: int) -> Flight:
 
 
 def _followed(past: RunPast, exchange: Exchange, flight: Flight) -> Exchange:
-    """Give an exchange the fate of one message. If its receiver has handled it, the fate is ``ARRIVED``."""
+    """Return the exchange with its fate set to what became of ``flight``. A handled message counts as ``ARRIVED``."""
     moment = past.moment
     if flying := moment.branch.flights(moment.count).get(flight.id):
         blamed = blame_for_wait(past, flying, flight.arrives_us)
@@ -209,7 +211,7 @@ def _crashed(past: RunPast, exchange: Exchange, crash: int) -> Exchange:
 
 
 def _with_response(past: RunPast, exchange: Exchange, request: Flight) -> Exchange:
-    """Continue an exchange whose request has arrived."""
+    """Complete an exchange whose request has arrived: add the response and what became of it."""
     record, types = past.record(exchange.arrived), RESPONSE_TYPES[type(request.message)]
     if ignored := record.find(*_IGNORING):
         return attrs.evolve(exchange, fate=Fate.IGNORED, reason=ignored)
@@ -233,7 +235,10 @@ def _with_response(past: RunPast, exchange: Exchange, request: Flight) -> Exchan
 def _with_saved_response(
     past: RunPast, exchange: Exchange, message: raft.Message, ahead: int
 ) -> Exchange:
-    """Follow a response that waits for the disk, after ``ahead`` others of its type to the same server."""
+    """Add the fate of a response that had to wait for the disk.
+
+    ``ahead`` is the number of responses of the same type and to the same server that were waiting before it.
+    """
     server, types = exchange.receiver, (type(message),)
     changes = past.index.facts.forwards(("writes", server), exchange.arrived + 1, past.moment.count)
     for number, _ in changes:
@@ -275,7 +280,7 @@ def _with_later_response(past: RunPast, exchange: Exchange, request: Flight) -> 
 
 
 def _with_sent_response(past: RunPast, exchange: Exchange, response: Flight) -> Exchange:
-    """Follow a response and its duplicates, and keep the one that arrived first."""
+    """Add the fate of a sent response to an exchange. If the response was duplicated, use the first copy to arrive."""
     copies = past.index.facts.forwards(("duplicated", response.cause), 0, past.moment.count)
     flights = *past.record(response.cause).flights, *(_as_sent(past, copy) for _, copy in copies)
     endings = (
@@ -301,7 +306,7 @@ def _with_own_response(past: RunPast, exchange: Exchange, response: Flight) -> E
 
 
 def _decided(past: RunPast, exchange: Exchange, response: raft.Message) -> Exchange:
-    """Note what the receiver has answered, and why it has refused."""
+    """Return the exchange with the receiver's decision: whether it agreed, and otherwise why it refused."""
     because = past.record(exchange.arrived).because if exchange.arrived >= 0 else ()
     refusals = (
         told

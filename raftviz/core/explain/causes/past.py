@@ -14,17 +14,20 @@ _ADDRESS_FIELDS = "me", "other", "leader", "voter", "holder", "server", "source"
 
 @attrs.frozen(eq=False)
 class RunPast:
-    """A moment, and the index of its branch. Events are given by their numbers, and -1 stands for none."""
+    """The events of a branch up to ``moment``, with an index to search them.
+
+    Events are given by their numbers, and -1 stands for no event.
+    """
 
     index: CausalityIndex
     moment: Moment
     shown: Moment | None = None
-    """The moment that the user sees, if ``moment`` is an earlier one."""
+    """The moment that the user sees. It is set only if ``moment`` was moved back to an earlier event."""
 
     # Go to another moment
 
     def as_of(self, event: int) -> "RunPast":
-        """Return the past directly after an event."""
+        """Return the past up to and including an event."""
         return self._until(event + 1, event)
 
     def before(self, event: int) -> "RunPast":
@@ -63,7 +66,7 @@ class RunPast:
     # Word
 
     def say(self, template: str, /, **values: object) -> Phrase:
-        """Fill a template. As in the sentence of a reason, an address in a field such as ``{me}`` becomes a name."""
+        """Fill a template. In fields that hold an address, such as ``{me}``, insert the server's or client's name."""
         for field in _ADDRESS_FIELDS:
             if isinstance(address := values.get(field), int):
                 values[field] = self.moment.naming.mention(address)
@@ -80,7 +83,7 @@ class RunPast:
     # Find events
 
     def first_after(self, key: Key, event: int) -> int:
-        """Return the first event after this one that set a fact, such as ``("role", 3)``."""
+        """Return the first event after ``event`` that set the fact ``key``, such as ``("role", 3)``, or -1."""
         return next(self.index.facts.forwards(key, event + 1, self.moment.count), (-1, 0))[0]
 
     def last_change(self, fact: str, server: Address, before: int | None = None) -> int:
@@ -106,7 +109,7 @@ class RunPast:
         return found[0] if found and STATUSES[found[1]] is not Status.UP else -1
 
     def appended_at(self, server: int, index: int, term: int | None = None) -> int:
-        """Return the last event that added an entry with this index, and of this term, to a server's log."""
+        """Return the last event that added an entry with this index (and ``term``, if given) to a server's log."""
         return self.index.entry_event(server, index, self.moment.count, term)
 
     def committed_at(self, server: int, index: int) -> int:
@@ -128,7 +131,7 @@ class RunPast:
         return -1 if found is None else found
 
     def acknowledged_at(self, leader: int, server: int, index: int) -> int:
-        """Return the event of its last leadership in which a leader learned that a server stores an entry."""
+        """Return the event in which ``leader``, during its last leadership, learned that ``server`` stores an entry."""
         since, key = max(self.leader_since(leader), 0), ("match", leader, server)
         found = self.index.facts.first_reaching(key, index, since, self.moment.count)
         return -1 if found is None else found

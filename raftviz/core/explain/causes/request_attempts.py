@@ -1,4 +1,4 @@
-"""Find a client's request, its attempts to get a response, and the entries that leaders made of it (§8)."""
+"""Find a client's request, each attempt to send it, and the log entries that leaders appended for it (§8)."""
 
 from itertools import islice, takewhile
 
@@ -12,14 +12,15 @@ from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest
 
 _MOST_FOLLOWED = 8
-"""Only this number of the latest attempts and entries of a request is followed, besides the first two."""
+"""Of a request's attempts, and of its entries, the first two and this many of the latest are examined."""
 
 
 @attrs.frozen
 class SentRequest:
-    """A command that a client sent in the event ``first``, and whose result arrived in ``done``, or -1.
+    """A command that a client first sent in the event ``first``.
 
-    ``end`` is the event of the client's next request, or else the count of the moment.
+    ``done`` is the event in which the result arrived, or -1. ``end`` is the event of the client's next request, or
+    ``moment.count`` if there is none.
     """
 
     command: Command
@@ -35,7 +36,7 @@ class SentRequest:
 
 @attrs.frozen
 class AppendedRequest:
-    """An entry with a request, which ``leader`` appended in an event."""
+    """A log entry that contains a client's request. ``leader`` appended it in ``event``."""
 
     event: int
     leader: int
@@ -64,7 +65,7 @@ def request_with(past: RunPast, client: Address, serial: int) -> SentRequest | N
 
 
 def attempts_of(past: RunPast, request: SentRequest) -> list[Flight]:
-    """Return the messages of the first and the latest attempts, oldest first."""
+    """Return the messages in which a client sent a request, oldest first, as limited by ``_MOST_FOLLOWED``."""
     return [
         flight
         for event, _ in _followed(past, request, "asked")
@@ -74,7 +75,7 @@ def attempts_of(past: RunPast, request: SentRequest) -> list[Flight]:
 
 
 def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
-    """Return the first and the latest entries that leaders have made of a request, oldest first."""
+    """Return the entries that leaders appended for a request, oldest first, as limited by ``_MOST_FOLLOWED``."""
     found = []
     for event, index in _followed(past, request, "appended for"):
         entry = past.index.entry_at(event, index)
@@ -84,7 +85,7 @@ def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
 
 
 def _followed(past: RunPast, request: SentRequest, fact: str) -> list[tuple[int, int]]:
-    """Return the first and the latest values of a fact about a client during a request, with their events."""
+    """Return the first two and the latest events that set a client's ``fact`` during a request, each with the value."""
     facts, key = past.index.facts, (fact, request.client)
     latest = takewhile(lambda noted: noted[0] >= request.first, facts.backwards(key, request.end))
     first = islice(facts.forwards(key, request.first, request.end), 2)

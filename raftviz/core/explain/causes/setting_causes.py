@@ -40,7 +40,10 @@ _BY_REASON = {
 
 
 def setting_causes(past: CausalityIndex, number: int) -> list[tuple[Phrase, int]]:
-    """Return the differences of single servers that influenced an event, each with its action or -1."""
+    """Return a sentence for each setting in which a server differs from the others, if it influenced an event.
+
+    Each sentence comes with the action that caused the difference, or with -1.
+    """
     history, found = past.history, {}
     for server, settings, event in _suspects(past, number):
         for difference in _differences_before(past, event, server) if server > 0 else ():

@@ -15,7 +15,7 @@ from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.server import Leader
 
 MOST_STOPPED = 100
-"""Only this number of the first messages of a fault are followed."""
+"""At most this many stopped messages are collected for a fault, the earliest first."""
 
 
 @attrs.frozen
@@ -28,7 +28,10 @@ class StoppedMessage:
 
 @attrs.frozen
 class PastFault:
-    """The action of the event ``number``, and the messages that it stopped. ``end`` is -1 while it lasts."""
+    """A fault and the messages that it stopped.
+
+    ``number`` is the event in which the fault began. ``end`` is the event that ended it, or -1 while it lasts.
+    """
 
     past: RunPast
     number: int
@@ -64,7 +67,7 @@ class PastFault:
 
     @property
     def stopped_host(self) -> Host | None:
-        """The host that the action crashed or paused, as it was before."""
+        """The host that the action crashed or paused, in its state before the action."""
         before = self.past.record(self.number).before
         return before if isinstance(before, Host) else None
 

@@ -338,7 +338,7 @@ def _has_content(flight: Flight, message: Message) -> bool:
 
 
 def _decided_fields(message: Message) -> set[tuple[str, int]]:
-    """Return the names and values of the fields of a message that a decision determines."""
+    """Return the fields of a message that depend on the sender's decision, as pairs of name and value."""
     fields = {("term", messages.term_of(message))}
     match message:
         case messages.RequestVoteResponse() | messages.PreVoteResponse():

@@ -1,4 +1,4 @@
-"""The checks that decide each result of a server's decision. The row of its reason has the words for a result."""
+"""The checks that lead to each result of a server's decision. ``ReasonWords.result`` describes the result."""
 
 import attrs
 

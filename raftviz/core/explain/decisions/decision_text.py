@@ -116,7 +116,7 @@ def verdict_line(decision: OpenDecision, answer: int) -> str:
 
 
 def verdict_text(decision: OpenDecision, answer: int | None = None) -> Phrase:
-    """Return Raft's answer and its reason. If the student's ``answer`` is the same, tell it as a fact."""
+    """Return what Raft does and why. It begins with “You” if ``answer`` is right, or else “In Raft, you would”."""
     return say(
         "{you} {deed}, because {reason}.",
         you="You" if answer == decision.right else "In Raft, you would",

@@ -222,7 +222,7 @@ class _Conflict:
         )
 
     def _later_rivals(self, one: Server, other: Server) -> frozenset[Place]:
-        """Return the places of the later commands that two servers have executed at the same indexes."""
+        """Return the log positions after this conflict at which two servers have applied different commands."""
         places = frozenset[Place]()
         for entry in one.log.slice(self.index + 1, min(one.last_applied, other.last_applied)):
             rival = entry_at(other, entry.index)

@@ -12,7 +12,7 @@ from raftviz.raft.sentences import NOTHING_SAID, Phrase
 
 
 class QuestionGroup(IntEnum):
-    """The parts of the list of questions, in their order."""
+    """The groups in the list of questions, in the order in which they are shown."""
 
     ODD = auto()
     FAULT = auto()
@@ -20,26 +20,26 @@ class QuestionGroup(IntEnum):
     BOOKING = auto()
     LEADER = auto()
     ON_REQUEST = auto()
-    """The question is listed only for a selected thing, and found by the search."""
+    """Questions that appear only if the user selects what they are about, or searches for them."""
 
 
 @attrs.frozen
 class WhyQuestion:
-    """A question of the moment. Within its group, the one with the latest ``event`` comes first."""
+    """A question that applies at the shown moment. Within a group, questions with a later ``event`` come first."""
 
     subject: Subject
     title: Phrase
     group: QuestionGroup
     event: int
     about: frozenset[Address] = frozenset()
-    """The servers and clients whose selection lists the question. The subject names its entry."""
+    """Selecting one of these servers or clients lists the question. A selected entry is matched with ``subject``."""
     is_urgent: bool = False
-    """Whether it gets a place in the list before other questions of its group or kind."""
+    """Whether the question is preferred if the list has no room for all questions."""
 
 
 @attrs.frozen
 class WhySentence:
-    """A sentence, with the events that it tells. A click asks about the first of these events.
+    """A sentence of an answer, and the events that it describes. Clicking it asks *Why?* about the first event.
 
     A sentence about the initial or the present state has no events.
     """
@@ -56,7 +56,7 @@ class Fate(Enum):
 
     COUNTED = auto()
     ARRIVED = auto()
-    """The message has done its work, but no result has counted it."""
+    """The message was handled, but does not count towards a majority."""
     REFUSED = auto()
     LOST = auto()
     ON_ITS_WAY = auto()
@@ -65,12 +65,15 @@ class Fate(Enum):
     IGNORED = auto()
     NEVER_SENT = auto()
     UNKNOWN = auto()
-    """A recording does not tell."""
+    """The recording does not show what became of the message."""
 
 
 @attrs.frozen
 class RollLine:
-    """What stands at the end of a server's lane: its fate in a few words, and a second line with the cause."""
+    """One server's line in a ``RollCall``, drawn at the end of its lane in the diagram.
+
+    ``text`` says in a few words what became of the server's messages, and ``cause`` says why.
+    """
 
     server: int
     fate: Fate
@@ -85,7 +88,10 @@ class RollLine:
 
 @attrs.frozen
 class RollCall:
-    """A line for each concerned server. If it explains a majority, ``label`` says what the ``count`` is for."""
+    """What became of the messages to and from each server, such as the vote requests of an election.
+
+    If the roll call explains a majority, ``count`` is the tally, and ``label`` says what is counted.
+    """
 
     lines: tuple[RollLine, ...]
     count: QuorumCount | None = None
@@ -94,7 +100,7 @@ class RollCall:
 
 @attrs.frozen
 class WhyStep:
-    """A line in the course of a booking or of a stopped message, which happened in the first of its ``events``."""
+    """One step in the story of a client's request or of a stopped message. It happened in ``events[0]``."""
 
     text: Phrase
     events: tuple[int, ...]
@@ -115,10 +121,10 @@ class WhyAnswer:
     violations: tuple[Violation, ...] = ()
     roll_call: RollCall | None = None
     steps: tuple[WhyStep, ...] = ()
-    """What stands beside the diagram instead of a roll call."""
+    """The steps that are shown beside the diagram if there is no roll call."""
     blamed: tuple[int, ...] = ()
     """The actions that the sentences or the steps name as causes."""
     what_follows: Phrase = NOTHING_SAID
     """What would end the situation, or what happens next, if this is certain."""
     idle_client: Address = 0
-    """A waiting client that will not ask again by itself."""
+    """The address of a waiting client that will not retry by itself, or 0."""

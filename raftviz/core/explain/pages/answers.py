@@ -94,7 +94,7 @@ def _violation_of(moment: Moment, subject: selection.Subject, checker: Checker) 
 
 
 def _with_differences(past: RunPast, answer: WhyAnswer, number: int) -> WhyAnswer:
-    """Add the settings, bugs and emptied disks of single servers that have influenced an event."""
+    """Add to an answer how a server's own settings, bugs or emptied disk have influenced the event ``number``."""
     if number < 0:
         return answer
     if advice := paragraph(*lost_entries_words(past.index, number, past.record(number))):
@@ -104,7 +104,7 @@ def _with_differences(past: RunPast, answer: WhyAnswer, number: int) -> WhyAnswe
 
 
 def _value_answer(past: RunPast, picked: selection.PickedValue, number: int) -> WhyAnswer:
-    """Name the entry that has set a value, unless a snapshot has brought the value."""
+    """Answer why a server has a value: name the entry that set it. If a snapshot brought it, explain that event."""
     server, moment = picked.server, past.moment
     value = moment.state.hosts[server].server.replica.values[picked.key]
     words = for_display(f"“{value}” for {picked.key}")

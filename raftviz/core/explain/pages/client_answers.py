@@ -49,7 +49,7 @@ from raftviz.raft.variants import VARIANTS
 _KINDS = QuestionKind.WAITS, QuestionKind.RESULT, QuestionKind.REPEATED
 
 _MOST_COMPARED = 12
-"""A ticket is compared with those of this number of clients, which have asked last."""
+"""To find bookings that overtook each other, only this many of the most recently active clients are compared."""
 
 
 def questions(past: RunPast) -> Iterator[WhyQuestion]:
@@ -99,7 +99,7 @@ def about_event(past: RunPast, number: int) -> PickedQuestion | None:
 
 
 def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
-    """Answer a question about a request. Whether it waits or has a result follows from the moment."""
+    """Answer why a client waits, how it got its result, or why its request is in the log twice."""
     if picked.kind not in _KINDS or past.moment.secrecy.hides_clients:
         return None
     request = request_at(past, picked.who, picked.event)
@@ -143,7 +143,7 @@ def _title(past: RunPast, request: SentRequest, tickets: dict[SentRequest, Recei
 
 
 def _changed_rule(course: RequestCourse, server: int, rule: str, event: int) -> Phrase:
-    """Name the changed rule by which a server decided in an event, unless it is secret."""
+    """Return “, because of the bug …” if a bug had changed this rule of a server, unless the bug is secret."""
     names = known_variants(course.past.as_of(event).moment)(server)
     for variant in filter(None, map(VARIANTS.get, names)):
         if variant.rule == rule:
@@ -159,7 +159,7 @@ def _receipt(past: RunPast, request: SentRequest) -> Receipt | None:
 
 
 def _tickets(past: RunPast) -> dict[SentRequest, Receipt]:
-    """Return the tickets for the latest requests of the clients that have asked last."""
+    """Return the ticket for the latest request of each recently active client, if the request is a booking."""
     latest = nlargest(
         _MOST_COMPARED, past.moment.state.clients, key=lambda it: past.last_change("asked", it)
     )
@@ -171,7 +171,10 @@ def _tickets(past: RunPast) -> dict[SentRequest, Receipt]:
 def _rival(
     request: SentRequest, receipt: Receipt, tickets: dict[SentRequest, Receipt]
 ) -> SentRequest | None:
-    """Return a later booking that has overtaken this one, or else an earlier one that this one has overtaken."""
+    """Return the latest booking that entered the log out of order with ``request``, or None.
+
+    Such a booking was sent later but has a lower index, or was sent earlier but has a higher index.
+    """
     if not (receipt.passenger and receipt.entry):
         return None
     index = receipt.entry.index
@@ -239,7 +242,7 @@ def _order_answer(
     title: Phrase,
     steps: list[WhyStep],
 ) -> WhyAnswer:
-    """Say why two bookings have entered the log in the other order than they were made."""
+    """Say why two bookings are in the log in the reverse of the order in which they were sent."""
     past, places, events = course.past, list[Phrase](), list[int]()
     pairs = sorted(((course, own), (rival, ticket)), key=lambda pair: -pair[0].request.first)
     for booking, receipt in pairs:
@@ -292,7 +295,7 @@ def _read_result(course: RequestCourse, server: int, responded: int) -> list[Req
 
 
 def _repeats(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
-    """Return the entries of a request in the log that has most of them, if these are at least two."""
+    """Return the duplicate entries of a request, from the log that has the most. Return [] if no log has two."""
     entries = entries_of(past, request)
     if not entries[1:]:
         return []

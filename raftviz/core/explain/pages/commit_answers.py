@@ -90,7 +90,7 @@ def _tell_commit(page: EntryPage, event: int) -> None:
 
 
 def _counted_words(past: RunPast, count: QuorumCount) -> Phrase:
-    """Return what follows “because” for a count that is reached."""
+    """Return the words after “because” that say which copies were enough for a commit."""
     row, names = words_for(why.LEADER_COMMITS), past.moment.naming.mentions
     template = f"{row.cause} {row.cases['joint']}" if count.members.outgoing else row.cause
     if not count.needs_majority or hides_rules(past.moment):
@@ -153,7 +153,7 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
 
 
 def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
-    """Say how many copies a leader has counted, and what has become of the others."""
+    """Say how many copies of an entry a leader has counted, and why the other copies are missing."""
     past, entry, leader, index = page.past, page.entry, host.id, count.number
     template = "{me} {has} counted {copies}"
     if count.is_plain and not count.is_reached:
@@ -216,7 +216,10 @@ def tell_failed_copies(page: EntryPage) -> None:
 
 
 def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:
-    """Say how a leadership has ended. Blame a crash only if it ``is_cause`` of a missing message."""
+    """Say that a leader crashed or stepped down in the event ``end``. The template ``rest`` ends the sentence.
+
+    The action behind a crash is blamed only if ``is_cause`` says that the crash kept a message from arriving.
+    """
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
     template = "{me} crashed{when} " if has_crashed else "{me} stepped down{when} "
@@ -295,7 +298,7 @@ def explain_unknown_commit(page: EntryPage) -> bool:
 
 
 def _tell_own_commit(page: EntryPage, leader: Host) -> None:
-    """Say what a leader must commit before it knows of the commits of earlier terms."""
+    """Say that a new leader must commit an entry of its own term before it knows which older entries are committed."""
     log, own = leader.server.log, "an entry of its own <term>"
     first = log.first_index_of_term_at(log.last_index)
     if any(
@@ -306,7 +309,7 @@ def _tell_own_commit(page: EntryPage, leader: Host) -> None:
 
 
 def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spare: int) -> None:
-    """Say what has become of the requests that tell of a commit."""
+    """Say what has become of the requests that carry the leader's new commit index to ``servers``."""
     past, entry = page.past, page.entry
     names, end = past.moment.naming.mentions(servers), past.first_after(("role", leader), since)
     page.roll_call = roll_calls.commit_roll_call(past, leader, entry.index, since, *servers)

@@ -1,4 +1,7 @@
-"""The questions about leaders, elections and timeouts. Three other modules word their answers."""
+"""The questions about leaders, elections and timeouts.
+
+The answers are in ``leader_answers``, ``vote_answers`` and ``timeout_answers``.
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -158,7 +161,10 @@ def _of_leader(past: RunPast, me: int) -> Iterator[_Offer]:
 
 
 def _last_cut(past: RunPast, source: int, target: int, since: int) -> int:
-    """Return the last loss after an event that a cut link has caused, or else a drop, or -1."""
+    """Return the last event after ``since`` in which a cut link lost a message from ``source`` to ``target``.
+
+    If there is none, return the last event in which such a message was dropped, or else -1.
+    """
     latest = islice(
         past.index.facts.backwards(("lost", source, target), past.moment.count), _MOST_LOSSES
     )

@@ -15,18 +15,18 @@ from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
 from raftviz.raft import reasons as why
 
 _MOST_TERMS = 4
-"""The number of the latest terms in which a failed election is looked for."""
+"""The search for failed elections covers this many of the latest terms."""
 
 
 def candidates_of(past: RunPast, term: int) -> dict[int, int]:
-    """Return the candidates of a term, the latest first, each with the event in which it began."""
+    """Return the candidates of a term, the latest first, each with the event in which it became a candidate."""
     return {
         who: at for at, who in past.index.facts.backwards(("Candidate", term), past.moment.count)
     }
 
 
 def refused_elections(past: RunPast) -> Iterator[tuple[int, int]]:
-    """Yield the candidate and the term of each recent election that refusals have decided, the latest first."""
+    """Yield the candidate and the term of each recent election that failed because voters refused, the latest first."""
     highest = max(past.host(server).server.current_term for server in past.moment.servers)
     for term in range(highest, max(highest - _MOST_TERMS, 0), -1):
         winners = {
@@ -55,7 +55,7 @@ def refusal_cause(past: RunPast, me: int, term: int, roll_call: RollCall | None)
 
 
 def failed_before(past: RunPast, term: int) -> RollSummary:
-    """Say that the terms directly before this one had no winner, and why the last of them had none."""
+    """Say that the term before ``term`` had no winner, and why. Mention it if the term before that had none either."""
     first, runners = term, candidates_of(past, term - 1)
     while candidates_of(past, first - 1) and past.first_after(("Leader", first - 1), -1) < 0:
         first -= 1

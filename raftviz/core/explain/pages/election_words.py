@@ -1,4 +1,4 @@
-"""The sentences that several answers about elections share, and how they become a page."""
+"""Build the clauses that several answers about elections share, and combine clauses into an answer."""
 
 from raftviz.core.explain.causes.blames import blamed_by
 from raftviz.core.explain.causes.fates import Exchange
@@ -15,9 +15,10 @@ UNSAID = RollSummary()
 
 
 def tell(past: RunPast, template: str, /, *events: int, **values: object) -> RollSummary:
-    """Fill a template about some events. A clause among the values adds its events and actions.
+    """Fill a template, and return it as a clause that cites ``events``.
 
-    If such a clause is empty, the result is empty, too.
+    A value can itself be a clause (a ``RollSummary``). The result then also cites its events and actions. If such a
+    value is empty, the whole result is empty.
     """
     clauses = {key: value for key, value in values.items() if isinstance(value, RollSummary)}
     if not all(clauses.values()):
@@ -34,7 +35,7 @@ def page(
     roll_call: RollCall | None = None,
     what_follows: Phrase = NOTHING_SAID,
 ) -> WhyAnswer:
-    """Return an answer without its question. It has the first sentence, and the further ones that fit."""
+    """Return an answer whose question is still empty. It keeps the first sentence, and each further one that fits."""
     kept: list[RollSummary] = []
     for sentence in filter(None, sentences):
         words = word_count(*kept, sentence)
@@ -61,7 +62,7 @@ def word_count(*sentences: RollSummary) -> int:
 
 
 def vote_requests(roll_call: RollCall | None) -> list[Exchange]:
-    """Return the deciding exchange with each voter."""
+    """Return, for each voter in a roll call, the vote request and response that its line describes."""
     lines = roll_call.lines if roll_call else ()
     return [line.exchanges[0] for line in lines if isinstance(line, ExchangeLine)]
 

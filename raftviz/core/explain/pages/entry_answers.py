@@ -35,7 +35,7 @@ from raftviz.raft.sentences import paragraph
 __all__ = ["about_event", "answer", "questions"]
 
 _MOST_LATER = 100
-"""This number of entries after a deleted one is searched for the same request."""
+"""The search for a retry of a deleted request covers this many of the following entries."""
 
 
 def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
@@ -261,7 +261,7 @@ def _retry(page: EntryPage) -> list[RollSummary]:
 
 
 def _tell_loss(page: EntryPage, event: int) -> None:
-    """Say why an entry has left a log without a message, as in a crash."""
+    """Say why a server lost an entry that no message deleted, for example in a crash."""
     record = page.past.record(event)
     page.rule = why.ALREADY_DURABLE.rule
     template = "{me} lost {entry} in {action}." if action_of(record) else "{me} lost {entry}{when}."

@@ -1,4 +1,4 @@
-"""Collect the sentences of an answer about an entry, and keep them to their length."""
+"""Collect the sentences of an answer about an entry, and keep the answer within its length limit."""
 
 from collections.abc import Iterable
 
@@ -28,12 +28,12 @@ _RULES = frozenset((
     "leader_commit_index", "replicated_index", "match_index_after_success", "commit_index_from",
     "entries_match", "merge_entries", "keeps_committed", "kept_at_conflict", "log_with_new_leader",
 ))  # fmt: skip
-"""The functions of ``Rules`` that decide about an entry. The same event can use others, such as those for votes."""
+"""The functions of ``Rules`` that affect entries. Bugs in other functions, such as those for votes, are not named."""
 
 
 @attrs.define
 class EntryPage:
-    """An answer while it is written. The sentences are in their order, and the last ones can be omitted."""
+    """Builds an answer about an entry, sentence by sentence. If it gets too long, the last sentences are omitted."""
 
     past: RunPast
     entry: Entry
@@ -52,7 +52,7 @@ class EntryPage:
 
     @property
     def lines(self) -> list[ExchangeLine]:
-        """The lines of the roll call that tell of messages."""
+        """The lines of the roll call that describe messages, which excludes the leader's own line."""
         lines = self.roll_call.lines if self.roll_call else ()
         return [line for line in lines if isinstance(line, ExchangeLine)]
 
@@ -69,13 +69,13 @@ class EntryPage:
         return past.say(template, entry=entry_name(past, self.entry), be=was, **values)
 
     def add(self, template: str, /, *events: int, **values: object) -> None:
-        """Add a sentence. It can have the field ``{action}`` for the first of its events."""
+        """Add a sentence about ``events``. In the template, ``{action}`` names the action of the first event."""
         blamed = events[:1] if "{action}" in template else ()
         text = self.say(template, action=action_words(self.past, *blamed), **values)
         self.parts.append(RollSummary(text, tuple(it for it in events if it >= 0), blamed))
 
     def add_summary(self, template: str, then: RunPast, spare: int = 0, **values: object) -> bool:
-        """Add a sentence in which ``{summary}`` sums up the roll call. Keep ``spare`` words for later ones."""
+        """Add a sentence in which ``{summary}`` sums up the roll call. Leave ``spare`` words for later sentences."""
         room = (
             MOST_WORDS
             - spare
@@ -87,7 +87,7 @@ class EntryPage:
         return bool(summary)
 
     def keep_stopped_requests(self, then: RunPast) -> None:
-        """Let each line tell the requests that an action stopped, instead of a later one that came too late."""
+        """Let each line of the roll call describe only its stopped requests, if it has any, and no later retry."""
         assert self.roll_call is not None
         retold = {
             line.server: line_of(then, line.topic, stopped, decides=line.decides)
@@ -105,7 +105,7 @@ class EntryPage:
             self.add("The cause is {bugs}.", event, bugs=bug_words(bugs))
 
     def finished(self) -> WhyAnswer:
-        """Return the answer, without the sentences that exceed its length."""
+        """Return the finished answer. Sentences are dropped from its end until it fits the length limit."""
         parts = [part for part in self.parts if part][:MOST_SENTENCES]
         while parts[1:] and _words(parts) > MOST_WORDS:
             parts.pop()
@@ -130,7 +130,7 @@ def _words(parts: Iterable[RollSummary]) -> int:
 
 
 def next_heartbeat(past: RunPast, leader: Host) -> str:
-    """Return words such as “ at 459 ms”, if a running leader has a clock."""
+    """Return when a leader sends its next heartbeat, such as “ at 459 ms”, or "" if no simulated timer is running."""
     moment = past.moment
     has_clock = leader.is_up and not (moment.network.is_whiteboard or moment.history.is_recording)
     return moment.history.times.when("at", leader.timer_us, 0) if has_clock else ""

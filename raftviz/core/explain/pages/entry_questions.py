@@ -18,7 +18,7 @@ from raftviz.raft.messages import entries_of
 from raftviz.raft.sentences import Phrase, say
 
 _LISTED_ENTRIES = 8
-"""This number of entries at the end of each log has questions."""
+"""Questions are offered for this many entries at the end of each log."""
 
 
 def questions(past: RunPast) -> Iterator[WhyQuestion]:
@@ -67,7 +67,7 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
 
 
 def _about_log(past: RunPast, host: Host, hosts: list[Host]) -> Iterator[WhyQuestion]:
-    """Ask what a log lacks, and what it has lost."""
+    """Yield the questions why a server has deleted entries, and why it lacks an entry."""
     log, me = shown_log(host), host.id
     for event, entries in islice(facts.deletions(past, me), 2):
         entry = _main_entry(entries)
@@ -118,7 +118,7 @@ def entry_name(past: RunPast, entry: Entry) -> Phrase:
 
 
 def title(past: RunPast, picked: PickedQuestion, entry: Entry) -> Phrase:
-    """Return the words of a question that has no event."""
+    """Return the title of a question about an entry's present state, such as “Why is … not committed?”."""
     moment, servers = past.moment, [picked.who]
     match picked.kind:
         case QuestionKind.COMMIT if facts.commit_event(moment, entry) is None:
@@ -188,7 +188,10 @@ def about_event(past: RunPast, number: int) -> PickedQuestion | None:
 
 
 def _repeated_copy(past: RunPast, number: int, leader: Host) -> tuple[int, tuple[Entry, ...]]:
-    """Return a follower to which a leader sends unconfirmed entries again. Prefer one that they reach."""
+    """Return a follower to which a leader resends unconfirmed entries in an event, and these entries.
+
+    A follower whose link is not cut is preferred. If the leader resends nothing, return 0 and no entries.
+    """
     flow = getattr(leader.server.role, "flow", {})
     repeats = [
         flight

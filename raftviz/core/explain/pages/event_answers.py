@@ -1,4 +1,4 @@
-"""Answer about an event without a question of its own: its reason, what triggered it, and its rule."""
+"""The general answer for an event that has no specific question: its reason, what triggered it, and its rule."""
 
 from collections.abc import Iterator
 
@@ -61,7 +61,7 @@ _QUESTIONS = {
 _SAID_BY_TITLE = (
     why.START_ELECTION, why.REFUSE_VOTE_ALREADY_VOTED, why.NOTE_REFUSAL, why.BACK_OFF, why.LEADER_APPENDS,
 )  # fmt: skip
-"""The further sentences of these reasons would only repeat the rule."""
+"""The reasons of which only the first sentence is shown, because the others would repeat the rule."""
 
 
 _BY_LAST_ENTRIES = why.GRANT_VOTE, why.REFUSE_VOTE_LOG_BEHIND, REFUSE_PRE_VOTE_LOG

@@ -58,7 +58,7 @@ _NOUNS: dict[type, str] = {
     raft.ReadIndexRequest: "request",
     raft.TimeoutNowRequest: "request",
 }
-"""What the messages are called. All others are responses."""
+"""The noun for each type of message. All other types are called “response”."""
 
 
 def questions(past: RunPast) -> Iterable[WhyQuestion]:
@@ -72,13 +72,13 @@ def questions(past: RunPast) -> Iterable[WhyQuestion]:
 
 
 def about_event(past: RunPast, number: int) -> PickedQuestion | None:
-    """Return the question of a fault, for its own event or for a loss that it caused."""
+    """Return the question about the fault that began in this event, or that caused the loss in this event."""
     faults = [event for event in (number, *blame_for(past, number)) if _is_fault(past, event)]
     return PickedQuestion(QuestionKind.FAULT, event=faults[-1]) if faults else None
 
 
 def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
-    """Say what a fault has stopped, and its most important effects. The steps have the other effects."""
+    """Say which messages a fault stopped, and its most important effects. Further effects are listed as steps."""
     if picked.kind is not QuestionKind.FAULT or not _is_fault(past, picked.event):
         return None
     fault = PastFault.of(past, picked.event)
@@ -165,7 +165,7 @@ def _amount(noun: str, messages: list[StoppedMessage]) -> Phrase:
 
 
 def _route(past: RunPast, messages: Iterable[StoppedMessage], most: int) -> Phrase:
-    """Return words such as “ from S1 to S2”. An end with more than ``most`` names is left out."""
+    """Return words such as “ from S1 to S2”. If there are more than ``most`` senders or receivers, omit that part."""
     links = {(each.flight.source, each.flight.target) for each in messages}
     sources, targets = ({link[end] for link in links} for end in (0, 1))
     mentions = past.moment.naming.mentions
@@ -250,7 +250,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
 
 
 def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Tell why a fault has met no message, or only one without a chance or without news."""
+    """Explain why a fault made no difference: it stopped no message, or only one that was useless or lost anyway."""
     past = fault.past
     is_unused = not (fault.messages or fault.stopped_host or fault.is_single)
     if is_unused and not past.moment.history.is_recording:
@@ -271,7 +271,7 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
 
 
 def _why_unused(fault: PastFault) -> Phrase:
-    """Say why no message has met the links that a fault has blocked."""
+    """Say why a fault that blocked links has not stopped any message."""
     past, links = fault.past, _new_cuts(fault.past, fault.number)
     then = past if fault.end < 0 else past.before(fault.end)
     steady = [
@@ -303,7 +303,7 @@ def _why_unused(fault: PastFault) -> Phrase:
 
 
 def _response_effects(past: RunPast, stopped: StoppedMessage) -> Iterator[FaultEffect]:
-    """Tell that a follower's response had no news, and which later response has made up for it."""
+    """Explain why a follower's stopped response did no harm: it said nothing new, or a later response replaced it."""
     flight, request = stopped.flight, exchange_of(past, stopped.flight).request
     me, leader = flight.source, flight.target
     if index := news_of(past, stopped):

@@ -27,7 +27,10 @@ from raftviz.raft.sentences import NOTHING_SAID
 
 
 def news_of(past: RunPast, stopped: StoppedMessage) -> int:
-    """Return the last entry that a request carries, or that a response would have been first to confirm, or 0."""
+    """Return the index of the last entry that a stopped request carries, or that a stopped response confirms.
+
+    Return 0 if there is no such entry, or if the leader already knew that the follower stores it.
+    """
     flight, message = stopped.flight, stopped.flight.message
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         host = past.as_of(stopped.event).host(flight.target)
@@ -38,7 +41,11 @@ def news_of(past: RunPast, stopped: StoppedMessage) -> int:
 
 
 def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Follow the last entry of each leader whose copy or confirmation was stopped, and the last missing copy."""
+    """Yield the effects of a fault on replication.
+
+    For each leader, say whether it committed the last entry whose request or response was stopped. Then say what became
+    of the last stopped copy, and of the commit index in a stopped heartbeat.
+    """
     past, by_term = fault.past, dict[tuple[int, int], dict[int, list[StoppedMessage]]]()
     for stopped in fault.of_type(raft.AppendEntriesRequest, raft.AppendEntriesResponse):
         flight = stopped.flight
@@ -65,7 +72,7 @@ def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
 
 
 def _commit_news(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
-    """Tell which message has brought a follower the commit index of a stopped heartbeat, if that was news."""
+    """If a stopped heartbeat carried a new commit index, say which later message brought it to the follower."""
     flight, message = stopped.flight, stopped.flight.message
     if not isinstance(message, raft.AppendEntriesRequest) or message.entries:
         return None
@@ -172,7 +179,10 @@ def _still_lacks(past: RunPast, request: Flight, entry: Entry) -> bool:
 
 
 def _repeats_at(past: RunPast, stopped: StoppedMessage, entry: Entry) -> int:
-    """Return the time at which a leader repeats an entry, 0 if the next heartbeat is too early, or else ``NEVER``."""
+    """Return the time of the heartbeat with which a leader will resend an entry whose request was stopped.
+
+    Return 0 if the entry is not yet overdue at the next heartbeat, and ``NEVER`` if no resend can be predicted.
+    """
     me, leader = stopped.flight.target, stopped.flight.source
     host = past.host(leader)
     if not (states_rules(past) and host.is_up and me in reached_servers(past, leader)[0]):
@@ -187,7 +197,7 @@ def _repeats_at(past: RunPast, stopped: StoppedMessage, entry: Entry) -> int:
 
 
 def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Tell whether the clients have asked again whose request or response a fault has stopped."""
+    """Say whether a client had to retry, or still waits, because a fault stopped its request, response or leader."""
     past, first = fault.past, dict[int, int]()
     if host := fault.stopped_leader:
         for client in past.as_of(fault.number).moment.state.clients.values():

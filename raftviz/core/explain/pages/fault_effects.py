@@ -1,4 +1,4 @@
-"""The form of a fault's effects, and its effects on the contact between a leader and its followers."""
+"""The type ``FaultEffect``, and the effects of a fault on the contact between a leader and its followers."""
 
 from collections.abc import Iterator
 from enum import IntEnum, auto
@@ -54,19 +54,19 @@ class EffectRank(IntEnum):
 
 @attrs.frozen
 class FaultEffect:
-    """A sentence about the events that followed a fault. ``blamed`` are the further actions that it names."""
+    """A sentence about a consequence of a fault. ``blamed`` holds the other actions that the sentence names."""
 
     rank: EffectRank
     text: Phrase
     events: tuple[int, ...]
     reason: Reason | None = None
-    """The reason whose rule has decided."""
+    """The recorded reason for the effect. The answer can cite the rule of this reason."""
     blamed: Blame = ()
     what_follows: Phrase = NOTHING_SAID
 
 
 def states_rules(past: RunPast) -> bool:
-    """Return whether a sentence may explain or predict with the rules of Raft."""
+    """Return whether a sentence may rely on the standard rules of Raft to explain or predict events."""
     moment = past.present.moment
     is_changed = moment.network.breaks_rules or moment.history.own_rules
     return concludes(moment) and not is_changed and not moment.history.is_recording
@@ -93,7 +93,7 @@ def reached_servers(past: RunPast, leader: int) -> tuple[set[int], bool]:
 
 
 def with_other_actions(fault: PastFault, blames: list[Blame]) -> tuple[Text, Blame]:
-    """Return words that name the other actions which have contributed to an effect, and these actions."""
+    """Return words such as “ (also through your crash of S2)” for the actions besides ``fault``, and these actions."""
     others = tuple(action for action in blamed_by(blames) if action != fault.number)
     kinds = [type(action_of(fault.past.record(action))) for action in (fault.number, *others)]
     # Without their times, two partitions or two drops would have the same words.
@@ -114,7 +114,10 @@ def leader_heard(past: RunPast, event: int) -> int:
 
 
 def leader_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Tell whether the last leader whose messages a lasting fault has stopped still reached a majority."""
+    """Say whether a leader still reached a majority during a fault that stopped its messages.
+
+    Only the leader of the last stopped message is considered. A drop or hold of one message yields nothing.
+    """
     past = fault.past
     for stopped in reversed(fault.of_type(raft.AppendEntriesResponse, *FROM_LEADER)):
         flight, then = stopped.flight, past.as_of(stopped.event)
@@ -173,7 +176,7 @@ def _majority(fault: PastFault, event: int, leader: int) -> Iterator[FaultEffect
 
 
 def _last_losses(past: RunPast, leader: int, reached: set[int]) -> dict[Blame, int]:
-    """Return the actions that keep a leader from its other followers, each with a loss that it has caused."""
+    """Return the actions that cut a leader off from the followers outside ``reached``, each with a loss it caused."""
     losses, network = dict[Blame, int](), past.moment.network
     for server in past.host(leader).server.as_leader.next_index.keys() - reached:
         is_down = server in past.moment.servers and past.host(server).status is Status.CRASHED

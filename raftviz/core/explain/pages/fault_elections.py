@@ -43,7 +43,10 @@ _MOST_READ = 5_000
 
 @attrs.frozen
 class _Silence:
-    """A follower's timer that ran while a leader's heartbeat was missing. ``end`` is -1 while it runs."""
+    """A period in which a follower's election timer ran while a heartbeat of ``leader`` was missing.
+
+    ``missed`` is the event that stopped the heartbeat. ``end`` is the event that ended the period, or -1.
+    """
 
     leader: int
     host: Host
@@ -52,7 +55,7 @@ class _Silence:
 
 
 def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Tell the first timeout for lack of heartbeats and its election, or else why no server has timed out."""
+    """Describe the first timeout that a fault caused and the election after it, or say why no server timed out."""
     past = fault.past
     if past.moment.history.is_recording:
         return
@@ -89,7 +92,7 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
 
 
 def _silence(fault: PastFault, server: int) -> _Silence | None:
-    """Return the timer of a server that expired for lack of heartbeats, or else the last one that lacked any."""
+    """Return the period without heartbeats that made a server time out, or else its last such period, or None."""
     past, found = fault.past, None
     for leader, term, missed, due_us in _missing_heartbeats(fault, server):
         if found and missed < found.end:
@@ -114,7 +117,7 @@ def _silence(fault: PastFault, server: int) -> _Silence | None:
 
 
 def _missing_heartbeats(fault: PastFault, server: int) -> Iterator[tuple[int, int, int, int]]:
-    """Yield the leader, its term, the event that stopped the heartbeat, and the time at which it was due."""
+    """Yield each heartbeat that a fault kept from a server, as (leader, term, event that stopped it, time due)."""
     if (host := fault.stopped_leader) and server in host.server.as_leader.next_index:
         if not fault.past.network_after(fault.number).loses_all(host.id, server):
             yield host.id, host.server.current_term, fault.number, host.timer_us
@@ -202,7 +205,7 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
 
 
 def _next_win(fault: PastFault, silence: _Silence) -> int:
-    """Return the win that has followed from a timeout, or -1."""
+    """Return the event in which a server won an election as a result of the timeout after ``silence``, or -1."""
     # After another action, only the election that this timeout began is certainly an effect of the fault.
     past, term = fault.past, silence.host.server.current_term + 1
     actions = past.moment.branch.act_numbers(silence.end, past.moment.count)
@@ -248,7 +251,7 @@ def _votes(past: RunPast, won: int) -> Text:
 
 
 def vote_effects(fault: PastFault) -> Iterator[FaultEffect]:
-    """Tell the result of each candidate's last attempt in which a request or a vote was stopped."""
+    """For each candidate, say how the last election ended in which the fault stopped a vote request or a vote."""
     latest: dict[int, StoppedMessage] = {}
     for stopped in fault.messages:
         flight = stopped.flight

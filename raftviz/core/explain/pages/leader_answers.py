@@ -26,7 +26,7 @@ from raftviz.raft.server import Candidate, Leader
 
 
 def leaders(past: RunPast) -> list[int]:
-    """Return the running leaders, from the oldest to the latest."""
+    """Return the running leaders, ordered by term from the lowest to the highest."""
     hosts = past.moment.state.hosts.values()
     found = (host for host in hosts if host.is_up and isinstance(host.server.role, Leader))
     ranks = {host.id: (host.server.current_term, past.leader_since(host.id)) for host in found}
@@ -34,7 +34,7 @@ def leaders(past: RunPast) -> list[int]:
 
 
 def successor(past: RunPast, leader: int) -> int:
-    """Return the running leader with the highest term, if that is higher than this leader's, or else 0."""
+    """Return the running leader with the highest term. Return 0 if its term is not higher than that of ``leader``."""
     terms = {server: past.host(server).server.current_term for server in leaders(past)}
     latest = max(terms, key=terms.__getitem__, default=0)
     return latest if latest and terms[latest] > past.host(leader).server.current_term else 0
@@ -50,7 +50,7 @@ def challenger(past: RunPast, leader: int) -> int:
 
 
 def is_cut_off(past: RunPast, leader: int) -> bool:
-    """Return whether too few running servers can exchange messages with a leader."""
+    """Return whether the running servers that can exchange messages with a leader are too few for a majority."""
     is_cut = past.moment.network.is_cut
     running = (server for server in past.moment.servers if past.host(server).is_up)
     linked = [
@@ -61,7 +61,7 @@ def is_cut_off(past: RunPast, leader: int) -> bool:
 
 
 def two_leaders(past: RunPast, old: int, new: int) -> WhyAnswer:
-    """Say why a leader has not stepped down for a later one."""
+    """Say why ``old`` is still a leader, although ``new`` has been elected since."""
     state, term = past.host(old).server, past.host(new).server.current_term
     if state.current_term == term:
         return _same_term(past, old, new, term)
@@ -122,7 +122,7 @@ def _same_term(past: RunPast, old: int, new: int, term: int) -> WhyAnswer:
 
 
 def stays_leader(past: RunPast, me: int) -> WhyAnswer:
-    """Say why a leader goes on, although it was replaced or misses responses."""
+    """Say why a server is still a leader, although it was replaced or gets too few responses."""
     if new := successor(past, me):
         return two_leaders(past, me, new)
     if (rival := challenger(past, me)) and not is_cut_off(past, me):

@@ -26,10 +26,10 @@ _MOST_ALIKE = 2
 _URGENT = (
     selection.PickedViolation, QuestionKind.NO_LEADER, QuestionKind.TWO_LEADERS, QuestionKind.WAITS,
 )  # fmt: skip
-"""Other odd things never take the place of the first question of these kinds."""
+"""The first question of each of these kinds is preferred when the list has no room for all questions."""
 
 _MOST_VIOLATIONS = 50
-"""Only this number of the latest violations can have a question."""
+"""Questions are offered only for this many of the latest violations."""
 
 
 def all_questions(
@@ -81,9 +81,11 @@ def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQu
 
 
 def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
-    """Choose the urgent questions, then one of each sort, then a second one, and so on. Keep their order.
+    """Choose at most ``MOST_QUESTIONS`` questions for the list, and keep their order.
 
-    The question why an entry is committed comes last, because its booking has a question of its own.
+    Urgent questions and those about faults are chosen first. Then the groups take turns, so that the list is varied. In
+    the groups ``ODD`` and ``ON_REQUEST``, each kind of question has its own turn. The question why an entry is
+    committed is chosen last, because the booking in that entry has a question of its own.
     """
     kinds, sorts = Counter[object](), Counter[object]()
     ranks = {}

@@ -29,7 +29,7 @@ from raftviz.raft.state_machine import passenger_of
 
 
 class Setback(IntEnum):
-    """Why an attempt has brought no result. The highest one explains a delay best."""
+    """Why an attempt has brought no result. If several attempts failed, the highest value explains the delay."""
 
     NONE = auto()
     REDIRECTED = auto()
@@ -40,7 +40,7 @@ class Setback(IntEnum):
 
 @attrs.frozen
 class RequestFinding:
-    """A sentence about a request, with its evidence. ``label`` says the same in a step."""
+    """A sentence about a request, with its evidence. ``label`` is a short form for the list of steps."""
 
     text: Phrase
     events: tuple[int, ...] = ()
@@ -57,12 +57,12 @@ class RequestFinding:
 
     @property
     def as_earlier(self) -> "RequestFinding":
-        """This finding, to follow a sentence about a later event."""
+        """This finding with “Earlier, ” in front, for use after a sentence about a later event."""
         return attrs.evolve(self, text=say("Earlier, {text}.", text=self.text.clause))
 
 
 class RequestCourse:
-    """The ``attempts`` of a request with their ``outcomes``, and its ``entries``, oldest first."""
+    """The story of a client's request: its ``attempts``, their ``outcomes``, and its log ``entries``, oldest first."""
 
     def __init__(self, past: RunPast, request: SentRequest) -> None:
         self.past, self.request = past, request
@@ -86,7 +86,7 @@ class RequestCourse:
         return -1 if event is None else event
 
     def deletion_of(self, appended: AppendedRequest) -> int:
-        """Return the event in which the server that appended an entry deleted it uncommitted, or -1."""
+        """Return the event in which the server that appended an entry deleted it, or -1. A committed entry gives -1."""
         key, count = ("stored", "cut", appended.leader), self.past.moment.count
         cuts = self.past.index.facts.forwards(key, appended.event + 1, count)
         deletion = next((event for event, kept in cuts if kept < appended.entry.index), -1)
@@ -126,7 +126,7 @@ class RequestCourse:
         return RequestFinding(text, events, attempt.blamed, "ask-again", short, setback)
 
     def _state(self, attempt: Exchange) -> tuple[str, Phrase]:
-        """Return a verb and the words after it, for the message that has the fate of an attempt."""
+        """Return what became of an attempt's request or response, in two parts, such as “was ” and “lost at random”."""
         past, cause = self.past, ""
         if attempt.blamed:
             cause = " because of {blame}"
@@ -207,7 +207,7 @@ class RequestCourse:
         return RequestFinding(text, events, blamed, "answer-committed", short, Setback.UNANSWERED)
 
     def steps(self, deciding: Sequence[RequestFinding]) -> list[WhyStep]:
-        """Return a step for each attempt and deletion. Equal attempts in a row share a step."""
+        """Return a step for each attempt and each deleted entry. Consecutive attempts that went alike share a step."""
         steps, pairs = [], zip(self.attempts, self.outcomes, strict=True)
         for (server, _), group in groupby(pairs, lambda it: (it[0].receiver, str(it[1].label))):
             attempts, found = zip(*group, strict=True)
@@ -231,7 +231,7 @@ class RequestCourse:
 
 
 def _is_blocked(roll_call: RollCall) -> bool:
-    """Return whether actions have stopped so many servers that the others are too few."""
+    """Return whether actions have stopped the messages of so many servers that the others are no majority."""
     stopped = {line.server for line in roll_call.lines if line.blamed}
     groups = roll_call.count.groups if roll_call.count else ()
     return any(len(set(group.voters) - stopped) < (group.needed or 0) for group in groups)
@@ -243,7 +243,7 @@ def request_page(
     findings: Sequence[RequestFinding | None],
     steps: Sequence[WhyStep] = (),
 ) -> WhyAnswer:
-    """Return the page with the first finding, and with each further one that has room."""
+    """Return an answer with the first finding, and with each further finding that fits the length limit."""
     main, *others = filter(None, findings)
     event = main.events[0] if main.events else course.request.first
     page, told = WhyAnswer(title, (main.sentence,), event, main.rule), [main]
@@ -261,13 +261,13 @@ def request_page(
 
 
 def worst_of(outcomes: Sequence[RequestFinding]) -> RequestFinding | None:
-    """Return the first of the outcomes that explain a delay best."""
+    """Return the failed outcome with the highest ``Setback``, or None. In a tie, return the first."""
     failed = (outcome for outcome in outcomes if outcome.setback is not Setback.NONE)
     return max(failed, key=lambda outcome: outcome.setback, default=None)
 
 
 def with_summary(past: RunPast, finding: RequestFinding) -> list[RequestFinding]:
-    """Return a finding, and a second one with the deciding lines of its roll call."""
+    """Return a list with the finding and, if it has a roll call, a second finding that sums up the roll call."""
     room = MOST_WORDS - len(str(finding.text).split())
     if finding.roll_call is None or not (summary := sum_up(past, finding.roll_call, room)):
         return [finding]

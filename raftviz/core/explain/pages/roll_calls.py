@@ -1,7 +1,8 @@
-"""Call the roll of the servers: what has become of each one's vote, copy, confirmation or heartbeat.
+"""Build roll calls: lists that say for each server what became of its vote, copy, confirmation or heartbeat.
 
-Each function describes the moment of its ``past``. For an earlier one, pass ``past.as_of(event)``, or
-``past.before(timeout)``. ``sum_up`` turns a roll call into a clause for the sentences of an answer.
+Each function describes the moment of its argument ``past``. For an earlier moment, pass ``past.as_of(event)`` or
+``past.before(event)``. A line *decides* if it explains the result, such as a missing vote in a lost election.
+``roll_words.sum_up`` turns the deciding lines into a clause for the sentences of an answer.
 """
 
 from collections.abc import Callable, Collection, Iterable
@@ -46,14 +47,15 @@ __all__ = [
 ]  # fmt: skip
 
 _MOST_MISSED = 4
-"""The number of missed heartbeats that a line cites, unless earlier ones have another cause."""
+"""A line cites at most this many missed heartbeats, plus any earlier ones that a different action stopped."""
 
 
 def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall | None:
-    """Return the votes or pre-votes of a server's last attempt, or its votes in a ``term``. None if it has not run.
+    """Return the roll call of a server's last election or pre-vote, or of its election in ``term``.
 
-    An attempt that is over is shown as it ended: with the win, the next timeout, a crash or a higher term.
-    ``count.what`` says whether these are votes or pre-votes. A recording without votes has no ``count``.
+    Return None if there was no such attempt. An attempt that is over is shown as it ended: with the win, the next
+    timeout, a crash or a higher term. ``count.what`` says whether these are votes or pre-votes. If a recording does not
+    contain the votes, ``count`` is None.
     """
     began = _attempt_began(past, candidate, term)
     if began < 0:
@@ -101,11 +103,11 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
 def copies_roll_call(
     past: RunPast, leader: int, index: int, later: RunPast | None = None
 ) -> RollCall | None:
-    """Return the copies of an entry that a leader has counted in its last leadership, or None if that is unknown.
+    """Return the roll call of the copies of an entry during a server's last leadership, or None if it is unknown.
 
-    If it has committed the entry, the roll call is as of this commit. If that entry is of an earlier term,
-    ``count.number`` is the leader's own entry that committed it. A copy in flight counts as lost if a fault that
-    was already in force has stopped it by the moment ``later``.
+    If the leader has committed the entry, the roll call shows the moment of the commit. An entry of an earlier term is
+    committed together with an entry of the leader's own term, whose index is then ``count.number``. If ``later`` is
+    given, a copy in flight counts as lost if an already existing fault has stopped it by then.
     """
     commit, count = past.committed_at(leader, index), None
     until = past.leader_until(leader)
@@ -154,7 +156,7 @@ def missing_copy_roll_call(past: RunPast, leader: int, index: int, *servers: int
 
 
 def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *servers: int) -> RollCall:
-    """Return what has become of the requests that tell running servers of a commit, since the event ``since``."""
+    """Return what became of the requests, sent from the event ``since`` on, that tell ``servers`` of a commit."""
     types, end = (raft.AppendEntriesRequest,), past.first_after(("role", leader), since)
 
     def exchanges(server: int) -> list[Exchange]:
@@ -180,7 +182,7 @@ def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *server
 
 
 def read_roll_call(past: RunPast, leader: int) -> RollCall | None:
-    """Return the confirmations for the read that a leader answered in the last event, or else for its oldest read."""
+    """Return the roll call for the read that a leader has just answered, or else for its oldest waiting read."""
     last = past.moment.last
     counts = event_counts(past.moment, last) if last and last.part == leader else {}
     count = counts.get(Counted.READ) or counts_at(past.moment, past.host(leader)).get(Counted.READ)
@@ -199,9 +201,9 @@ def read_roll_call(past: RunPast, leader: int) -> RollCall | None:
 
 
 def contacts_roll_call(past: RunPast, leader: int) -> RollCall | None:
-    """Return the servers that have responded to a leader with CheckQuorum since its last check.
+    """Return a roll call of which servers have responded to a leader since its last CheckQuorum check.
 
-    If CheckQuorum has ended its last leadership, the roll call is as of that step down.
+    If CheckQuorum has made the leader step down, the roll call shows the moment before that event.
     """
     until = past.leader_until(leader)
     if until >= 0 and not past.record(until).has(LOSE_QUORUM):
@@ -229,11 +231,11 @@ def contacts_roll_call(past: RunPast, leader: int) -> RollCall | None:
 def heartbeat_roll_call(
     past: RunPast, leader: int, *followers: int, with_responses: bool = False
 ) -> RollCall:
-    """Return what has become of a leader's heartbeats to these followers, or to all members, since one got through.
+    """Return what became of a leader's heartbeats to each follower, since the last heartbeat that got through.
 
-    A heartbeat that got through has the fate ``ARRIVED``, or ``COUNTED`` if the roll call is ``with_responses``.
-    The leader's crash or pause is blamed only if a heartbeat was due that the link would have carried. The lines of
-    missed or rejected heartbeats decide. If there are none, all lines decide.
+    Without ``followers``, all members are listed. A heartbeat that got through has the fate ``ARRIVED``, or ``COUNTED``
+    if ``with_responses`` is true. The leader's crash or pause is blamed only if a heartbeat was due that the link would
+    have carried. The deciding lines are those with missed or rejected heartbeats, or else all lines.
     """
     members = known_cluster(past.moment, leader).configuration_of(past.host(leader).server).members
     found = [
@@ -266,7 +268,10 @@ def _count(
 
 
 def _attempt_began(past: RunPast, server: int, term: int) -> int:
-    """Return the event in which a server last asked for votes or pre-votes. Alone, it wins in the same event."""
+    """Return the event in which a server last asked for votes or pre-votes, or asked for votes in ``term``, or -1.
+
+    A server that is the only voter asks no other server, so the event of its win is returned.
+    """
     facts, count = past.index.facts, past.moment.count
     if not term:
         asked = past.last_change("pre_asked", server)
@@ -283,7 +288,7 @@ def _attempt_began(past: RunPast, server: int, term: int) -> int:
 
 
 def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCount:
-    """Count the votes of a candidate, with the vote that has ended its attempt in the event ``end``."""
+    """Count a candidate's votes or pre-votes. If a vote ended the attempt in the event ``end``, include that vote."""
     if end < 0:
         return _count(past, server, what)
     record = past.record(end)
@@ -305,7 +310,7 @@ def _counted(
     label: Phrase,
     exchanges: Callable[[int], list[Exchange]],
 ) -> RollCall:
-    """Return a line for each voter. ``exchanges`` returns those with a voter, the latest first."""
+    """Return a roll call with a line for each voter. ``exchanges(voter)`` lists a voter's exchanges, latest first."""
     lines: list[RollLine] = []
     for voter in count.voters:
         is_counted = voter in count.agreed
@@ -333,9 +338,10 @@ def _counted(
 
 
 def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[Exchange]:
-    """Return the latest exchange that tells something, and the earlier ones that other actions stopped.
+    """Choose the exchanges that a line describes, from a list with the latest first.
 
-    At ``most`` this number of further stopped exchanges remain, although they have no other cause.
+    The main exchange is the latest one that is not futile (``_is_futile``). If it was stopped, is pending or was never
+    sent, earlier stopped exchanges follow: until ``most`` are chosen, and then only those that blame a further action.
     """
     main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
     chosen, blamed = [main], {*main.blamed}
@@ -348,7 +354,7 @@ def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[E
 
 
 def _is_futile(past: RunPast, exchange: Exchange) -> bool:
-    """Return whether a pending exchange has a fault ahead of it. Then an earlier exchange tells more."""
+    """Return whether a pending exchange is bound to fail, because a link is blocked or the receiver is not running."""
     if exchange.fate not in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) or exchange.blamed:
         return False
     network, link = past.moment.network, (exchange.sender, exchange.receiver)
@@ -362,7 +368,7 @@ def _is_of_term(exchange: Exchange, term: int) -> bool:
 
 
 def _as_request(exchange: Exchange) -> Exchange:
-    """Return an exchange whose fate is that of its request, whatever has become of the response."""
+    """Return the exchange without its response, so that its fate says only what became of the request."""
     if not exchange.concerns_response:
         return exchange
     fate = Fate.REFUSED if exchange.agrees is False else Fate.ARRIVED
@@ -373,7 +379,10 @@ def _as_request(exchange: Exchange) -> Exchange:
 
 
 def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Exchange]:
-    """Return the requests with an entry. Without any, add the last one whose failure has held the entry back."""
+    """Return the exchanges in which a leader sent an entry to a follower, the latest first.
+
+    If it never sent the entry, return exchanges that show why, such as an earlier request that was lost or rejected.
+    """
     began = past.leader_since(leader)
     since = max(began, past.appended_at(leader, index))
     sent = exchanges_between(past, leader, follower, since, FROM_LEADER)
@@ -401,7 +410,7 @@ def _carries(exchange: Exchange, index: int) -> bool:
 def _heartbeats(
     past: RunPast, leader: int, follower: int, *, with_responses: bool
 ) -> list[Exchange]:
-    """Return the deciding heartbeats to a follower, and then the last one that got through."""
+    """Return the exchanges for a follower's line: the heartbeats that were stopped, then the last that got through."""
     since = past.leader_since(leader)
     sent: Iterable[Exchange] = exchanges_between(past, leader, follower, since, FROM_LEADER)
     missed, heard = list[Exchange](), list[Exchange]()
@@ -423,7 +432,7 @@ def _heartbeats(
 
 
 def _as_heartbeat(exchange: Exchange) -> Exchange:
-    """Treat a rejection because of the logs as a success, because the follower has reset its timer."""
+    """Count a heartbeat that failed the log check as a success, because it still reset the follower's timer."""
     reason = exchange.reason.reason if exchange.reason else None
     if exchange.fate is not Fate.REFUSED or reason not in (REJECT_MISSING, REJECT_MISMATCH):
         return exchange
@@ -432,7 +441,7 @@ def _as_heartbeat(exchange: Exchange) -> Exchange:
 
 
 def _was_due(past: RunPast, unsent: Exchange) -> bool:
-    """Return whether a leader that has stopped would have sent a heartbeat that could have arrived."""
+    """Return whether a crashed or paused leader would otherwise have got a heartbeat to the receiver by now."""
     host, network = past.record(unsent.ended).before, past.moment.network
     link = unsent.sender, unsent.receiver
     if not (isinstance(host, Host) and isinstance(host.server.role, Leader)):

@@ -1,4 +1,4 @@
-"""The words of a roll call: its lines, and the clause that sums them up."""
+"""Word a roll call (see ``roll_calls``): the line of each server, and a clause that sums up the lines."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -19,7 +19,11 @@ from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
 
 @attrs.frozen
 class RollTopic:
-    """The templates for what is counted, for a request, for what a server does if it agrees, and for the asker."""
+    """The templates for one kind of roll call, such as that of votes.
+
+    ``label`` names what is counted, and ``request`` names the message. ``agreed`` says what a server did if it agreed,
+    and ``own`` says this of the server that counts.
+    """
 
     label: str
     request: str
@@ -43,14 +47,14 @@ HEARTBEATS = RollTopic("", "<heartbeat>", "responded", refused="rejected the <he
 
 
 def copies(index: int) -> RollTopic:
-    """Return the topic of the copies of an entry."""
+    """Return the templates for a roll call of the copies of an entry."""
     stored = "stored {index:entry}"
     return RollTopic("", "copy", stored, stored, refused="rejected the message", index=index)
 
 
 @attrs.frozen
 class ExchangeLine(RollLine):
-    """A line with the exchanges that it tells. The first has its fate, and the others are earlier ones."""
+    """A line of a roll call, with the exchanges that it describes. The first sets its fate; the others are earlier."""
 
     exchanges: tuple[Exchange, ...] = ()
     topic: RollTopic = VOTES
@@ -58,7 +62,7 @@ class ExchangeLine(RollLine):
 
 @attrs.frozen
 class RollSummary:
-    """A clause without a capital letter and a full stop, the events that it tells, and the actions that it names."""
+    """A clause for use in a sentence, with the events that it describes and the actions that it names."""
 
     text: Phrase = NOTHING_SAID
     events: tuple[int, ...] = ()
@@ -93,7 +97,7 @@ _WORDS = {
     "no move": ("{server}: no move delivered the {request}", "no move {has} delivered {messages}"),
     "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of {messages}"),
 }  # fmt: skip
-"""For each situation, the templates of a line and of a clause."""
+"""For each result of ``_situation``, the template of one server's line and that of a summary clause."""
 
 _BLAMING = {
     "doomed": "{blame} will stop {messages}",
@@ -103,7 +107,7 @@ _BLAMING = {
     "on its way": "{messages} {are} on {their} way again after {blame}",
     "saving": "{messages} {are} waiting for a disk after {blame}",
 }
-"""The clauses that name an action, unless it simply stopped the messages."""
+"""Summary clauses that blame an action, for the situations in which “{blame} stopped {messages}” does not fit."""
 
 _SITUATIONS = {
     Fate.ARRIVED: ("arrived", "uncounted"),
@@ -114,13 +118,13 @@ _SITUATIONS = {
     Fate.IGNORED: ("ignored", "ignored response"),
     Fate.UNKNOWN: ("unknown", "unknown"),
 }
-"""The keys of the words for the fate of a request, and for that of a response."""
+"""For each fate, two keys of ``_WORDS``: one if it is a request's fate, and one if it is a response's."""
 
 
 def line_of(
     past: RunPast, topic: RollTopic, exchanges: Sequence[Exchange], *, decides: bool
 ) -> ExchangeLine:
-    """Return the line of the server with which these exchanges took place. The first of them has the fate."""
+    """Return the roll call's line for the receiver of these exchanges. The first exchange sets the line's fate."""
     if barrier := _barrier(past, exchanges[0]):
         exchanges = [attrs.evolve(exchanges[0], blamed=barrier)]
     main = exchanges[0]
@@ -147,7 +151,7 @@ def line_of(
 def own_line(
     past: RunPast, topic: RollTopic, server: int, *, is_counted: bool, count: QuorumCount
 ) -> RollLine:
-    """Return the line of the server that counts."""
+    """Return the line for the candidate or leader itself, which says whether its own vote or copy counts."""
     if is_counted:
         text = past.say("{server} " + topic.own, server=server, index=topic.index)
         return RollLine(server, Fate.COUNTED, text)
@@ -163,9 +167,9 @@ def own_line(
 def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSummary:
     """Return the deciding lines as a clause: “your partition at 404 ms stopped the vote requests to S1 and S2”.
 
-    Servers with the same fate and blame are named together. A clause with more than ``most_words`` omits the
-    reasons of refusals and the earlier exchanges of each line, then the times, and then its last parts. It is
-    empty if no other server decides.
+    Servers with the same fate and the same blamed actions are named together. A clause with more than ``most_words`` is
+    shortened: first the reasons for refusals and the earlier exchanges are omitted, then the times, and then its last
+    parts. The clause is empty if no line about another server decides.
     """
     deciding = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
     deciding = [_without_futile_repeat(past, line) for line in deciding]
@@ -199,7 +203,7 @@ def _with_joints(clauses: list[Phrase]) -> Iterator[Text]:
 
 
 def _without_futile_repeat(past: RunPast, line: ExchangeLine) -> ExchangeLine:
-    """If a repeated message came too late to matter, return the line of the earlier ones that actions stopped."""
+    """Remove from a line a retry that came too late to matter, so that it describes the stopped messages before it."""
     main, *earlier = line.exchanges
     is_pending = main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) and not main.blamed
     if past.is_over and is_pending and line.blamed:
@@ -215,7 +219,7 @@ def _brief(line: ExchangeLine) -> ExchangeLine:
 
 
 def _grouped(past: RunPast, lines: list[ExchangeLine]) -> list[list[ExchangeLine]]:
-    """Return the lines that share a clause: first those that blame actions, and last those with a reason."""
+    """Group the lines that can share a clause. Groups that blame actions come first, those with a reason last."""
     groups: dict[object, list[ExchangeLine]] = {}
     for line in lines:
         situation = _situation(past, line)
@@ -248,7 +252,7 @@ def _clause(
 
 
 def _situation(past: RunPast, line: ExchangeLine) -> str:
-    """Return the key of the words for a line."""
+    """Return the key in ``_WORDS`` whose templates describe a line."""
     main = line.exchanges[0]
     if main.fate is Fate.COUNTED:
         return _counted_situation(past, line.topic, main)
@@ -276,7 +280,7 @@ def _barrier(past: RunPast, exchange: Exchange) -> Blame:
 
 
 def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
-    """With a bug, a server can count a refusal, an old vote, or a copy that does not exist."""
+    """Return the key in ``_WORDS`` for a counted server. A bug can count a refusal, an old vote or a missing copy."""
     request = exchange.request
     if request is None or request.unknown:
         return "counted"
@@ -301,7 +305,7 @@ def _unsent_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> st
 
 
 def _direction(line: ExchangeLine) -> str:
-    """Return whether a line is about requests, about responses, or about both."""
+    """Return "to" if a line is about requests, "from" if it is about responses, and "between" if it is about both."""
     main, *others = line.exchanges
     told = {each.concerns_response for each in (main, *(e for e in others if e.is_stopped))}
     return "between" if len(told) > 1 else "from" if main.concerns_response else "to"

@@ -29,7 +29,10 @@ _UNRECORDED = "it received no <heartbeat> in time, as far as the recording tells
 
 
 def attempts(past: RunPast, server: int) -> list[int]:
-    """Return the events in which a server became a candidate or pre-candidate, in its last series, the latest first."""
+    """Return the events in which a server became a candidate or pre-candidate, the latest first.
+
+    Only its last series of attempts counts, during which it was never a follower or a leader.
+    """
 
     def is_running(event: int) -> bool:
         return isinstance(past.as_of(event).host(server).server.role, Candidate | PreCandidate)
@@ -68,7 +71,7 @@ def next_timeout(past: RunPast, server: int) -> Phrase:
 
 
 def removal(past: RunPast, leader: int, server: int) -> RollSummary:
-    """Say what has removed a voter, if a leader's log has such a change of the members."""
+    """Say which membership change took away a server's vote, if the log of ``leader`` contains such a change."""
     changes = (
         (0, past.moment.history.cluster.configuration),
         *past.host(leader).server.log.configurations,
@@ -133,7 +136,7 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall
 
 
 def first_timeout(past: RunPast, server: int) -> RollSummary:
-    """Say why a server began its last series of elections."""
+    """Say why a server began the first of its latest consecutive elections."""
     if not (events := attempts(past, server)):
         return UNSAID
     first, record = events[-1], past.record(events[-1])
@@ -231,7 +234,7 @@ def _stopped(past: RunPast, roll_call: RollCall) -> RollSummary:
 
 
 def end_of_gap(past: RunPast, leader: int, me: int, loss: int) -> int:
-    """Return the event in which a follower first heard its leader again after a loss, or -1."""
+    """Return the event in which a follower first heard from its leader after the message loss ``loss``, or -1."""
     key = AppendEntriesRequest, leader, me
     sent = past.index.facts.forwards(key, past.record(loss).cause + 1, past.moment.count)
     for number, flight_id in islice(sent, _MOST_READ):

@@ -18,7 +18,7 @@ from raftviz.core.sim.links.network import Link
 
 
 class WhyTopic(Protocol):
-    """The functions of a module that knows some kinds of questions."""
+    """A topic is a module that offers and answers some kinds of questions. It has these functions."""
 
     def questions(self, past: RunPast, /) -> Iterable[WhyQuestion]:
         """Return the topic's questions that apply at the moment."""
@@ -31,7 +31,7 @@ class WhyTopic(Protocol):
 
 
 TOPICS: tuple[WhyTopic, ...] = (fault_answers, election_answers, client_answers, entry_answers)
-"""If several topics have a question about an event, the first one answers."""
+"""All topics. If several have a question about the same event, the first of them answers."""
 
 
 def topic_questions(past: RunPast) -> list[WhyQuestion]:
@@ -41,12 +41,12 @@ def topic_questions(past: RunPast) -> list[WhyQuestion]:
 
 
 def topic_answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
-    """Return the answer of the topic that knows a question."""
+    """Return the answer of the first topic that can answer a question, or None."""
     return next(filter(None, (topic.answer(past, picked) for topic in TOPICS)), None)
 
 
 def own_answer(past: RunPast, number: int) -> WhyAnswer | None:
-    """Answer the question of an event, if it has one of its own."""
+    """Answer the question that a topic has about this event. Return None if no topic has one."""
     if past.record(number).has(OLD_ANSWER):
         return None  # A response that the client ignores has no part in the course of its request.
     for topic in TOPICS:

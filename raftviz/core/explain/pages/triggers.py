@@ -1,4 +1,4 @@
-"""Name what has triggered an event, so that the user can ask on."""
+"""Name what has triggered an event, so that the user can ask *Why?* about the trigger in turn."""
 
 from collections.abc import Iterator
 
@@ -13,7 +13,7 @@ from raftviz.raft.sentences import about_message, say
 
 
 def triggers_of(past: RunPast, number: int) -> Iterator[WhySentence]:
-    """Yield the message, the timer or the write from which an event has followed."""
+    """Yield sentences about the message, the timer or the disk write that triggered an event."""
     record, naming = past.record(number), past.moment.naming
     cause = (record.cause,) if record.cause >= 0 else ()
     match record.event:

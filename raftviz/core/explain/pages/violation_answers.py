@@ -40,7 +40,7 @@ def violation_question(moment: Moment, violation: Violation) -> Phrase:
 
 
 def violation_answer(past: RunPast, violation: Violation) -> WhyAnswer:
-    """Answer with the account of a violation. Its steps are the mistake and the contradicting events."""
+    """Explain a violation. The steps show the wrong decision, and the events that contradict each other."""
     moment = past.moment
     events = sorted({violation.earlier, violation.event} - {-1})
     steps = {
@@ -68,7 +68,7 @@ def violation_answer(past: RunPast, violation: Violation) -> WhyAnswer:
 
 
 def _evidence(past: RunPast, events: list[int]) -> Iterator[int]:
-    """Yield the events that the answers cite about these events, and about the elections of their terms."""
+    """Yield these events, the election wins of their terms, and all events that *Why?* cites to explain either."""
     wins = (
         win
         for event in events
@@ -86,7 +86,7 @@ def _evidence(past: RunPast, events: list[int]) -> Iterator[int]:
 
 
 def _mistake(past: RunPast, events: list[int]) -> WhyStep | None:
-    """Tell the first of these events that a bug has changed, or what its server had forgotten."""
+    """Return a step for the first mistake in these events: a bug's decision, or data that a server lost in a crash."""
     branch = past.moment.branch
     for event in () if hides_rules(past.moment) else events:
         restart = past.last_change("status", branch[event].part, event)

@@ -92,7 +92,7 @@ def _stale_vote(past: RunPast, me: int, term: int) -> RollSummary:
 
 
 def _deposed(past: RunPast, me: int, term: int) -> RollSummary:
-    """Name the leader that a message of this candidate has made a follower."""
+    """Name the leader that stepped down because it received this candidate's higher term."""
     for server in past.moment.servers:
         end = past.leader_until(server)
         because = past.record(end).find(why.STEP_DOWN) if end >= 0 else None
@@ -127,7 +127,10 @@ def _tally(past: RunPast, me: int, roll_call: RollCall, *, is_over: bool) -> Rol
 
 
 def _previous(past: RunPast, me: int) -> tuple[RunPast, RollCall | None]:
-    """Return a candidate's previous attempt as it ended, if the present one follows it directly."""
+    """Return the past just before a candidate's present attempt, and the roll call of its previous attempt.
+
+    The roll call is None unless the present attempt is a direct retry.
+    """
     began = max(past.last_change("role", me), past.last_change("pre_asked", me))
     then = past.before(began)
     is_retry = me in candidates(then) and not past.record(began).has(
@@ -137,7 +140,10 @@ def _previous(past: RunPast, me: int) -> tuple[RunPast, RollCall | None]:
 
 
 def _taken_votes(past: RunPast, me: int, roll_call: RollCall) -> dict[int, int]:
-    """Return the servers that a request has yet to reach, but which have voted for another, each with this event."""
+    """Return the voters that voted for another candidate while this candidate's request is still in flight.
+
+    The result maps each of these voters to the event of its vote.
+    """
     state = past.host(me).server
     flying = (
         it for it in vote_requests(roll_call) if it.fate is Fate.ON_ITS_WAY and it.arrived < 0
@@ -153,7 +159,10 @@ def _taken_votes(past: RunPast, me: int, roll_call: RollCall) -> dict[int, int]:
 
 
 def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> RollSummary:
-    """Say what has become of the missing votes. While requests are under way, the previous attempt can tell more."""
+    """Say why a candidate's votes are missing.
+
+    If requests are still in flight and other actions hindered the previous attempt, describe that attempt instead.
+    """
     if taken := _taken_votes(past, me, roll_call):
         lines = (
             attrs.evolve(it, decides=it.decides and it.server not in taken)
@@ -178,7 +187,7 @@ def _crashed_count(past: RunPast, roll_call: RollCall) -> RollSummary:
 
 
 def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
-    """Say which votes a candidate lacks. A ``term`` selects an election that is over."""
+    """Say which votes a candidate lacks. If ``term`` is not 0, describe its past election in that term."""
     roll_call = election_roll_call(past, me, term)
     if roll_call is None:
         return None
@@ -210,7 +219,7 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
 
 
 def _unaware_leader(past: RunPast, me: int) -> RollSummary:
-    """Name the latest leader, if it has a lower term than this candidate."""
+    """Say that the latest leader still leads because it has not learned of this candidate's higher term, if so."""
     term = past.host(me).server.current_term
     for leader in leaders(past)[-1:]:
         if past.host(leader).server.current_term < term:
@@ -252,7 +261,7 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
 
 
 def no_leader(past: RunPast) -> WhyAnswer:
-    """Say what the best candidate lacks, or that no election is running."""
+    """Say why there is no leader: which votes the most promising candidate lacks, or that no election is running."""
     calls = {me: call for me in candidates(past) if (call := election_roll_call(past, me))}
     if not calls:
         return _no_election(past)
@@ -278,7 +287,7 @@ def no_leader(past: RunPast) -> WhyAnswer:
 
 
 def _last_leader(past: RunPast, room: int = MOST_WORDS) -> RollSummary:
-    """Say how the latest leadership has ended, and why, if that fits into ``room`` words."""
+    """Say how the latest leadership has ended. Add the cause if the clause then has at most ``room`` words."""
     leader = max(past.moment.servers, key=past.leader_since)
     if past.leader_since(leader) < 0:
         return UNSAID
@@ -325,7 +334,7 @@ def _no_election(past: RunPast) -> WhyAnswer:
 
 
 def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
-    """Say why a server has given its vote to another server than the winner."""
+    """Say why a server voted for itself or for another candidate, and not for the winner."""
     state, vote = past.host(me).server, past.last_change("vote", me)
     whom = "itself" if state.voted_for == me else past.moment.naming.mention(state.voted_for)
     template = "{me} had <voted> for {whom}{when}"

@@ -28,7 +28,7 @@ from raftviz.raft.server import Follower, Leader
 
 
 def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyAnswer:
-    """Say what keeps the result from a client, and whether the client will ask again by itself."""
+    """Say why a client has no result yet, and whether it will retry by itself."""
     past, last, moment = course.past, course.outcomes[-1], course.past.moment
     findings: list[RequestFinding | None] = [*(_uncommitted(course) or _pending_read(course))]
     has_timeout = client.retries and client.wake_us < NEVER and not moment.network.is_whiteboard
@@ -75,7 +75,7 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
 
 
 def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
-    """If a leader still tries to commit the request, say what it lacks."""
+    """If a leader still tries to commit the request, say which copies are missing."""
     past = course.past
     if not course.entries or any(course.commit_of(entry) >= 0 for entry in course.entries):
         return []
@@ -134,7 +134,7 @@ def _unknown_commit(course: RequestCourse) -> RequestFinding | None:
 
 
 def _pending_read(course: RequestCourse) -> list[RequestFinding]:
-    """If the server that was asked last keeps the request outside its log, say what it waits for."""
+    """If the request is a pending read, or is held during a leadership transfer, say what the server waits for."""
     past, attempt, command = course.past, course.attempts[-1], course.request.command
     server, roll_call = attempt.receiver, None
     role = past.host(server).server.role
@@ -174,7 +174,7 @@ def _pending_read(course: RequestCourse) -> list[RequestFinding]:
 
 
 def _choice_of_server(course: RequestCourse) -> RequestFinding | None:
-    """Say why a client has sent its last attempts to this server, if it did not begin there."""
+    """If another server redirected the client to the server of its last attempt, say so."""
     attempts, past = course.attempts, course.past
     server = attempts[-1].receiver
     others = [at for at, attempt in enumerate(attempts) if attempt.receiver != server]

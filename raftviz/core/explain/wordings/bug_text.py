@@ -38,7 +38,10 @@ def _catalogue_words(name: str) -> tuple[str, str] | None:
 
 
 def titled_reasons(record: Record) -> tuple[Explanation, ...]:
-    """Return the reasons of an event with what they do not record: a change's words, or servers."""
+    """Return the reasons of an event, with the values added that their sentences need but that are not recorded.
+
+    These values are the sentence of a changed rule, the slow learners, or the followers that asked for a read index.
+    """
     values: dict[str, object]
     if isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction):
         listed = _catalogue_words(record.event.act.variant)

@@ -48,7 +48,7 @@ _SAYING_MORE = (
 
 
 def _as_overridden(wording: Wording, row: ReasonWords) -> Wording:
-    """Return the wording of a change with the words that its reason has for it."""
+    """Return the wording of a change, with ``past`` and ``present`` replaced where the reason's ``row`` has its own."""
     if not (row.past or row.present):
         return wording
     return attrs.evolve(

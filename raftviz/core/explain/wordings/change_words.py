@@ -18,7 +18,7 @@ class Wording:
     past: str
     present: str = ""
     gives_reason: bool = False
-    """Whether a caption adds the ``cause`` of the recorded reason, or else quotes it from its sentence."""
+    """Whether a caption adds why the change happened, from the ``cause`` or the sentence of the recorded reason."""
     detail: str = ""
     """What a caption adds to ``past``."""
     section: str = ""

@@ -210,7 +210,7 @@ def _reaches_quorum(moment: Moment, server: Server, what: Counted) -> bool:
 
 
 def _requests_reach_quorum(moment: Moment, leader: Server) -> bool:
-    """Return whether enough working servers get the entries of a leader, even if their responses are lost."""
+    """Return whether a leader's requests reach a majority that can store entries, even if the responses are lost."""
     hosts, is_cut = moment.state.hosts.values(), moment.network.is_cut
     reached = [host.id for host in hosts if host.can_write and not is_cut(leader.id, host.id)]
     return would_suffice(known_cluster(moment, leader.id), leader, Counted.COPIES, reached)

@@ -96,9 +96,9 @@ def next_request(world: World, leader: int) -> acts.Action:
 
 
 def next_command(scene: ActionContext, machine: str, *, keeps_key: bool = False) -> str:
-    """Return a command that no log has yet. In a map, it changes x, or keeps the key that was written last.
+    """Return a command that no log has yet. For a map, it writes x, or the last written key if ``keeps_key`` is true.
 
-    A key that is a word, such as “gate”, is always kept, because x would not fit its story.
+    If the last written key is a word, such as “gate”, it is always reused, because x would not fit the scenario.
     """
     sent = sum(client.serial for client in scene.clients.values())
     if machine not in ("map", "seats"):
@@ -119,7 +119,10 @@ def read_command(scene: ActionContext, machine: str) -> str:
 
 
 def _last_key(scene: ActionContext) -> str:
-    """Return the key of the last assignment in the most up-to-date log that has one, or else in a map."""
+    """Return the key that was assigned last in the most up-to-date log with an assignment.
+
+    If no log has one, return the last key in the most up-to-date server's state machine, or else “x”.
+    """
     servers = sorted(
         (host.server for host in scene.hosts.values()),
         key=lambda server: (-server.log.last_term, -server.log.last_index),

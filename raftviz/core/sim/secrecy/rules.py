@@ -283,7 +283,7 @@ class Secrecy:
 
     @property
     def says_disks_hidden(self) -> bool:
-        """Whether the key says that a question hides the shelves."""
+        """Whether the stage's legend says that the contents of the disks are hidden during a question."""
         return "memory" in self.spoiling & self.withheld
 
     @property

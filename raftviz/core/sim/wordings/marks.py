@@ -1,6 +1,7 @@
-"""Choose the forms ``fact`` and ``alone`` for the reasons that have them.
+"""Choose the sentence forms ``fact`` and ``alone`` for the reasons that have them.
 
-These forms are values of an explanation, so a further reason in these sets changes the traces of runs.
+The choice is stored among the values of an explanation. So adding a reason to ``WITH_FACT`` or ``WITH_ALONE`` changes
+the traces of runs.
 """
 
 from raftviz.core.sim import fault_reasons as faults

@@ -1,4 +1,7 @@
-"""A server that protects an unknown leader has usually just restarted. Choose the form ``exception`` if it has not."""
+"""Choose the sentence for a server that ignores vote requests although it knows no leader.
+
+The usual sentence says that the server has just restarted. If it has not, the form ``exception`` is used.
+"""
 
 from collections.abc import Iterable
 from itertools import takewhile
@@ -10,7 +13,10 @@ from raftviz.raft.reasons import Because
 
 
 def unless_restarted(because: Because, host: Host, earlier: Iterable[Record]) -> Because:
-    """Reword a refusal if a higher term has made the server forget its leader. ``earlier`` is newest first."""
+    """Choose the form ``exception`` if a server forgot its leader because of a higher term, and not in a restart.
+
+    ``earlier`` holds the records of the previous events, the newest first.
+    """
     recent = takewhile(lambda record: record.time_us >= (host.heard_us or 0), earlier)
     if any(record.part == host.id and record.has(RESTART) for record in recent):
         return because

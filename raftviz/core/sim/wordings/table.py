@@ -1,8 +1,8 @@
 """For each reason that relies on a rule of Raft, the form of its sentence that stays true if this rule is changed.
 
-The simulator chooses the form, because a server knows neither the rules nor the logs of the others. The choice is
-no value of the explanation, so it changes no checksum of a run. While a bug is secret, each reason always has its
-last form in the table. Otherwise, the missing reasons would show which decisions are wrong.
+The simulator chooses the form, because a server knows neither the rules nor the logs of the others. The choice is not
+stored among the explanation's values, so it changes no checksum of a run. While a bug is secret, each reason always has
+its last form in the table. Otherwise, the missing reasons would show which decisions are wrong.
 """
 
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ from raftviz.raft.reasons import Explanation, Reason, SentenceForm
 
 @attrs.frozen
 class Rewording:
-    """A ``form`` for the events in which a ``doubt`` holds.
+    """A sentence ``form`` that is used if ``doubt`` finds that the usual sentence may be false for an event.
 
     The form ``exception`` usually says what is wrong, so it stays unless ``replaces_exception`` is true.
     """
@@ -134,7 +134,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     extensions.NOTE_READ_INDEX: (Rewording(_READ_RULE, "plain"),),
     extensions.READ_WITH_LEASE: (Rewording(by_any(*_LEASE_RULES, *_DISK_RULES), "plain"),),
 }
-"""The other forms of each reason. The first one whose doubt holds is shown."""
+"""The alternative sentence forms of each reason. The first one whose ``doubt`` applies to the event is shown."""
 
 
 def reworded(
