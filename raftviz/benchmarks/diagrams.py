@@ -93,7 +93,7 @@ def _run_with_old_crash(events: int) -> Session:
 
 
 def _measure_why(events: int) -> Figures:
-    """Open the page for some last events, and for the listed questions. It first reads all events once."""
+    """Time how long *Why?* takes to open, for recent events and for the listed questions."""
     session = _run_with_old_crash(events)
     window = MainWindow(SessionController(session))
     window.resize(*_WINDOW_SIZE)

@@ -411,7 +411,7 @@ def _paint(export: "PaintingExport") -> None:
 
 
 def _warn(warning: str) -> None:
-    """Print a warning, if any, to stderr, or to the stream that the caller gave click as ``obj``."""
+    """Print a warning, if any, to the stream in click's ``Context.obj``, or else to stderr."""
     if warning:
         click.echo(warning, click.get_current_context().obj, err=True)
 

@@ -238,7 +238,7 @@ class RunSource:
         return self._chosen(len(lesson.steps), self.step and todays_number(lesson, self.step))
 
     def _chosen(self, count: int, number: int | None) -> range:
-        """Return the index of the step or slide with this number, or all indexes."""
+        """Return a range with the index of step or slide ``number``, or all indexes for None."""
         if number is None:
             return range(count)
         if number > count:

@@ -51,10 +51,11 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
 
 
 def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[str]) -> bool:
-    """Return whether a student lacks only steps that were added before the place where the student continued.
+    """Return whether a student has finished a lesson, apart from steps that an update inserted.
 
-    ``done`` has the ids of today's finished steps, and ``stored`` the ids as each release has stored them.
-    Releases up to 0ecc9d418 did not store the added steps as finished.
+    A student who resumes after an update never sees the steps that were inserted before the resumed
+    step. Releases up to 0ecc9d418 did not store such steps as finished.
+    ``done`` has the current ids of the finished steps. ``stored`` has the ids as they were saved.
     """
     missing = {*lesson.steps} - done
     return lesson.steps[-1] in done and any(
@@ -69,7 +70,7 @@ def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[
 def archived_step_ids(name: str) -> tuple[tuple[str, ...], ...]:
     """Return the ids of a lesson's steps in each archived edition, the latest first.
 
-    The first edition is omitted, because it stored no places.
+    The first edition is omitted, because it did not save where a student had stopped.
     """
     editions = *UNNAMED_EDITIONS, *reversed(ARCHIVED[1:])
     texts = dict.fromkeys(archived_text(edition, name) for edition in editions)

@@ -31,9 +31,9 @@ def texts_of_current_stops(link: str) -> Iterator[str]:
 
 
 def text_of_replaced_step(link: str, installed: LessonIds) -> str:
-    """Return the lesson of the release 0ecc9d418 if the installed one lacks the step that it showed for a link.
+    """Return the archived text of a linked lesson if an update has replaced the linked step.
 
-    Otherwise, return an empty text.
+    The text is that of the release 0ecc9d418. If the step was not replaced, return "".
     """
     name, _, step = link.partition("#")
     if not step or step in installed.steps:

@@ -96,7 +96,7 @@ CASE_NEEDS_LESSON = (
 
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
 _DIRECTIVE_SIGNS = re.compile(r"[{｛]|[`~'\"’‘‚‛´′“”„]{2}")
-"""A note without these signs has no broken directive, so it needs no Markdown parser."""
+"""Characters that suggest a directive. A note without them needs no check for broken directives."""
 _MARKUP_IN_LINK = r"[\[\]]|\((?=lesson:)"
 _MARKUP_IN_BOLD = r"\*(?=\*|$)|(?<=\])\(|\((?=lesson:)"
 _FALSE_LINK = rf"(?<=\])(?::|\((?!(?:{'|'.join(LINKS)}|https):))|<(?=\S+>)"
@@ -137,7 +137,7 @@ class Slide:
     mistakes: tuple[ScriptError, ...] = ()
     """The lines that probably do not have the effect that the teacher wants. The check reports them."""
     markup_mistakes: tuple[ScriptError, ...] = ()
-    """Broken directives and color codes. They fail the check, and explain the slide's other errors."""
+    """Broken directives and terminal color codes. They fail the check and can cause more errors."""
     has_bullet: bool = True
     """Whether the slide begins with a bullet at the margin. Earlier releases read other slides as notes."""
     pool: Directive | None = None
@@ -150,7 +150,7 @@ class Slide:
     Plans of earlier releases can contain any other form, which they showed as text.
     """
     warnings: tuple[ScriptError, ...] = ()
-    """What has remained plain text, such as pictures. Of these, only ``markup_mistakes`` fail the check."""
+    """Markup that stays plain text, such as images. Only ``markup_mistakes`` fail the check."""
     note_source: str = ""
     """The note as it stands in ``source``, with its escapes."""
 
@@ -214,7 +214,7 @@ class Slide:
 
 
 def _note_line(line: str) -> str:
-    """Return a line of a note for the file, where it must not look like a slide or a directive."""
+    """Escape a line of a note, so that the parser does not read it as a slide or a directive."""
     is_like_slide = _SLIDE.match(line) or (_LIST_MARK.match(line) and _AMOUNT.search(line))
     is_markup = is_like_slide or directive_mistake(line, DIRECTIVES)
     return escaped_line(line, f"^.|{_FALSE_LINK}" if is_markup else _FALSE_LINK)
@@ -506,7 +506,7 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
 def _blocks(
     lines: Iterable[tuple[int, str]],
 ) -> Iterator[tuple[int, str] | Directive | ScriptError]:
-    """Yield the numbered lines of a note, the directives between them, and an error for each unclosed one."""
+    """Yield each directive, each other line with its number, and errors for unclosed directives."""
     directive, indent = None, 0
     for number, line in lines:
         if directive is not None and plain(line).strip() == "```":

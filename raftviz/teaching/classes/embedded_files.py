@@ -66,9 +66,10 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
 
 
 def linked_source(slide: Slide, folders: Sequence[Path]) -> LessonSource:
-    """Return the lesson that a slide links. It is archived if an update has replaced the stops or the step.
+    """Return the lesson that a slide links to.
 
-    Raises ScriptError and LessonNotFoundError.
+    If an update has replaced the step or the stops that the slide names, return the archived
+    lesson. Raises ScriptError and LessonNotFoundError.
     """
     if archived := lesson_of_stops(slide):
         return archived

@@ -135,7 +135,7 @@ def question_in(directives: Sequence[Directive]) -> Directive | None:
 def parse_slide_question(
     directive: Directive, servers: int, links: dict[tuple[str, str], int] | None = None
 ) -> Question:
-    """Parse the result of ``question_in``, and add probable mistakes to ``links``. Raises ScriptError."""
+    """Parse a question directive, and add probable mistakes to ``links``. Raises ScriptError."""
     links = {} if links is None else links
     if directive.name == "decide":
         question: Question = parse_decision(directive, servers, links, Counter())

@@ -63,7 +63,7 @@ class Occupation:
     activity: Activity
     title: str = attrs.field(default="", eq=False)
     subject: Hashable = None
-    """What identifies the occupation, such as its file. Different occupations can have the same title."""
+    """Tells apart uses of an activity that have the same title, for example by their files."""
     keeps_secrets: Callable[[], bool] = attrs.field(default=lambda: False, eq=False)
     """Returns whether the home page and its pages must hide answers about Raft meanwhile."""
 
@@ -85,7 +85,7 @@ class Activities(QObject):
     """Knows the current activity, and the suspended ones."""
 
     changed = Signal()
-    """Emitted when a feature has begun or ended an occupation."""
+    """Emitted when an ``Occupation``, such as a certain lesson, has begun or ended."""
 
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
         super().__init__(context.window)
@@ -123,7 +123,7 @@ class Activities(QObject):
 
     @property
     def shown_title(self) -> str:
-        """The name of what the user sees, even if it covers the open run. The home page has none."""
+        """The title of the visible page or run, or "" on the home page."""
         arrangement, session = self._context.arrangement, self._controller.session
         if self.is_at_home:
             return ""

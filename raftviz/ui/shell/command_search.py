@@ -58,9 +58,9 @@ def find_commands(
 
 
 def is_named(typed: str, command: WindowCommand) -> bool:
-    """Return whether the search text is words or initials of a title.
+    """Return whether the typed text matches words or initials of a command's title.
 
-    A term of Raft must begin the title, except that of a slide.
+    If the text is a Raft term, the title must begin with it. The titles of slides are exempt.
     """
     text = _normalized(typed)
     if entry_of(text) is not None and command.group != SLIDES:

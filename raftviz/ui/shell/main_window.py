@@ -341,7 +341,7 @@ class MainWindow(WindowParts):
         self.branches.pop_up(context_actions(self.context, picked), at)
 
     def _show_title(self) -> None:
-        """Name what the window shows. Only the title of the open run has the mark for unsaved changes."""
+        """Set the window title. Mark unsaved changes only while the title names the open run."""
         title = self.activities.shown_title if self._is_built else ""
         self.setWindowTitle(
             f"{title.replace('[*]', '[*][*]')}[*] — raftviz" if title else "raftviz"

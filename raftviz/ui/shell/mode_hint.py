@@ -79,7 +79,7 @@ class ModeHint(QObject):
         self._remove(PAUSED)
 
     def _show_standstill(self, reason: str) -> None:
-        """Show why the run cannot go on, for as long as it stays where it is."""
+        """Show why playback cannot continue, until the run or the playback changes."""
         if self._is_guided():  # Lessons and slides have their own place for notices.
             self._window.context.controller.show_status(reason)
         else:

@@ -52,7 +52,7 @@ class RecentDiagram(View):
         self.diagram.uses_enter = True
         self._period: range | None = None
         self._chosen_in: object = None
-        """The branch and the secrecy for which the period was chosen."""
+        """The branch and the hidden details at the time when the period was chosen."""
         self._earlier = small_button(
             "earlier-period", "Earlier", self._show_earlier, "Show the events before these."
         )
@@ -178,7 +178,7 @@ class RecentDiagram(View):
 
     @property
     def _drawn_events(self) -> range:
-        """The events of the diagram, without those for which it has no room."""
+        """The range of the drawn events. It omits events for which the diagram has no room."""
         if not (sheet := self.diagram.sheet) or not sheet.panels:
             return range(0)
         diagram = sheet.panels[0].places.diagram

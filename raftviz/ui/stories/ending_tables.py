@@ -117,9 +117,10 @@ def _content(table: LogsTable) -> object:
 
 
 def _waiting_notes(answered: Moment, yours: Moment, rafts: Moment) -> dict[int, RowNote]:
-    """Return a note for each server at which clients wait only because of the answer.
+    """Return a note for each server at which clients wait only because of the student's answer.
 
-    Waiting clients try one server after another, so the note stays where they were at the answer.
+    Waiting clients try one server after another. The note stays at the server that they were asking
+    when the student answered.
     """
     waiting: dict[int, list[str]] = {}
     for operation in still_waiting(yours, rafts):

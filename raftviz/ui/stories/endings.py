@@ -95,7 +95,7 @@ class EndingsView(Overlay):
             self.view.arranged.connect(self._show_premise)
 
     def _show_premise(self) -> None:
-        """Show what the story supposes, unless Raft's run is shown alone. That run does not suppose it."""
+        """Show the story's premise. Hide it while only the run with correct Raft is shown."""
         self._explanation.setVisible(self.view.omitted_side != 0)
 
     def spoken_texts(self) -> list[str] | None:

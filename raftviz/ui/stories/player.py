@@ -187,7 +187,7 @@ class StoryPlayer(QObject):
 
     @property
     def shows_only_raft(self) -> bool:
-        """Whether a slide shows Raft's ending without the other one."""
+        """Whether only the ending with correct Raft is shown, without that of the wrong answer."""
         return self._omitted_side == _YOURS
 
     @property

@@ -85,7 +85,7 @@ class ServerEvent:
     is_from_leader: bool = False
     """Whether one of the failed requests is of a kind that only leaders send."""
     leaders: set[int] = attrs.Factory(set)
-    """The leaders because of which a server refused its vote."""
+    """The leaders that voters named as their reason for refusing a vote."""
     longest_us: int = 0
     closing: CitedLine | None = None
     """For an end, the line in which another server first notices a closed or refused connection."""

@@ -134,7 +134,7 @@ def _continues(words: ReportWording, period: Sequence[ServerEvent], event: Serve
 
 
 def _is_unresolved(words: ReportWording, refusals: Sequence[ServerEvent]) -> bool:
-    """Return whether the refusals of one candidate are more than a part of a successful election."""
+    """Return whether the votes refused to a candidate may show a problem that still exists."""
     state = words.account.state
     if any(view.server == refusals[0].server for view in state.views):
         return True

@@ -30,9 +30,10 @@ class LessonIds:
         return self.steps.index(step) if step in self.steps else None
 
     def steps_passed_over(self, step: str, former_order: Sequence[str]) -> tuple[str, ...]:
-        """Return the steps that a student never sees who has left a former text at this step, and continues there.
+        """Return the steps that a student skips by resuming at ``step`` after an update.
 
-        ``former_order`` has the steps of that text. The others were added before this step, or moved there.
+        ``former_order`` has the step ids of the edition that the student began. The skipped steps
+        are those that the current edition has added or moved before ``step``.
         """
         seen = {self.step_index(id_) for id_ in takewhile(lambda id_: id_ != step, former_order)}
         earlier = self.steps[: self.step_index(step) or 0]

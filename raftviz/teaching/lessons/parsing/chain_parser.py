@@ -12,7 +12,7 @@ MOST_LEADERS = 6
 
 _LEADER = re.compile(r"(has|lacks)\s+([^\s:：][^:：]*)([:：]?)(.*)", re.IGNORECASE)
 _NAME_AND_NOTE = re.compile(r"(?:[A-Z]?[0-9]+|[B-Z]|\S+\s+\S+)\s+\S")
-"""Words that are probably more than a name, such as “1 commits” and “leader U wins”."""
+"""Matches a leader's name with a note but no colon, such as “1 commits” or “leader U wins”."""
 _TERM = re.compile(r"[0-9]{1,9}")
 
 

@@ -7,7 +7,7 @@ from raftviz.core.sim.details import DETAIL_TITLES, DetailChange, Details
 from raftviz.system.input_errors import ScriptError, did_you_mean
 
 _SHELVES: Details = frozenset({"memory", "disks"})
-"""What ``hide: shelves`` hides for a question."""
+"""The details that ``hide: shelves`` hides for a question: each server's memory and disk."""
 
 
 def read_details(

@@ -105,7 +105,7 @@ class Directive:
         return values
 
     def check_colon(self, *keys: str) -> None:
-        """Raise ScriptError if no line sets one of these keys, but a line begins with one."""
+        """Raise ScriptError if these keys begin lines, but none is followed by a colon."""
         lines = {at: line for at, line in enumerate(self.lines) if _first_word(line) in keys}
         if lines and not any(_SETTING.match(keyword(line)) for line in lines.values()):
             at = min(lines)
@@ -113,7 +113,7 @@ class Directive:
 
     @property
     def unused_rest(self) -> str:
-        """For a directive that does not read its first line, a sentence about the text in this line."""
+        """A warning that the text after ``{name}`` has no effect, or "" if there is no text."""
         return self.rest and (
             f"“{self.rest}” has no effect after “{{{self.name}}}”; move it to a line of its own"
         )
@@ -248,7 +248,7 @@ def markup_mistakes(
 
 
 def color_mistakes(lines: Iterable[str], first: int = 1) -> Iterator[ScriptError]:
-    """Yield an error for each line with a terminal's codes, which hide a heading, a slide or a directive."""
+    """Yield an error for each line with terminal color codes, which can hide its markup."""
     for number, line in enumerate(lines, first):
         if "\x1b" in line:
             yield ScriptError(COLOR_CODES, number, 1)
@@ -256,7 +256,7 @@ def color_mistakes(lines: Iterable[str], first: int = 1) -> Iterator[ScriptError
 
 @contextmanager
 def blaming(mistakes: Iterable[ScriptError]) -> Iterator[None]:
-    """Replace a ScriptError by the first mistake in the markup, because the error is probably its effect."""
+    """If the block raises ScriptError, raise the first of ``mistakes``, its probable cause."""
     try:
         yield
     except ScriptError as error:

@@ -106,9 +106,10 @@ def archived_edition(name: str, edition: str) -> bytes:
 
 
 def todays_number(lesson: "Lesson", number: int) -> int:
-    """Return the number of the step that a user means, counted from 1.
+    """Convert a step number that a user gave, counted from 1, to the current edition.
 
-    If only an earlier edition has so many steps, this is the step that has inherited from the one with that number.
+    If the number is too high, look it up in earlier editions, and return the number of the step
+    that has replaced it. Return any other number unchanged.
     """
     if number <= len(lesson.steps):
         return number

@@ -314,7 +314,7 @@ class LessonSummary:
     former_links: tuple[str, ...] = ()
     """Links such as ``lesson#step`` to steps that have moved here. Unlike ``former_names``, they share no progress."""
     optional_after: str = ""
-    """For a numbered lesson that students can skip, the name of the lesson whose end offers it."""
+    """For an optional lesson, the name of the lesson after which it is offered."""
 
     @property
     def steps(self) -> int:

@@ -67,7 +67,7 @@ _SETTING_START = re.compile(
 _SHORT_SETTING = re.compile(
     r"(you)\s+s\d+|(guess)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
 )
-"""The other optional settings without their colons. Earlier releases accept them as a continued text."""
+"""Matches settings that lack their colon, such as “guess yes”. They are read as continued text."""
 _COLON_OR_INDENT = f"{MISSING_COLON}; or, if this line continues the previous one, indent it"
 _AFTER_LOSS = "the message after the lost one"
 _RECEIVES = re.compile(r"(S\d+|leader) receives (\w+)")

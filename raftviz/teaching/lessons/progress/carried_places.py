@@ -38,7 +38,7 @@ class LeftStep:
     following: int | None = None
     """If the student has finished the step in another edition, the index of the step to continue with."""
     passed_over: tuple[str, ...] = ()
-    """The ids of the steps that the lesson has gained before this step. They count as finished."""
+    """The ids of the steps that an update has inserted before this step. They count as finished."""
 
 
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:

@@ -152,7 +152,7 @@ class Course:
         self._numbers = lesson_numbers(self._shipped)
         self._main = main_path(self._shipped)
         self.lessons = [self._item(found) for found in self._shipped if found.name in self._main]
-        """The lessons of the main path. All others are optional."""
+        """The numbered lessons that are not optional."""
 
     @property
     def challenges(self) -> list[CourseItem]:
@@ -176,7 +176,7 @@ class Course:
         }
 
     def optional_after(self, name: str) -> list[CourseItem]:
-        """Return the unfinished optional lessons that the end of this lesson offers."""
+        """Return the unfinished optional lessons that are offered after the lesson ``name``."""
         items = (self._item(found) for found in self._shipped if found.optional_after == name)
         return [item for item in items if not item.is_finished]
 
@@ -208,10 +208,12 @@ class Course:
         return (item for item in chain(self.lessons, optional) if item.done)
 
     def _successors(self, name: str) -> Iterable[LessonSummary]:
-        """Return the lessons after a lesson, or the other challenges, first those of the same chapter.
+        """Return what can be offered after the lesson or challenge ``name``, in order.
 
-        A student who has finished this chapter's last lesson gets later lessons before other chapters' challenges.
-        An optional lesson with a number has no successors, so the first unfinished lesson follows it.
+        Later lessons follow a lesson. Other challenges follow a challenge, first those of its
+        chapter. If the student has finished the lesson before the challenge, later lessons come
+        before the challenges of other chapters. An optional lesson with a number has no successors,
+        so the student continues with the first unfinished lesson.
         """
         listed = [
             found for found in all_summaries(self._folders) if found.name not in self._unlisted

@@ -39,7 +39,7 @@ class LessonPlace(NamedTuple):
     sliders: tuple[tuple[int, int], ...] = ()
     """For each step whose sliders have moved: its index, and their ``positions_number``."""
     future: tuple[LessonMove, ...] = ()
-    """The way to the end of the run, as one move, if the run has events after the displayed time."""
+    """A move that simulates the run's events after the displayed time again, if there are any."""
 
     @property
     def has_work(self) -> bool:

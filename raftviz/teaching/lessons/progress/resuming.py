@@ -71,9 +71,9 @@ def place_of(run: LessonRun) -> LessonPlace | None:
 
 
 def _future(run: LessonRun, log: MoveLog, shown: Cursor) -> tuple[LessonMove, ...]:
-    """Return the way to the events that neither the moves nor the displayed time reach, if there are any.
+    """Return a move that simulates the events after both ``shown`` and the logged moves, if any.
 
-    It ends before an action of the lesson, which would count as the student's own after a replay.
+    The move ends before the lesson's next action, which a replay would attribute to the student.
     """
     branch, start = shown.branch, max(shown, log.end, key=lambda cursor: cursor.count)
     if start.count >= len(branch):
@@ -118,7 +118,7 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
 
 
 def _restore_future(run: LessonRun, player: MovePlayer, place: LessonPlace) -> None:
-    """Simulate the events after the displayed time again, and stay at this time."""
+    """Simulate the events after the displayed time again, without changing the displayed time."""
     shown = run.session.cursor
     try:
         for move in place.future:

@@ -39,7 +39,7 @@ def answer_words(question: Question, value: float) -> str:
 
 
 def answer_prose(question: Question, value: float) -> str:
-    """Return an answer for a sentence, such as “entries 3 and 4 of S2”. Files store ``answer_words``."""
+    """Return an answer as words for a sentence, such as “entries 3 and 4 of S2”."""
     targets = targets_of(question, 0).values()
     if value > 0 and question.kind == "several" and EntryTarget in map(type, targets):
         return marked_words(question, 0, value)

@@ -35,9 +35,10 @@ class AttemptFeedback:
 
 
 def feedback_of(run: LessonRun, forecast: TaskForecast | None) -> AttemptFeedback | None:
-    """Return what the student reads while the picture rests, or None if the task says enough.
+    """Return the feedback on the student's attempt, or None if the text of the task is enough.
 
-    The search for a way can take seconds, so a move gets its words before its ``forecast`` is known.
+    The search for a solution can take seconds, so a move gets feedback while ``forecast`` is still
+    None.
     """
     forecast = forecast or TaskForecast()
     session, step, dead_end = run.session, run.current, forecast.dead_end

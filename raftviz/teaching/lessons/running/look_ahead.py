@@ -1,7 +1,7 @@
 """Simulate ahead, to find out whether a task only needs time, or whether an action has spoiled it.
 
-raftviz cannot try everything that a student could do. So a dead end only means that the lesson's own way
-worked before an action of the student, and no longer works after it. Authors declare nothing for this.
+raftviz cannot try everything that a student could do. So a dead end only means that the lesson's
+solution worked before a student's action, and fails after it. Authors declare nothing for this.
 On the whiteboard, ``WayFinder`` also tries other moves. A task is called impossible only with a proof.
 A search that fails proves nothing, so the student is offered a new attempt, but the task stays open.
 
@@ -62,7 +62,7 @@ from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
 from raftviz.teaching.puzzles.move_count import count_moves
 
 _MOST_PLANS = 12
-"""If there are more ways to continue the solution, raftviz tries only the most probable ones."""
+"""raftviz tries at most this number of continuations of the solution, the most probable first."""
 
 _MISSED = "This has not finished the task."
 _INCOMPLETE = "You can still finish the task with further actions."
@@ -72,13 +72,13 @@ NO_WAY = "raftviz has found no way to the goal from here. Try again, or make fur
 
 @attrs.frozen
 class DeadEnd:
-    """An attempt that misses the task. *Try again* returns to ``cursor`` and ``progress``.
+    """An attempt that fails its task. *Try again* returns to ``cursor`` and ``progress``.
 
-    Without ``progress``, the cause lies before the task or is unknown, so the step must begin again.
+    If ``progress`` is None, the cause lies before the task or is unknown, so the step restarts.
     """
 
     sentence: str
-    """Why the attempt misses. It is empty if the student only undoes a move."""
+    """Why the attempt fails. It is empty if the student only undoes a move."""
     cursor: Cursor
     progress: StepProgress | None
     is_proven: bool = False
@@ -86,35 +86,38 @@ class DeadEnd:
 
 @attrs.frozen
 class TaskForecast:
-    """What the future holds for the open tasks if the student does nothing, or follows the solution."""
+    """What happens to the open tasks if the student does nothing, or follows the solution."""
 
     needs_time: bool = False
     """Whether the next task is finished by waiting."""
     stop_count: int | None = None
     """The number of events after which playback pauses, because the last action has had its effects."""
     done_count: int | None = None
-    """The number of events after which waiting has done its part, if it is known."""
+    """The number of events after which more waiting no longer helps, if it is known."""
     is_urgent: bool = False
     """Whether the next action must come before the cluster is quiet."""
     dead_end: DeadEnd | None = None
     next_move: NextMove | None = None
     way: Plan = ()
-    """With the clock: statements that finish the tasks if waiting does not. Then ``dead_end`` is not final."""
+    """Statements that finish the tasks with the clock running, if waiting is not enough.
+
+    If there are any, the tasks can be finished despite a ``dead_end``.
+    """
     repairs: tuple[Action, ...] = ()
-    """The actions of ``way`` that take back the student's faults, if it is safe to play after them."""
+    """The restarts and heals in ``way``, unless the tasks fail if playback goes on after them."""
     spent: str = ""
-    """If the allowed moves are used up and do not win: a sentence that says so."""
+    """A sentence for the student if all allowed moves are used and the goal is not reached."""
 
     @property
     def loss(self) -> str:
-        """Why the task is lost at ``stop_count``, or "" if it may still be won."""
+        """Why the task has failed at ``stop_count``, or "" if it may still be finished."""
         if self.dead_end and self.dead_end.is_proven and not self.way:
             return self.dead_end.sentence
         return self.spent
 
 
 Looking = Generator[TaskForecast | None, None, TaskForecast]
-"""Yields every few milliseconds, and sometimes the part of the forecast that is already known."""
+"""Calculates a forecast. Every few milliseconds, it yields None or a preliminary forecast."""
 
 
 class LookAhead:
@@ -123,7 +126,7 @@ class LookAhead:
     def __init__(self, session: Session, blocks: BlockRunner, lesson: Lesson) -> None:
         self._session, self._blocks, self._lesson = session, blocks, lesson
         self.most_moves = lesson.rules.most if lesson.rules else 0
-        """The limit of a challenge or a puzzle, or 0."""
+        """The number of moves that a challenge or a puzzle allows, or 0 for no limit."""
         self._ways = WayFinder(session)
         self._before: dict[int, tuple[Cursor, StepProgress]] = {}
         """The position and the progress before each action, by the number of the action's event."""
@@ -133,7 +136,7 @@ class LookAhead:
         self._before[at.count] = at, step.copy()
 
     def actions(self, since: Cursor, end: Cursor) -> dict[int, Acted]:
-        """Return the student's effective actions between two positions, by their numbers, in order."""
+        """Return the student's actions that had an effect after ``since``, by event number."""
         branch, by_lesson = end.branch, self._blocks.lesson_events
         numbers = sorted(branch.act_numbers(shared_events(since, branch), end.count))
         events = {at: branch[at].event for at in numbers if not is_in(at, branch, by_lesson)}
@@ -142,7 +145,7 @@ class LookAhead:
         }
 
     def move_starts(self, step: StepProgress, at: Cursor) -> list[int]:
-        """Return the number of the first event of each move. Where moves are not counted, each action is one."""
+        """Return each move's first event. Unless a lesson counts moves, each action is a move."""
         events = self.actions(step.student_start, at)
         made = [event.act for event in events.values()]
         counts = [self._count(made[:end]) for end in range(len(made) + 1)]
@@ -171,7 +174,7 @@ class LookAhead:
         return first
 
     def before_last_move(self, step: StepProgress, at: Cursor) -> DeadEnd | None:
-        """Return where *Undo* leads. It never takes back an answer or the lesson's preparation."""
+        """Return the state that *Undo* restores, or None. Answers and the setup are not undone."""
         if (first := self._last_click(step, at)) is None:
             return None
         cursor = Cursor(at.branch, first, at.branch[first].time_us)
@@ -185,9 +188,9 @@ class LookAhead:
         return None
 
     def shown_result(self, step: StepProgress, at: Cursor) -> AttemptResult | None:
-        """Return the author's sentence about the student's last move, or None.
+        """Return the author's feedback on the student's last move, or None.
 
-        A condition can stay true for the rest of a task, but its sentence is not about the later moves.
+        If the condition of the feedback was already true before this move, return None.
         """
         actions, branch = self.actions(step.position, at), at.branch
         if not actions or (result := StepTrial(self._session, at, step).result) is None:
@@ -216,7 +219,7 @@ class LookAhead:
         return self._kind(last) not in extra
 
     def ways_back(self, step: StepProgress, at: Cursor) -> list[DeadEnd]:
-        """Return where a new attempt can begin: after the finished tasks, before them, or before the step."""
+        """Return the points to retry from: after or before the finished tasks, or a restart."""
         actions, starts = self.actions(step.position, at), []
         if not actions or self.actions(step.log.end, at):
             starts.append(step)
@@ -227,7 +230,7 @@ class LookAhead:
         return [restart] if self._lesson.is_challenge else [*ways, restart]
 
     def looking(self, step: StepProgress, at: Cursor, *, is_paused: bool = False) -> Looking:
-        """Calculate the forecast at a position. Unless ``is_paused``, the last action plays its effects first."""
+        """Calculate the forecast. Unless ``is_paused``, the last action's effects play first."""
         tasks = [task for n, task in step.current_tasks.items() if n not in step.done_tasks]
         if not tasks or step.open_measurements:
             return TaskForecast()
@@ -243,7 +246,7 @@ class LookAhead:
         return (yield from self._looking_with_clock(step, at, is_paused=is_paused))
 
     def _proven_forecast(self, step: StepProgress, at: Cursor) -> TaskForecast:
-        """In a challenge, the student chooses the route and the time of each action. So only a proof counts."""
+        """Forecast a dead end only if it is proven, because a challenge has many solutions."""
         trial = StepTrial(self._session, at, step)
         if trial.world.network.is_whiteboard:
             trial.finish_move()
@@ -257,7 +260,7 @@ class LookAhead:
     def _after_last_move(
         self, step: StepProgress, at: Cursor
     ) -> Generator[None, None, TaskForecast | None]:
-        """Let the run go on until it wins or stands still. Return None if the last move may still win."""
+        """Return the forecast after the last allowed move, or None if this move may still win."""
         rules, trial = self._lesson.rules, StepTrial(self._session, at, step)
         unit = rules.unit if rules else "move"
         made = [event.act for event in self.actions(step.student_start, at).values()]
@@ -310,7 +313,10 @@ class LookAhead:
     def _playing_out(
         self, step: StepProgress, at: Cursor, rest: Plan, stop: int
     ) -> Generator[None, None, int]:
-        """Return after how many events the result of an attempt shows. A good beginning pauses at ``stop``."""
+        """Return the number of events after which the result of an attempt is visible.
+
+        If the student has begun the solution and its ``rest`` still works, return ``stop``.
+        """
         has_begun = any(map(word_of, rest)) and self.follows_solution(step, at)
         if has_begun and (yield from StepTrial(self._session, at, step).running(rest)):
             return stop
@@ -318,7 +324,7 @@ class LookAhead:
         return told or (yield from StepTrial(self._session, at, step).playing_out())
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
-        """On the whiteboard, find the next move. A dead end is told before the shortest way back is known."""
+        """Find the next whiteboard move. For a dead end, yield a quick forecast first."""
         found = yield from self._ways.finding(step, at)
         if not isinstance(found, NoWay):
             return TaskForecast(next_move=found)
@@ -328,7 +334,7 @@ class LookAhead:
     def _wrong_move(
         self, step: StepProgress, at: Cursor, found: NoWay, *, explores: bool
     ) -> Generator[None, None, DeadEnd]:
-        """Find the latest move before which a way was left."""
+        """Return a dead end that goes back to the latest position that still had a solution."""
         is_proven = bool(found.proof)
         sentence = _IMPOSSIBLE.format(found.proof) if is_proven else NO_WAY
         for number in reversed(self.actions(step.position, at)):
@@ -342,7 +348,7 @@ class LookAhead:
         return DeadEnd(sentence, step.start, None, is_proven)
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
-        """Return the progress before a move, which the student can make while the previous one plays."""
+        """Return the progress before the action in event ``number``, or None if it is unknown."""
         noted = self._noted_before(number, step.position, at)
         return next((before for before in noted if before.position == step.position), None)
 
@@ -379,7 +385,10 @@ class LookAhead:
     def _effects(
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, tuple[int, bool]]:
-        """Return after how many events the cluster is quiet or the solution must act, and whether it must."""
+        """Return the number of events at which to pause, and whether the next action is urgent.
+
+        Playback pauses when the cluster is quiet, or earlier if the solution would fail by then.
+        """
         waits = tuple(takewhile(lambda placed: not word_of(placed), rest))
         trial = StepTrial(self._session, at, step)
         if not (yield from trial.waiting(waits)):
@@ -398,7 +407,7 @@ class LookAhead:
     def _awaiting_leader(
         self, step: StepProgress, at: Cursor, rest: Plan, stop: int
     ) -> Generator[None, None, int]:
-        """Only leaders offer “+”. So if a request is next, move ``stop`` to the election that allows it."""
+        """Return ``stop``, or a later count if the next action must wait for a leader."""
         if not isinstance(next(filter(None, map(action_of, rest)), None), Request):
             return stop
         trial = StepTrial(self._session, at, step)
@@ -411,7 +420,10 @@ class LookAhead:
     def _waiting(
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, int | None]:
-        """Return after how many events waiting finishes all tasks, or the next one without harm to the others."""
+        """Return the number of events after which waiting has finished all tasks, or None.
+
+        Finishing only the next task is enough if the solution can still finish the other tasks.
+        """
         trial = StepTrial(self._session, at, step)
         first, task = next(iter(trial.open.items()))
         if (yield from trial.running(() if any(map(word_of, rest)) else rest)):
@@ -424,7 +436,10 @@ class LookAhead:
         return trial.finished[first] if works else None
 
     def _plans(self, step: StepProgress, at: Cursor) -> Iterator[Plan]:
-        """Yield the ways to continue the solution. The student can repeat an action, unless its task is done."""
+        """Yield the parts of the solution that may remain after the student's actions.
+
+        A part can repeat an action of the student, unless this action has finished a task.
+        """
         solution = solution_of(step)
         planned = {self._kind(act) for act in map(action_of, solution) if act}
         actions = {
@@ -444,14 +459,14 @@ class LookAhead:
             yield from (rest[start:] for start, placed in enumerate(rest) if word_of(placed))
 
     def _kind(self, act: Action) -> str:
-        """Return the kind of an action. A read cannot stand for a write of the solution."""
+        """Return the kind of an action. Reads have their own kind, so they do not match writes."""
         machine = self._session.history.settings.options.blank
         return "read" if isinstance(act, Request) and machine.is_read(act.command) else act.word
 
     def _solving(
         self, step: StepProgress, at: Cursor, *, waits_first: bool = False
     ) -> Generator[None, None, StepTrial]:
-        """Return a trial of the solution that finishes the tasks, or else the most probable one."""
+        """Return a trial that finishes the tasks. If all plans fail, return the first trial."""
         found = islice(self._plans(step, at), _MOST_PLANS**2)
         plans = [*{tuple(map(id, plan)): plan for plan in found}.values()][:_MOST_PLANS]
         settled = StepTrial(self._session, at, step)
@@ -469,7 +484,7 @@ class LookAhead:
         return failed[0]
 
     def _repairs(self, step: StepProgress, at: Cursor) -> Plan:
-        """Return statements that restart the servers and heal the network, if they worked at the step's start."""
+        """Return statements that undo the step's new crashes, pauses and partitions."""
         history = self._session.history
         was, now = (
             history.state_at(cursor.branch, cursor.count, int(cursor.time_us))
@@ -487,7 +502,7 @@ class LookAhead:
     def _safe_repairs(
         self, step: StepProgress, at: Cursor, way: Plan
     ) -> Generator[None, None, Plan]:
-        """Return the repairs of a way, unless its rest fails after the student has watched their effects."""
+        """Return the restarts and heals in ``way``, unless waiting after them spoils the plan."""
         repairs = tuple(placed for placed in self._repairs(step, at) if placed in way)
         if not repairs:
             return ()
@@ -514,7 +529,7 @@ class LookAhead:
 
 
 def _is_part_of(move: Copy | Elect | ReachVoters, planned: Action) -> bool:
-    """Return whether a move belongs to the same election, or copies to some of the same servers."""
+    """Return whether ``move`` is part of the same election or replication as ``planned``."""
     if not isinstance(planned, Copy | Elect | ReachVoters) or planned.targets[0] != move.targets[0]:
         return False
     if isinstance(move, Copy):

@@ -84,7 +84,7 @@ class MoveSearch:
         return None
 
     def _recovery_plan(self, last_event: int) -> Generator[None, None, Plan | None]:
-        """Return a way that repairs faults, follows a guide, and then serves the clients, or None."""
+        """Return a plan that repairs faults, ends like a known solution and answers clients."""
         world = self._start.trial.world
         restarts = [acts.Restart(server) for server in world.hosts]
         for repairs in ([], restarts, [acts.Heal()], [*restarts, acts.Heal()]):
@@ -193,7 +193,7 @@ def _shorter_plans(plan: Plan) -> Iterator[Plan]:
 
 
 def _variations(plan: Plan, world: World) -> Iterator[Plan]:
-    """Yield a plan, and its variations that avoid the busy clients and the entries of a student's requests."""
+    """Yield a plan, and variations that use any client or that copy fewer entries at first."""
     yield plan
     yield tuple(
         _statement(attrs.evolve(move, client=None))

@@ -88,9 +88,10 @@ def secrecy_of(
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 
     This includes the time in which the student still works on the tasks before the question.
-    ``given`` are the details that a slide keeps for its question. With ``shows_past``, the picture is
-    one that the student has seen before the question, so it keeps its details. While the way to the question
-    ``is_playing``, the details stay that an author hides only for the question.
+    ``given`` are the details that a slide keeps for its question. With ``shows_past``, the student
+    has seen the picture before the question, so its details stay visible. With ``is_playing``, the
+    run still plays toward the question, so details that are hidden only for the question stay
+    visible.
     """
     questions = open_questions(progress)
     # A step can also hide what would answer a later question, or what students have not learned yet.

@@ -1,4 +1,4 @@
-"""Search for a story of changed rules that continues a given run on the whiteboard."""
+"""Search for moves that continue a whiteboard run and show the harm of changed rules."""
 
 from collections.abc import Generator, Iterable
 
@@ -19,15 +19,16 @@ from raftviz.tools.search.verdict.stuck_search import suspicions_from
 from raftviz.tools.search.verdict.trial_run import TrialRun
 
 _MOST_SLICES = 200
-"""A class waits for the search, so it gives up after this number of slices."""
+"""The search gives up after yielding this many times, because a class is waiting for it."""
 
 
 def continued_verdict(
     verdict: Verdict, end: Moment
 ) -> Generator[None, None, tuple[Verdict, int] | None]:
-    """Return the verdict with a story that passes through ``end``, and the number of its later moves, or None.
+    """Return the verdict with a story that continues the run at ``end``, or None.
 
-    The servers have the changed rules from the start, because they may have saved or confirmed something earlier.
+    Also return the number of moves after ``end``. The run is replayed with the changed rules from
+    its start, because they can affect what the servers have saved or confirmed before ``end``.
     """
     actions = [act for _, act in actions_until(end)]
     if actions[:1] != [acts.Whiteboard(is_on=True)] or not end.network.is_whiteboard:

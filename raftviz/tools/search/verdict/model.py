@@ -61,7 +61,7 @@ class VerdictAnswer:
 
     safety: Safety
     headline: str
-    """Such as “Unsafe: Bob loses his seat.”"""
+    """The verdict in one line, such as “Unsafe: Bob loses his seat.”"""
     reason: str
     """Why the harm happens, why the rules are safe, or how far the search went."""
     story: HarmStory | None = None

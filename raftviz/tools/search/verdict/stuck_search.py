@@ -68,7 +68,7 @@ def find_stuck(
 
 
 def suspicions_from(start: TrialRun) -> Iterator[Moves]:
-    """Yield moves after which a run may be stuck. A booking that already waits is tried first."""
+    """Yield sequences of moves that may leave a run stuck, first without new client requests."""
     if start.fits_board:
         healthy = start.repaired()
         board = Board(healthy.world, ())

@@ -121,7 +121,7 @@ class TrialRun(SideRun):
         return run
 
     def repaired(self) -> "TrialRun":
-        """Return the run after which all servers run and reach each other, as they do on a board."""
+        """Return the run with the network healed, all servers running and all writes done."""
         kinds = acts.Restart, acts.Resume, acts.FinishWrite
         return self.after([acts.Heal(), *(kind(at) for at in self.world.hosts for kind in kinds)])
 

@@ -113,7 +113,7 @@ class SessionOpener(QObject):
         self.settings_wanted.emit(self._as_in_class(settings), create)
 
     def _as_in_class(self, settings: "Settings") -> "Settings":
-        """Have a no-op only if the slides do, because the class may not know it yet."""
+        """During a class, use no-op entries only if the slides do. Students may not know them."""
         options = self.class_options()
         return _with_no_op_of(options, settings) if options else settings
 
@@ -206,7 +206,10 @@ class SessionOpener(QObject):
             self._open_text(text, path.name, path.absolute())
 
     def show_shipped(self) -> None:
-        """Wait at the start of a shipped scenario, or at both outcomes. Slides and exports use “look” lines."""
+        """Show a shipped scenario at its start, or compare its two branches at their ends.
+
+        Unlike slides and exports, this does not go to the scenario's “look” lines.
+        """
         self._controller.home()
         self._controller.travel(self._controller.session.go_to_outcomes)
         self._controller.comparing.show_saved()

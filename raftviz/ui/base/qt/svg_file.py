@@ -27,7 +27,7 @@ _COMMANDS = {
 
 
 def svg_bytes(size: QSize, paint: Paint, title: str = "", description: str = "") -> bytes:
-    """Return what a function paints as the contents of an SVG file."""
+    """Return the contents of an SVG file that shows what ``paint`` paints."""
     outlines: dict[str, str] = {}
     svg = _TEXT.sub(lambda text: _outlined(text, outlines), _svg(size, paint, title, description))
     paths = "".join(f'<path id="{name}" d="{path}"/>\n' for path, name in outlines.items())
@@ -53,7 +53,7 @@ def _svg(size: QSize, paint: Paint, title: str = "", description: str = "") -> s
 
 
 def _outlined(element: re.Match[str], outlines: dict[str, str]) -> str:
-    """Return what replaces a text element. ``outlines`` collects each path with its ID."""
+    """Return SVG that draws a text element as outlines. Add each path's ID to ``outlines``."""
     values = dict(re.findall(r'([\w:-]+)="([^"]*)"', element[1]))
     text, family = unescape(element[2]), values["font-family"]
     font = QFont(unescape(family))

@@ -85,7 +85,7 @@ class AppContext:
     def ask_for_file_and_kind(
         self, title: str, kinds: Mapping[str, Save], name: str, parent: QWidget | None = None
     ) -> None:
-        """Ask for the name and the type of a new file, and call the function of this type."""
+        """Ask for the name and the type of a new file, and save it with ``kinds[type]``."""
 
         def remember(save: Save, path: Path) -> None:
             self._saved.append(path)

@@ -148,7 +148,7 @@ class Arrangement(QObject):
         return self._enlarged_in is self.situation.mode and self.wide == PanelId.DIAGRAM
 
     def enlarge_diagram(self, *, is_large: bool) -> None:
-        """Give the window to the open *Diagram*, or put it back into the drawer. A slide keeps its picture."""
+        """Let *Diagram* fill the window, or return it to the drawer. On a slide, it cannot grow."""
         if is_large and self.situation.is_slide:
             self.page_refused.emit(PanelId.DIAGRAM)
             return

@@ -1,6 +1,7 @@
-"""Finds the questions of the displayed time for *Selection*, the search and the page *Why?*.
+"""Finds the *Why?* questions about the displayed time, such as why a server leads.
 
-All three share one index, so the events of a run are read only once.
+The panel *Selection*, the search and the page *Why?* share one index, so the events of a run are
+read only once.
 """
 
 from contextlib import suppress
@@ -20,12 +21,12 @@ from raftviz.ui.base.session.controller import SessionController
 
 
 class QuestionSource(QObject):
-    """Reads a long history in slices. Until it has read all events, it has no questions."""
+    """Indexes a history in slices of events. It offers no questions until the index is complete."""
 
     SLICE = 1_000
 
     slice_due = Signal()
-    """Emitted while events are unread. The reading continues only if a receiver asks again."""
+    """Emitted when the next slice can be read. Reading continues only if a slot asks for it."""
 
     def __init__(self, controller: SessionController) -> None:
         super().__init__(controller)
@@ -38,11 +39,11 @@ class QuestionSource(QObject):
         controller.session_changed.connect(self._forget)
 
     def _forget(self) -> None:
-        """Let go of a closed run, which can be large."""
+        """Drop the references to a closed run, which can use much memory."""
         self._indexed = self._listed_for = None
 
     def indexes(self, history: History) -> Indexes[CausalityIndex]:
-        """Return the indexes of a history. Only those of the last history are kept."""
+        """Return the indexes of a history. Only the most recently requested history is cached."""
         if self._indexed is None or self._indexed[0] is not history:
             self._indexed = history, causality_indexes(history)
         return self._indexed[1]
@@ -57,7 +58,7 @@ class QuestionSource(QObject):
         return index
 
     def listed(self, picked: Picked | None) -> list[WhyQuestion]:
-        """Return the few questions about a thing, or for None about the cluster."""
+        """Return the questions about the selected object, or about the cluster if it is None."""
         session = self._controller.session
         moment = session.moment
         if (moment, picked) != self._listed_for:
@@ -80,7 +81,7 @@ class QuestionSource(QObject):
 
 
 def question_source(context: AppContext) -> QuestionSource:
-    """Return the source of a window."""
+    """Return the window's ``QuestionSource``, and create it on first use."""
     with suppress(KeyError):
         return context.get(QuestionSource)
     return context.register(QuestionSource(context.controller))

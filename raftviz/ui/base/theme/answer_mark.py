@@ -27,7 +27,7 @@ CROSS = ((-0.36, -0.36), (0.36, 0.36)), ((0.36, -0.36), (-0.36, 0.36))
 
 
 def answer_glyph(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
-    """Draw the mark of a box with round corners. A mere candidate is dashed, like a possible move."""
+    """Draw an outline around a box, or a tick or a cross on it. A candidate's outline is dashed."""
     if mark in ("right", "wrong", "missed"):
         is_card = box.w > 3 * box.h  # It reaches the edge of the picture.
         inset = BADGE if is_card else 0.3 * max(corner, BADGE)

@@ -1,4 +1,4 @@
-"""The questions of a moment, as a column of links."""
+"""A column of links to the *Why?* questions about the displayed time."""
 
 from collections.abc import Sequence
 
@@ -21,7 +21,7 @@ class _QuestionLink(WrappingButton):
         return keep_keys(event, (Qt.Key.Key_Up, Qt.Key.Key_Down)) or super().event(event)
 
     def nextCheckState(self) -> None:
-        """Leave the mark to the list, which knows the question that is answered."""
+        """Do not toggle on a click, because the list decides which question is checked."""
 
 
 class QuestionList(QWidget):

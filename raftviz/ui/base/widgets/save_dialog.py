@@ -24,13 +24,13 @@ _FORMAT_SUFFIX = re.compile(r"\.[a-z]{2,4}\d?")
 
 @attrs.frozen
 class SaveDialog:
-    """``kinds`` has each file type, such as “PDF (*.pdf)”, with the function that saves it."""
+    """A dialog for saving a file. ``kinds`` maps types such as “PDF (*.pdf)” to save functions."""
 
     parent: QWidget
     title: str
     kinds: Mapping[str, Save]
     needs_suffix: bool = False
-    """Whether the name must fit, although the file is not for other programs."""
+    """Whether the suffix must match the file type even if the format is raftviz's own."""
 
     def open(self, suggestion: Path, kind: str = "") -> None:
         """Show the dialog. ``kind`` is the file type that is selected at first."""

@@ -48,7 +48,7 @@ class BranchDiagrams(DiagramView):
             self._hold.start()
 
     def outline(self, found: Sequence[Moment]) -> None:
-        """Outline the last event of these moments, for as long as their diagrams end there."""
+        """Outline the last event of each moment, until its diagram ends at another event."""
         self._found = found
         self.redraw()
 

@@ -20,7 +20,7 @@ from raftviz.system.text_rules import for_display
 
 _MOST_NAMED = 3
 _LONGEST_QUOTE = 40
-"""A run with a longer name is called “the first run” or “the second run”."""
+"""A run whose name has more characters is called “the first run” or “the second run”."""
 
 _TICKET, _RESPONSE, _WAITS = "has a ticket", "has a response", "waits"
 _PLURALS = {"has": "have", "waits": "wait", "is": "are", "lacks": "lack", "asks": "ask"}
@@ -29,7 +29,7 @@ _Key = TypeVar("_Key")
 
 
 class RunOutcome:
-    """How one run stands at the displayed time. Its first ``shared`` events are in both runs."""
+    """The state of a run at the displayed time. Its first ``shared`` events are in both runs."""
 
     def __init__(self, cursor: HistoryCursor, results: BranchResults, name: str, shared: int):
         self.moment = moment = cursor.moment
@@ -39,7 +39,7 @@ class RunOutcome:
         self.hosts = hosts_at(moment)
         self.committed = [it for it, by in results.commits.items() if by.event < moment.count]
         self.clients: dict[str, str] = {}
-        """What the sentence can say about each passenger or client."""
+        """The state of each passenger or client by name, as words for the sentence."""
         self.tickets = {
             holder: response
             for response in results.responses
@@ -73,7 +73,7 @@ class RunOutcome:
         return {key: it.servers for key, it in majorities.items() if it.event in events}
 
     def violation(self) -> str:
-        """Tell the last violation, and its harm."""
+        """Return a clause about the last violation and its harm, or that there is none."""
         if not self.harms:
             return (
                 "no property is violated"
@@ -85,7 +85,7 @@ class RunOutcome:
         return f"{name} is violated: {harm}" if harm else f"{name} is violated"
 
     def leaders(self, *, has_terms: bool = False) -> str:
-        """Tell who leads."""
+        """Return a clause that names the leaders, such as “S1 leads term 2”."""
         moment = self.moment
         leaders = [
             it.server
@@ -121,9 +121,12 @@ class RunOutcome:
 
 
 def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int, original: int | None) -> str:
-    """Tell a violation, or else leaders and tickets, or else delays, majorities and single servers.
+    """Return a sentence that says how two runs differ.
 
-    Clients that only the run at the position ``original`` has are no outcome, so they are told apart.
+    It names a violation if there is one. Otherwise, it compares leaders and tickets, and then
+    delays, majorities and single servers.
+    ``original`` is the index of the run from which the other run forked, or None. Clients that
+    exist only in this run get a separate sentence.
     """
     one, other = outcomes
     if one.moment.secrecy.hides_explanations or other.moment.secrecy.hides_explanations:
@@ -206,7 +209,7 @@ def _grouped(states: Mapping[str, str]) -> list[str]:
 
 
 def _client_clauses(one: RunOutcome, other: RunOutcome, apart: Set[str]) -> list[list[str]]:
-    """Return what holds for clients in both runs, only in the one, and only in the other."""
+    """Return three lists of clauses about clients: for both runs, for ``one``, for ``other``."""
     alike, left, right = dict[str, str](), dict[str, str](), dict[str, str]()
     for name in sorted((one.clients | other.clients).keys() - apart):
         here, there = (it.clients.get(name, "") for it in (one, other))
@@ -220,7 +223,7 @@ def _client_clauses(one: RunOutcome, other: RunOutcome, apart: Set[str]) -> list
 
 
 def _delays(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) -> Iterator[str]:
-    """Yield the times that differ by at least the shortest election timeout."""
+    """Yield a clause for each delay between the runs of at least the shortest election timeout."""
     one, other = outcomes
     if any(it.moment.network.is_whiteboard or it.moment.history.is_recording for it in outcomes):
         return

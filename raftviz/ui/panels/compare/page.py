@@ -43,7 +43,7 @@ IDENTICAL = "Both branches are identical so far."
 SHOW_STAGES, SHOW_DIAGRAMS = "Show clusters", "Show diagrams"
 
 _HOLD_MS = 500
-"""During playback, the sentence stands still for this time."""
+"""During playback, the sentence about both runs changes at most once in this time."""
 
 _TOOLS = "compare-futures", "share"
 """The commands with a button below the stages, except in a lesson."""
@@ -69,7 +69,7 @@ class CompareView(QWidget):
         self._names = dict.fromkeys(BOTH_SIDES, "")
         self._titles = dict(self._names)
         self.words = "", ""
-        """The sentence about both runs, and the warning that they have several causes."""
+        """The sentence about both runs, and the warning that they differ in several causes."""
         self.sentence = text_label(scale=PROSE_SCALE, bold=True)
         self.warning = text_label()
         self._causes_row = QWidget()
@@ -304,7 +304,7 @@ class CompareView(QWidget):
         )
 
     def _tells(self, cursor: HistoryCursor) -> bool:
-        """Return whether the sentence tells enough about a side's violation. A recording needs more."""
+        """Return whether the sentence about both runs says enough about this run's violation."""
         needs_more = cursor.is_recording or cursor.moment.secrecy.hides_harm
         return bool(self.words[0] and harmful(cursor.violations)) and not needs_more
 

@@ -23,10 +23,11 @@ _OPTIONS = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
 
 
 class RunNames:
-    """The ``names`` of the left and the right run, and their own ``causes`` up to the displayed time.
+    """The ``names`` of two compared runs, and the ``causes`` of their differences.
 
-    ``original`` is the position of the run in whose past the other one begins, or None. Its name is
-    “As it was”, and its entry in ``titles`` adds its causes.
+    A cause is a setting, or an action up to the displayed time, that only one run has. If one run
+    forks from the past of the other run, ``original`` is the index of the older run. Otherwise, it
+    is None. The older run is named “As it was”, and its entry in ``titles`` adds its causes.
     """
 
     def __init__(self, moments: Sequence[Moment]) -> None:
@@ -57,7 +58,10 @@ class RunNames:
 
     @property
     def warning(self) -> str:
-        """A sentence if the runs have several causes. One setting, or one action at two times, counts once."""
+        """A warning if the runs differ in several settings or actions, or else "".
+
+        A setting with two values counts once, and so does an action at two different times.
+        """
         if self.cause_count <= 1:
             return ""
         total = f"The runs differ in {self.cause_count} actions or settings"
@@ -86,7 +90,10 @@ def _name(causes: list[str]) -> str:
 
 
 def _own_actions(comparison: Comparison, side: Side, moment: Moment) -> Iterator[tuple[str, str]]:
-    """Yield the words for each action, first without its time, and then with it if the time differs."""
+    """Yield a key and a label for each action in which this run differs from the other run.
+
+    If both runs have the action at different times, the label includes the time.
+    """
     for number, is_in_both in action_differences(comparison, side).items():
         record = moment.branch[number]
         names_bug = isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction)

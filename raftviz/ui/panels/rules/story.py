@@ -1,6 +1,7 @@
-"""The story of a verdict: its moves, and its diagrams or the rows after the selected move.
+"""Shows the story of a verdict: its moves, and its diagrams or the logs after the selected move.
 
-The panel *Rules* covers the stage, on which a ``StoryPlayer`` plays. So it shows still pictures.
+The pictures are not animated, because the panel *Rules* covers the stage, where a ``StoryPlayer``
+would play them.
 """
 
 from html import escape

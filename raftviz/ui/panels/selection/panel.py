@@ -1,4 +1,4 @@
-"""The panel *Selection*: the fields of what was clicked, its actions, its questions, and the rest.
+"""The panel *Selection*: the fields, actions, questions and details of the clicked object.
 
 If the user clicks a value, raftviz explains which event set the value.
 """

@@ -49,7 +49,7 @@ _MOST_SENTENCES, _MOST_CAUSES = 3, 2
 _LEAST_DIAGRAM_HEIGHT = 160
 
 _LIST_WIDTH, _WIDTH_WITH_LIST = 17, 68
-"""In heights of a line: the width of the list, and the width below which a menu replaces it."""
+"""In line heights: the question list's width, and the page width below which it is a menu."""
 
 
 class WhyPage(IndexedView[CausalityIndex]):
@@ -288,7 +288,7 @@ class WhyPage(IndexedView[CausalityIndex]):
 
     @property
     def words(self) -> tuple[str, str]:
-        """The question, and its answer with what follows."""
+        """The question, and its answer together with the text about the consequences."""
         texts = *(row.label.words for row in self.sentences), self.what_follows.text()
         return self.title.words, " ".join(filter(None, texts))
 
@@ -327,7 +327,7 @@ class WhyPage(IndexedView[CausalityIndex]):
 
     def _show_answer(self, answer: WhyAnswer, moment: Moment, causality: CausalityIndex) -> None:
         def leads_on(event: int) -> bool:
-            """Several events can have the same question, such as the copies of an entry."""
+            """Return whether an event has an answer to a question other than the shown one."""
             checker = self._controller.session.checker
             other = answer_for(causality, moment, PickedEvent(event), checker)
             return other is not None and other.question != answer.question

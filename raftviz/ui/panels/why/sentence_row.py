@@ -56,7 +56,10 @@ class SentenceRow(QWidget):
         row_layout(self, (self.number, 0, top), (self.label, 1), margins=0, spacing=10)
 
     def show_sentence(self, text: str, cause: int | None, *, is_numbered: bool = True) -> None:
-        """Show a sentence. Without a text, hide the row. It needs a number only if the diagram has it, too."""
+        """Show a sentence, or hide the row if the text is empty.
+
+        Pass ``is_numbered`` only if the diagram shows the number of the sentence, too.
+        """
         sign = "•" if cause is None else "?"
         self.number.setText(self._numeral if is_numbered else sign)
         self.cause = cause

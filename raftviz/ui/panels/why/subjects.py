@@ -31,7 +31,7 @@ def caption_subject(controller: SessionController) -> Subject | None:
 
 
 def first_subject(questions: list[WhyQuestion]) -> Subject:
-    """Return the question with which the page about a selected thing opens. A leader is asked why it leads."""
+    """Return the subject to explain first: why a server leads, or else the first question."""
     subjects = [question.subject for question in questions]
     leads = (
         it for it in subjects if isinstance(it, PickedQuestion) and it.kind is QuestionKind.LEADS

@@ -1,4 +1,4 @@
-"""The words of earlier releases that have no successor on the stage. Users' lessons still quote them."""
+"""Words that only earlier releases drew on the stage. Users' lessons still quote them."""
 
 import re
 
@@ -29,7 +29,7 @@ _FORMER_BUTTONS = re.compile(
 
 
 def quotes_lost_words(kind: str, quote: str) -> bool:
-    """Return whether an earlier release may have drawn a quote, in words that have no successor."""
+    """Return whether a quote may refer to words that only an earlier release drew on the stage."""
     words = re.findall(r"[^\W\d]{2,}|[+✗]", quote.casefold())
     if kind == "count" or (kind == "text" and not words):
         return bool(quote)  # Names and numbers alone can be part of any text.

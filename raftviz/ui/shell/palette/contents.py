@@ -169,7 +169,7 @@ def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None
 
 
 def _skip_preparation(context: AppContext) -> None:
-    """If a scenario plays from its start, continue at its first bookmark. Otherwise, open it as *Explore* does."""
+    """Skip to a playing scenario's next bookmark. Open a paused one as *Explore* does."""
     controller = context.controller
     if not controller.session.playback.playing:
         context.get(SessionOpener).show_shipped()

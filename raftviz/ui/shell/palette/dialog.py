@@ -116,7 +116,7 @@ class CommandPalette(Dialog):
         self.is_reading = True
         """Whether the index still lacks some texts."""
         self._subjects: dict[Article, Subject] = {}
-        """The questions of the moment that the search has listed, with what they ask about."""
+        """For each search result that is a *Why?* question, the subject that it asks about."""
         self._questions = question_source(context)
         self._questions.slice_due.connect(self._read_questions)
         self._indexing = self._update_index()

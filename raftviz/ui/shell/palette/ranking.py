@@ -58,9 +58,10 @@ def ranked_results(
     is_question_open: bool,
     of_moment: Iterable[Article] = (),
 ) -> RankedResults:
-    """Merge the ``matching`` commands, the hits of the index and the questions ``of_moment``.
+    """Rank the ``matching`` commands, the hits of the index and the *Why?* questions together.
 
-    ``disabled`` has ids of commands.
+    ``of_moment`` has the questions about the displayed time. ``disabled`` has the ids of the
+    disabled commands.
     """
     hits = index.search(typed) if index and len(typed.strip()) > 1 else []
     titled = index.titled(typed) if index else []

@@ -6,8 +6,9 @@ and retries that change nothing, and what a question hides or an author has excl
 
 It saves room by *folding*. A *broadcast* is the requests of one event, with their responses. What each
 receiver did is a *sign* on its lane, such as “yes” or a stored tile. An open broadcast has arrows to these
-signs and back. A folded one is a comb with the same signs. In both forms, each response that a result has
-counted is a thick arrow into this result. A comb omits the other responses, such as the late one of S3::
+signs and back. A folded one is a comb with the same signs. A *result*, such as a win or a commit,
+follows from counting responses. In both forms, each counted response is a thick arrow into its
+result. A comb omits the other responses, such as the late one of S3::
 
          open                        folded
     S1 ──(t)──────(wins)────      ──(t)─────(wins)──
@@ -25,9 +26,9 @@ elections become one mark, and at last the diagram begins later. Each lane start
 so the evidence for each result is still on the sheet. Text never shrinks, but it grows into spare room.
 
 Only the diagram of *Why?* chooses among events, and has gaps for the others (``events/answer_draft.py``).
-Its lanes end in a roll call (``layout/roll_call.py``).
+Its lanes end in a *roll call*, which says what each server did (``layout/roll_call.py``).
 
-The folders are the steps, and each knows only the earlier ones:
+Each folder is one step, and imports only from the folders before it:
 
 1. ``events`` reads the records of a ``DiagramScope`` once, and says what happened. It knows no sizes.
 2. ``layout`` gives each broadcast its form, and each thing its place. A label that finds no room moves its

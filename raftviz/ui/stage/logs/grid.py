@@ -180,7 +180,7 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     """The height for the committed log, which ends at ``top``. The receipts stand above it."""
     title: int = 0
     shelf: int = 0
-    """In a card with two shelves: the heights of the name above the tiles, and of the disk below the ``gap``."""
+    """If cards show memory and disk: the height of the title row, and the height of the disk."""
 
     @property
     def has_low_band(self) -> bool:
@@ -213,7 +213,7 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     def cell(self, index: int, at: int, *, is_crashed: bool = False) -> Box | None:
         """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden.
 
-        With two shelves, a crashed server has its tiles only on the disk.
+        If cards show memory and disk, the tiles of a crashed server are on the disk.
         """
         column = self.shape.column_of(index)
         if column is None or column.is_fold or at not in self.places.visible:
@@ -229,7 +229,7 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def disk_shelf(self) -> Box:
-        """The place of the disk, if the tiles in memory are at y = 0."""
+        """The rectangle of a card's disk, relative to the tiles in memory at y = 0."""
         places = self.places
         top = places.high + places.gap + places.padding - 1
         return Box(MARGIN + 3, top, self.right - MARGIN - 6, places.shelf - 2)

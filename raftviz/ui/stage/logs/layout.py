@@ -70,7 +70,10 @@ _LEAST_CARD = 32
 _LEAST_PADDING, _NO_SHELVES = 2, (0, 0)
 
 _TITLE, _DISK, _HIGHEST_MEMORY, _SAVING = 1.5, 2.96, 7.0, 4.0
-"""With two shelves: the heights of the name, of the disk and of the memory, and a column with a write."""
+"""In text sizes: the heights of the title, the disk and (at most) the memory, and a column's width.
+
+They apply to cards that show memory and disk.
+"""
 
 _TERM_BESIDE, _MOST_SPARE = 1.7, 1.5
 """What a column can grow by: for a term, and to fill a slide."""
@@ -160,7 +163,10 @@ def grid_for(
 def _with_shelves(
     table: LogsTable, room: LogsRoom, lines: int, log_width: float
 ) -> tuple[int, tuple[int, int]]:
-    """Return the text size, and the heights of a card's title and disk. If room is short, the title goes first."""
+    """Return the text size, and the heights of a card's title and disk.
+
+    If room is short, the title is omitted first, and then the disk.
+    """
     needs, size = room.needs, _text_size(table, room, lines, log_width)
     around = HEADING_LINE * (needs.headings + needs.has_key if needs else 4) + 0.6
     for title in (_TITLE, 0) if table.has_disks else ():

@@ -53,11 +53,14 @@ class HeadLook(msgspec.Struct, frozen=True, gc=False):
     size: int
     crowded: tuple[RowHead, ...] = ()
     is_unsaved: bool = False
-    """Whether the term and the vote are hatched."""
+    """Whether the term and the vote are hatched, because they are not on disk yet."""
 
 
 class ShelfLook(msgspec.Struct, frozen=True, gc=False):
-    """The beginning of the memory, or the disk, whose words have the width ``head`` after an ``indent``."""
+    """The heading of a card's memory, or its whole disk, with the term and the vote.
+
+    On the disk, the text begins after ``indent`` and has the width ``head``.
+    """
 
     title: Literal["memory", "disk"]
     values: ShelfValues
@@ -77,7 +80,7 @@ class SavingLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class QueueLook(msgspec.Struct, frozen=True, gc=False):
-    """A message that waits for a disk. The oldest one ends at the bar."""
+    """A message that waits for a disk write. The oldest one has a bar that seems to block it."""
 
     text: str
     term: int
@@ -122,7 +125,7 @@ class MachineLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class ProgressLook(msgspec.Struct, frozen=True, gc=False):
-    """A bar for the ``share`` of a snapshot that has arrived or of a write that is done, from 0 to 1."""
+    """A progress bar for a snapshot transfer or a disk write. ``share`` is from 0 to 1."""
 
     share: float
 

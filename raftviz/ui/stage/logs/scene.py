@@ -119,7 +119,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
 
 
 def _in_memory(row: LogRow, saving: tuple[str, ...]) -> LogRow:
-    """Return a row without what its disk shows, and without what a crash has emptied."""
+    """Return a row without the note lines in ``saving`` and, after a crash, its state machine."""
     lines = tuple(line for line in row.note.lines if line not in saving) if row.note else ()
     note = replace(row.note, lines=lines) if row.note and lines else None
     return replace(row, note=note, machine=None if row.head.is_crashed else row.machine)
@@ -233,9 +233,10 @@ def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) ->
 def _key_lines(
     groups: _KeyGroups, room: Box, size: int, largest: int
 ) -> tuple[int, list[_KeyLine]]:
-    """Return the text size and the lines of the key.
+    """Return the text size and the lines of the legend.
 
-    A complete key can take two lines to grow up to the ``largest`` size. Growing never shortens its words.
+    If the whole legend fits, its text grows up to the size ``largest``, on two lines if necessary.
+    Its words are never shortened to allow a larger size.
     """
 
     def worded(part: _KeyGroups, wording: int) -> _KeyLine:
@@ -260,7 +261,7 @@ def _key_widths(key: _KeyLine, size: int) -> list[int]:
 
 
 def _key_pieces(key: _KeyLine, line: Box, size: int) -> Iterator[Piece]:
-    """Yield symbols with their words, which end at the right edge of a line."""
+    """Yield the symbols and words of one line of the legend, aligned to the right."""
     widths = _key_widths(key, size)
     x = line.x + line.w - sum(widths)
     for (look, text), wide in zip(key.items(), widths, strict=True):

@@ -1,4 +1,4 @@
-"""Draws the shelves of a card, a write, and the messages that wait for it."""
+"""Draws a card's memory and disk, a pending write, and the messages that wait for the write."""
 
 from raftviz.ui.base.theme.entry_tile import corner_of
 from raftviz.ui.base.theme.geometry import Box
@@ -21,7 +21,7 @@ def draw_shelf_part(
 
 
 def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw the title of a shelf, and below it the term and the vote. The disk also has a ground."""
+    """Draw “memory” or “disk” above the term and the vote. The disk also gets a background."""
     size, (term, vote) = look.size, look.values
     if look.head:
         ground = blend(theme.surface, theme.muted, 0.12)
@@ -46,7 +46,7 @@ def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
 
 
 def _saving(look: SavingLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw an outline that fills up from the left."""
+    """Draw a pending write as an outline that fills up from the left."""
     inner, line = box.grown(-0.5, -0.5), theme.term(look.term).line
     yield Figure(rounded(inner, corner_of(inner)), fill=theme.surface)
     if look.share:
@@ -58,7 +58,7 @@ def _saving(look: SavingLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
 
 
 def _queued(look: QueueLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a message with its nose to the right. A request is solid, as on the ring."""
+    """Draw a waiting message that points to the right. A request is filled, as on the ring."""
     size, colors = look.size, theme.term(look.term)
     if look.has_bar:
         box = box._replace(w=box.w - 0.7 * size)

@@ -23,13 +23,13 @@ from raftviz.ui.stage.model.cards.storage import DiskShelf, ShelfValues, Waiting
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
 
 _AROUND_LABEL, _BAR = 1.4, 0.7
-"""The widths of the nose and the margins of a waiting message, and of the bar, as multiples of the text size."""
+"""In text sizes: the width around a waiting message's label, and the width of the queue's bar."""
 
 
 def shelf_pieces(
     row: LogRow, disk: DiskShelf, grid: LogGrid, marks: TileMarks, share: float
 ) -> Iterator[Piece]:
-    """Yield the name, the queue, the beginning of the memory, and the disk. ``share`` is that of its write."""
+    """Yield the pieces of a card with memory and disk. ``share`` is the progress of its write."""
     size, is_crashed = grid.shape.small, row.head.is_crashed
     head, shelf = grid.head(0)._replace(y=0), grid.disk_shelf
     yield Piece(ShelfLook("disk", disk.values, size, indent=head.x - shelf.x, head=head.w), shelf)
@@ -49,7 +49,10 @@ def shelf_pieces(
 
 
 def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[Piece]:
-    """Yield the name, the values in memory and the queue. Without a title, the queue is on the disk."""
+    """Yield the server's name, its term and vote in memory, and the waiting messages.
+
+    If the card has no title row, the waiting messages are drawn on the disk.
+    """
     size, high, is_crashed = grid.shape.small, grid.places.title, row.head.is_crashed
     name = replace(row.head, term_text="", vote="")
     if high:
@@ -67,9 +70,10 @@ def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[
 
 
 def _writes(disk: DiskShelf, grid: LogGrid, head: Box, share: float) -> Iterator[Piece]:
-    """Yield an outline for each new entry, and one beside the title for all else that is being saved.
+    """Yield the progress indicators of the pending writes.
 
-    An entry that a write deletes stays on the disk until the write has finished, and has a bar.
+    Each appended entry gets an outline. One outline beside the title stands for all other changes.
+    An entry that is being deleted or replaced stays visible, and gets a progress bar.
     """
     size, stored, outlines = grid.shape.small, disk.stored, 0
     for index in grid.indexes:
@@ -106,7 +110,7 @@ def queue_tokens(
 
 
 def _queue(queue: tuple[WaitingMessage, ...], line: Box, size: int) -> Iterator[Piece]:
-    """Yield the messages before their bar. If room is short, the newest ones are only counted."""
+    """Yield the waiting messages. If room is short, a count such as “+2” replaces the newest."""
 
     def width(tokens: list[tuple[str, WaitingMessage]]) -> float:
         return sum(text_width(text, size) + _AROUND_LABEL * size for text, _ in tokens)

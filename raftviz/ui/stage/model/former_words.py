@@ -1,4 +1,4 @@
-"""The words that earlier releases drew on the stage. The pointers of users' lessons still quote them."""
+"""The words that earlier releases drew on the stage. Links in users' lessons still quote them."""
 
 from raftviz.core.sim.needs import former_wordings
 

@@ -93,8 +93,8 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
 class ServerSign(Sign):
     """A server in the diagram. ``words`` say its role and its term.
 
-    ``timer`` is the remaining fraction of its timer, from 1 to 0, or None. ``crown`` is how far
-    a crown that is still arriving is away from its place.
+    ``timer`` is the remaining fraction of its timer, from 1 to 0, or None. While the leader's crown
+    moves to the server, ``crown`` is the offset from its final position.
     """
 
     id: int

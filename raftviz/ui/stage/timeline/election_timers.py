@@ -57,10 +57,11 @@ def ended_timer(number: int, record: Record, before: Host, after: Host) -> Timer
 
 
 def with_timer_remainders(timers: Iterable[TimerBar], start_us: int) -> Iterator[TimerBar]:
-    """Yield the timers so that the random timeouts of voters can be compared from ``start_us`` on.
+    """Yield the timers to draw, so that the voters' random timeouts can be compared.
 
-    The rest of a voter's timer replaces the next timer if it covers that one.
-    The rest of a winner's timer is omitted, because it would look as if a leader had an election timer.
+    If a server votes at or after ``start_us``, its timer keeps the time that was left
+    (``spare_us``). The voter's later timers are omitted if they are reset within this time.
+    A winner's timer loses the time that was left, because a leader has no election timer.
     """
     rest_ends_us: dict[int, int] = {}
     for timer in sorted(timers, key=lambda timer: timer.start_us):

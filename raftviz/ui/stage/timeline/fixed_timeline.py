@@ -244,7 +244,7 @@ def _outcome_labels(
 def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Word]:
     """Return a label such as “6 tickets” for each dot that stands for several results.
 
-    A label also counts the other dots below it. Labels that would overlap become one.
+    A label's number includes the neighboring dots under the label. Overlapping labels are merged.
     """
     arrows, metrics = picture.arrows, QFontMetricsF(style.font)
     is_result = (arrows.kind == MessageCode.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)

@@ -81,11 +81,12 @@ def arrows_and_streams(
 
 
 def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
-    """Return those of these rows of ``legs`` that a story about elections needs.
+    """Filter ``rows`` of ``index.legs`` down to the messages that explain elections.
 
-    These are vote requests, granted votes, and messages that change a term or a role, or end a drawn timer.
-    A client keeps its first request and its result, which show how long it has waited.
-    The way to the result also stays: the request that a leader accepts, the copies, and the deciding response.
+    Keep vote requests, granted votes, and messages that change a term or a role, or end a drawn
+    timer. Keep each client's first request and its result, which show how long the client waited.
+    Also keep the messages that lead to this result: the request that a leader accepts, the copies
+    of the entry, and the response that commits it.
     """
     changes = {timer.event for timer in index.timers}
     changes.update(*(spans.column("event").tolist() for spans in index.spans.values()))

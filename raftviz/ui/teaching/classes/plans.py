@@ -41,7 +41,7 @@ _NEW_TITLE = "My class"
 
 @attrs.frozen
 class _SuspendedClass:
-    """A class that waits while the window shows something else. ``list_slides`` opens its plan again."""
+    """A class plan that was left for another activity. ``list_slides`` opens the plan again."""
 
     list_slides: Resume
     slides: Sequence["Slide"]
@@ -83,13 +83,13 @@ class ClassPlans(QObject):
 
     @property
     def _waiting_talk(self) -> _SuspendedClass | None:
-        """The class that the teacher has left during its talk, for example to show a new cluster."""
+        """The class that the teacher left while presenting, for example to show a new cluster."""
         left = self._activities.last(Activity.CLASS) if self.is_presenting else None
         return self._suspended.get(left.occupation) if left else None
 
     @property
     def reachable_slides(self) -> Sequence["Slide"]:
-        """The slides of the open plan, or else those of the talk that waits."""
+        """The slides of the open plan, or else those of the interrupted presentation."""
         source = self.show or self._waiting_talk
         return source.slides if source else ()
 
@@ -212,7 +212,7 @@ class ClassPlans(QObject):
         return self.show
 
     def _adopt(self) -> None:
-        """Make the open plan the window's occupation. A plan without a file is known by its undo history."""
+        """Make the open plan the current activity, identified by its file or undo history."""
         if self.plan is not None:
             subject = self.path.resolve() if self.path else self.history
             self._occupation = Occupation(Activity.CLASS, self.plan.title, subject)

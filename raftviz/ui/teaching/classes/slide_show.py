@@ -177,7 +177,10 @@ class SlideShow(QObject):
 
     @property
     def options(self) -> Options | None:
-        """The options of the latest cluster up to the current slide, or else of the next one that is ready."""
+        """The cluster options of the last slide so far that shows a cluster, or else of the next.
+
+        Only slides that are already prepared are considered.
+        """
         for slide in (*self.slides[self.number :: -1], *self.slides[self.number + 1 :]):
             if (prepared := self.cache.get(slide.content)) and prepared.shows_cluster:
                 return prepared.session.history.settings.options

@@ -91,7 +91,7 @@ def _numbered(number: int, text: Text) -> Phrase:
 
 
 def _is_explained(asked: ClassQuestion) -> bool:
-    """Return whether a stop of the slide gives the reason for the right answer."""
+    """Return whether one of the slide's own texts explains the right answer."""
     texts = slide_frame(asked.slide, asked.place[0]).texts
     at = asked.place[1]
     return any(
@@ -100,7 +100,10 @@ def _is_explained(asked: ClassQuestion) -> bool:
 
 
 def _judged(story: SideStory, asked: ClassQuestion, answer: int) -> SideStory:
-    """Add the numbers of the moves, the verdict and the rule. Add Raft's reason unless the slide has it."""
+    """Return the story with numbered moves, a verdict and the rule that the answer lacks.
+
+    Also add the reason for Raft's decision, unless the slide already gives it.
+    """
     decision, moment = asked.decision, asked.slide.session.moment
     assert decision is not None
     assert story.endings is not None

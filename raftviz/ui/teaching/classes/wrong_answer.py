@@ -85,7 +85,7 @@ class WrongAnswerSlot(QObject):
 
     @property
     def headline(self) -> str:
-        """What replaces the slide's title, or an empty text. A wrong answer is no title for Raft's run."""
+        """The text that replaces the slide's title, or "" while only Raft's ending is shown."""
         if self.player.shows_only_raft and self._title != SAME_MOVES:
             return ""
         return f"{self._title} {SEARCHING}" if self.player.is_searching else self._title

@@ -1,7 +1,8 @@
 """Prepares what students see after a wrong answer: a run that plays, and then two endings.
 
-A wrong decision continues the student's own cluster. A wrong belief plays the stored story of its bug,
-unless it can continue the cluster of a slide.
+After a wrong decision for a server, the student's own cluster continues. After a wrong belief about
+a rule, the stored story of the matching bug plays. On a slide, the story continues the slide's
+cluster instead, if possible.
 The window, slides and homework pages all show the result.
 """
 
@@ -129,7 +130,7 @@ def of_belief(
 def of_belief_here(
     home: Session, asked: Cursor, variant: str, details: Details
 ) -> Generator[None, None, SideStory | None]:
-    """Find a story of a bug that continues the cluster of ``home`` from ``asked``, or None."""
+    """Return a story that continues ``home`` from ``asked`` and shows a bug's harm, or None."""
     verdict = stored_verdict([variant])
     end = Moment(home.history, asked.branch, asked.count, int(asked.time_us))
     if verdict is None or not (found := (yield from continued_verdict(verdict, end))):
@@ -148,9 +149,10 @@ def of_changed_rule(
     verdict: Verdict | None = None,
     played_moves: int = 0,
 ) -> SideStory:
-    """Prepare the story of a change, by default from its stored verdict.
+    """Prepare the story of a changed rule, by default from its stored verdict.
 
-    If it ``names_raft``, a move also tells how Raft decides. With ``played_moves``, only the last moves play.
+    With ``names_raft``, the text of a move also says what correct Raft would decide. If
+    ``played_moves`` is not 0, only this number of moves at the end is played.
     """
     verdict = verdict or stored_verdict([variant])
     if verdict is not None and verdict.story is not None:

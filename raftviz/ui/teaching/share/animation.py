@@ -106,7 +106,7 @@ class AnimationExport:
         self.progress = 0.0
         """The finished part of the export, from 0 to 1."""
         self.font_warning = ""
-        """If a frame has boxes instead of letters, which font to install."""
+        """If a font is missing for a frame's text, a sentence that says which font to install."""
         # Use a separate session, because the export would otherwise change the displayed time.
         self._session = Session(session.history, session.checker)
         self._session.spoilers.level = session.spoilers.secrecy.shown_details

@@ -83,7 +83,7 @@ class PicturePainter:
         return image
 
     def font_warning(self, page: PictureContents) -> str:
-        """If a page has boxes instead of letters, return which font to install."""
+        """Return which font to install if a page's text cannot be drawn. Otherwise, return ""."""
         area = self.whole(page)
         text = painted_text(area.size(), lambda painter: self.paint(painter, page, area))
         return missing_font_message(text)

@@ -117,7 +117,7 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
 
 
 def save_painted(context: AppContext, noun: str, export: PaintingExport, path: Path) -> None:
-    """Run an export. Then name its file, and a font that was missing."""
+    """Run an export. Then show the name of the saved file, and a warning if a font is missing."""
     show = context.controller.show_saved_file
     run_export(context, noun, export, lambda: show(path, export.font_warning))
 

@@ -206,7 +206,7 @@ class StopsExport:
     size: tuple[int, int] = PAGE_SIZE
     progress: float = attrs.field(default=0.0, init=False)
     font_warning: str = attrs.field(default="", init=False)
-    """If a page has boxes instead of letters, which font to install."""
+    """If a font is missing for a page's text, a sentence that says which font to install."""
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""

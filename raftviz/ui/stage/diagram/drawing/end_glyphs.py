@@ -105,7 +105,7 @@ class EndDrawing(PanelDrawing):
             yield from self._key()
 
     def _other_tiles(self, lane: int) -> Mapping[int, TileLook]:
-        """Return the end of a lane in the other branch."""
+        """Return the log tiles at the end of this lane in the compared branch, by index."""
         if self._other is None or lane not in (scope := self._other.scope).end.state.hosts:
             return {}
         return log_tiles(scope.end, lane, self._sheet.log_columns, scope.harm, self._font)

@@ -50,7 +50,7 @@ _State = TypeVar("_State")
 
 
 def counted_arrow(path: Route, color: str, font: float) -> Drawing:
-    """Draw the thick arrow of a response that a result has counted."""
+    """Draw the thick arrow of a response that counted toward a result, such as a win."""
     (x, y), (dx, dy) = path[-1], LineSegment(*path[-2], *path[-1]).direction
     neck = x - 0.5 * font * dx, y - 0.5 * font * dy
     yield Figure(polylines((*path[:-1], neck)), round_stroke(color, 0.22 * font))
@@ -59,7 +59,7 @@ def counted_arrow(path: Route, color: str, font: float) -> Drawing:
 
 
 def _clear_of(sign: Box, detours: list[Route], font: float) -> Box:
-    """Flatten a sign along which a counted response runs, so that this response does not seem to begin there."""
+    """Shrink a sign that a thick arrow passes, so that the arrow does not seem to start there."""
     for _, (left, y), (right, _), *_ in detours:
         if left <= sign.x < right and sign.grown(0, 0.1 * font).contains(sign.x + 1, y):
             return sign._replace(y=sign.y + 0.3 * font * (y < sign.y + 1), h=sign.h - 0.3 * font)
@@ -103,7 +103,7 @@ def sheet_drawing(
 
 
 def _changed_rules(sheet: DiagramSheet, present: Moment | None) -> Iterator[str]:
-    """Yield the badge of each run with a changed rule, unless it is secret or a title bar tells the story."""
+    """Yield a label for each run's changed rules, unless they are secret or a heading has text."""
     for scope in (panel.places.diagram.scope for panel in sheet.panels):
         now = present or scope.end
         if now.named_variants and not (hides_rules(now) or scope.heading.text):
@@ -117,9 +117,10 @@ class _LaneDrawing(PanelDrawing):
     def _spans(
         self, lane: int, state_at: Callable[[int], _State]
     ) -> Iterator[tuple[float, float, _State]]:
-        """Yield where each state of a lane holds. It changes at the marks of this lane, and in gaps.
+        """Yield the left x, the right x and the state for each span of a lane with one state.
 
-        An answer omits events, so its lanes can change at any drawn event.
+        The state changes at the marks of this lane, and in gaps. The diagram of *Why?* omits
+        events, so there the state can change at any drawn event.
         """
         marks = (
             it
@@ -140,7 +141,7 @@ class _LaneDrawing(PanelDrawing):
             yield left, max(left, right), state
 
     def _mark_colors(self, mark: EventMark) -> Theme:
-        """Return gray for a mark of both branches. A fault has no term, so it is blue if it differs."""
+        """Return a mark's theme: gray if both branches have it, blue for a fault in only one."""
         theme, shared = self._theme, self._panel.shared
         if not (shared and self._other):
             return theme
@@ -241,7 +242,7 @@ class _LaneDrawing(PanelDrawing):
             yield symbols.halo(selected.box, theme.accent, theme)
 
     def _counted(self, marks: list[PlacedMark], arrows: list[PlacedArrow]) -> Drawing:
-        """Draw the responses that the shown results have counted."""
+        """Draw thick arrows for the responses that counted toward the shown results."""
         paths = {placed.arrow.arrival: placed.path for placed in arrows}
         links = {(link.result, link.arrival): link.path for link in self._places.links}
         shared = {it.arrival for it in self._places.diagram.arrows if self._is_shared(it)}
@@ -294,7 +295,7 @@ class _LaneDrawing(PanelDrawing):
             yield Figure(segment((x, y), tie), Stroke(self._theme.muted, width))
 
     def _marks(self, marks: list[PlacedMark], counted: list[Route]) -> Drawing:
-        """Draw the marks. A counted response that first runs along its lane has a dot at its own sign."""
+        """Draw the marks, and a dot where a thick arrow begins to run along its sender's lane."""
         detours = [path for path in counted if path[3:] and path[1][1] == path[2][1]]
         for mark in (*shown_starts(self._places, self.now), *marks):
             yield from self._mark(mark, detours)
@@ -330,7 +331,7 @@ class _LaneDrawing(PanelDrawing):
             )
 
     def footnote(self, rules: list[str]) -> Drawing:
-        """Name the changed ``rules``. Say that the diagram begins later, or that its author follows one entry."""
+        """Draw the footnote, which names the changed ``rules`` and what the diagram omits."""
         sheet, entry, height = self._sheet, self._scope.filter.entry, FOOT_HEIGHT * self._font
         others = " and the entries that decide about it" if self._scope.deciding_entries else ""
         notes = [ONLY_THE_END] * sheet.is_cut + (

@@ -16,7 +16,7 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
 
 @cache
 def grayed(theme: Theme) -> Theme:
-    """Return the theme for what two branches both have. Harm stays red."""
+    """Return the gray theme for parts that both branches have. Harm stays red."""
     fill, solid = (blend(theme.surface, theme.muted, part) for part in (0.08, 0.4))
     gray = TermColor(fill, solid, theme.muted, on_fill=theme.muted, on_solid=theme.text)
     return attrs.evolve(theme, text=theme.muted, terms=(gray,) * len(theme.terms))

@@ -1,4 +1,4 @@
-"""Draw the tally, the roll call and the steps of an answer."""
+"""Draw the column beside the lanes of *Why?*: a tally and a text per server, or steps."""
 
 from raftviz.core.explain.pages.answer import Fate
 from raftviz.ui.base.theme.geometry import Box
@@ -28,11 +28,11 @@ _SIGNS: dict[Fate, tuple[tuple[Point, ...], ...]] = {
     Fate.ON_ITS_WAY: (((-0.5, 0), (0.5, 0)), ((0.1, -0.4), (0.5, 0), (0.1, 0.4))),
     Fate.IGNORED: (((-0.45, 0), (0.45, 0)),),
 }
-"""The lines inside the round signs, in multiples of their radius."""
+"""The strokes of the icon for each fate of a response, in multiples of the icon's radius."""
 
 
 def line_drawing(line: PlacedLine, theme: Theme, sizes: DiagramSizes) -> Drawing:
-    """Draw a line with its sign."""
+    """Draw an item of the column beside the lanes: its text, and its icon, tally or number."""
     sign, font, x = line.sign, sizes.font, line.box.x + 0.54 * INDENT * sizes.font
     for row in line.rows:
         color = theme.muted if row.is_muted else theme.text
@@ -54,7 +54,7 @@ def line_drawing(line: PlacedLine, theme: Theme, sizes: DiagramSizes) -> Drawing
 
 
 def _fate(fate: Fate, at: Point, theme: Theme, sizes: DiagramSizes) -> Drawing:
-    """Draw a round sign. Only that of a counted response is solid, and that of a missing one is dotted."""
+    """Draw the round icon for a response: filled if it counted, dotted if it was never sent."""
     radius, stroke = 0.72 * sizes.font, round_stroke(theme.text, 0.11 * sizes.font)
     if fate is Fate.COUNTED:
         yield Figure(circle(*at, radius + 0.5), fill=theme.good)

@@ -45,7 +45,7 @@ def pill(box: Box, text: str, fill: str, ink: str, sizes: DiagramSizes, line: st
 
 
 def step_number(number: int, box: Box, theme: Theme, sizes: DiagramSizes) -> Drawing:
-    """Draw the number that ties a step of an answer to its mark."""
+    """Draw the number that links a step of a *Why?* answer to its mark in the diagram."""
     wide = box.grown(0.15 * sizes.font * (number > 9), 0)
     yield from pill(wide, str(number), theme.accent, theme.on_accent, sizes)
 
@@ -187,7 +187,11 @@ def cross(at: Point, theme: Theme, font: float) -> Figure:
 def arrow_line(
     placed: PlacedArrow, color: str, theme: Theme, font: float, until: float | None
 ) -> Drawing:
-    """Draw an arrow, without the cross of a lost one. While it is on its way, it ends in a ring, at ``until``."""
+    """Draw a message's arrow, but not the cross that marks a loss.
+
+    If the message is still in flight, the arrow ends in a small circle near the x position
+    ``until``.
+    """
     fate, path = placed.arrow.fate, placed.path
     stroke = round_stroke(
         color, 0.115 * font * theme.stroke, *((2, 2.5) if fate == "unsent" else ())

@@ -1,8 +1,10 @@
-"""The draft for an answer of *Why?*, whose events can be any distance apart.
+"""Chooses the events for the diagram of a *Why?* answer. They can be far apart in the run.
 
-It has the cited events, their messages, and the responses that their results have counted. Of the other events,
-it has only the crashes, restarts and healings without which these would look impossible. Where the rest changes a
-lane or takes long, a gap stands for it. Gaps are never read, so the age of a cause costs nothing.
+The diagram has the events that the answer cites, their messages, and the responses that counted
+toward their results. It adds the crashes, restarts and heals without which the cited events would
+look impossible.
+If omitted events change a lane or take long, a gap stands for them. The events in a gap are never
+read, so an old cause takes no longer to draw than a recent one.
 """
 
 from collections.abc import Iterator
@@ -40,7 +42,7 @@ from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
 
 _MOST_READ = 400
-"""The responses that a result has counted are searched in this number of events before it."""
+"""How many events before a result are searched for the responses that counted toward it."""
 
 
 def draft_of(scope: DiagramScope) -> DiagramDraft:
@@ -77,7 +79,10 @@ class AnswerDraft(DiagramDraft):
         self.marks = [*without_implied_terms(self._marks, self.arrows)] if self._lanes else []
 
     def diagrams(self) -> list[Diagram]:
-        """Return the diagram with less and less in its starting states. Only compared logs are worth their room."""
+        """Return versions of the diagram with less and less detail at the start of the lanes.
+
+        The lanes start with logs only if the answer compares entries.
+        """
         whole = self.diagram()
         starts = starting_marks(self.scope, self.since, self.arrows, self._maker.clients)
         starts.pop(NETWORK, None)
@@ -87,7 +92,10 @@ class AnswerDraft(DiagramDraft):
         return [attrs.evolve(whole, starts=it) for it in choices]
 
     def outline(self) -> Diagram:
-        """Return the narrowest diagram. It has only its last gap, and leaves the words to the lines beside it."""
+        """Return the narrowest version of the diagram.
+
+        It keeps only the last gap, and omits the labels that the column beside the lanes repeats.
+        """
         bare, cited = self.diagrams()[-1], self.scope.cited
         told = {at for step in cited.steps for at in step.events}
         ends = told.union(at for result in told for at, _ in self._counts.get(result, ()))
@@ -116,7 +124,7 @@ class AnswerDraft(DiagramDraft):
         return attrs.evolve(bare, marks=tuple(marks), arrows=tuple(arrows))
 
     def _flights_and_events(self) -> tuple[dict[int, Flight], frozenset[int]]:
-        """Return the cited and the counted messages by their ids, and all events that are drawn with them."""
+        """Return the messages to draw by their ids, and the numbers of the events to draw."""
         cited = self.scope.cited.events
         arrivals = {at for own in self._counts.values() for at, _ in own}
         received = (cited - self._mere_starts) | arrivals
@@ -126,7 +134,10 @@ class AnswerDraft(DiagramDraft):
         return flights, cited.union(arrivals, *origins)
 
     def _begun_counts(self, events: frozenset[int]) -> Iterator[tuple[int, tuple[Spot, ...]]]:
-        """Yield each further result whose round is partly drawn. Without its responses, it would look unearned."""
+        """Yield each uncited result whose requests are partly drawn, with its counted responses.
+
+        Without these responses, the result would seem to lack a majority.
+        """
         for before, number in pairwise(sorted(events)):
             if number not in self._counts and (counted := self._counted_by(number)):
                 flights = (it for at, _ in counted for it in self._way_to(at))
@@ -139,7 +150,10 @@ class AnswerDraft(DiagramDraft):
         return tuple(arrival for arrival in found if arrival[0] >= 0)
 
     def _read_mere_starts(self) -> set[int]:
-        """Return the results in which a roll call only begins, such as a win. Their own round decides nothing."""
+        """Return the results, such as a win, that are cited only as the start of a server's line.
+
+        The responses that led to such a result do not matter for the answer.
+        """
         cited = self.scope.cited
         sentences = cited.answer.sentences if cited.answer else ()
         starts = {at for line in cited.lines for at in line.events[:1] if at in cited}.difference(
@@ -148,7 +162,7 @@ class AnswerDraft(DiagramDraft):
         return {at for at in starts if (mark := self._maker.mark(at)) and mark.is_result}
 
     def _read_counts(self) -> dict[int, tuple[Spot, ...]]:
-        """Return the arrivals that each cited event has counted. A count can also stay short of a result."""
+        """Return the responses that each cited event has counted, even if they were too few."""
         scope = self.scope
         counts = {at: self._counted_by(at) for at in scope.cited.events - self._mere_starts}
         taken = {arrival for own in counts.values() for arrival in own}
@@ -180,7 +194,10 @@ class AnswerDraft(DiagramDraft):
                 yield from self._way_to(self._decision(flight))
 
     def _on_their_way(self) -> Iterator[Flight]:
-        """Yield what was in flight at the time of the roll call, or else what cited events have sent and still is."""
+        """Yield the messages in flight that the roll call mentions.
+
+        Without a roll call, yield the messages of cited events that are still in flight at the end.
+        """
         cited = self.scope.cited
         flying = self._branch.flights(self.scope.end.count).values()
         yield from (it for it in flying if it.cause in cited and not cited.lines)
@@ -205,7 +222,7 @@ class AnswerDraft(DiagramDraft):
         return any(it.fate is Fate.BEING_SAVED and request.end in it.events for it in lines)
 
     def _needed_faults(self, events: list[int]) -> Iterator[int]:
-        """Yield the events that stop or start a server between these events, and the end of each blamed fault."""
+        """Yield the server stops and starts between ``events``, and repairs of blamed faults."""
         end, is_disturbed = self.scope.end, False
         for left, right in pairwise([*events, end.count]):
             between = range(left + 1, right)
@@ -222,7 +239,7 @@ class AnswerDraft(DiagramDraft):
                     yield number
 
     def _mark(self, number: int) -> EventMark | None:
-        """Return the mark of an event. It needs none if its arrows say all."""
+        """Return the mark of an event, or None if its arrows already show what happened."""
         scope, record = self.scope, self._branch[number]
         arrows = [it for it in self.arrows if number in (it.origin, it.flight.cause, it.end)]
         request = ended_flight(record)
@@ -270,7 +287,7 @@ def _agrees(flight: Flight) -> bool:
 
 
 def _without_repeated_labels(arrows: Iterator[MessageArrow]) -> Iterator[MessageArrow]:
-    """Label only the first in a row of alike broadcasts between servers, such as heartbeats."""
+    """Yield the arrows, but label a repeated broadcast, such as a heartbeat, only once."""
     named: dict[int, MessageArrow] = {}
     for arrow in arrows:
         first = named.get(source := arrow.flight.source)

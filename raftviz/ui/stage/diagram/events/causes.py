@@ -9,11 +9,11 @@ from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.scope import Citations, DiagramScope
 
 _MOST_CLIENTS = 3
-"""The events of further clients stand on the lanes of their servers."""
+"""At most this many clients get a lane. Events of other clients appear on their servers' lanes."""
 
 
 def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
-    """Return the scope for the events that an answer tells, and for the actions that it blames."""
+    """Return the scope for the events that a *Why?* answer cites and the actions that it blames."""
     lines = answer.roll_call.lines if answer.roll_call else ()
     blamed = frozenset(answer.blamed).union(*(line.blamed for line in lines))
     parts: list[WhySentence | WhyStep | RollLine] = [*answer.sentences, *answer.steps, *lines]
@@ -28,7 +28,7 @@ def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
 
 
 def _clients(moment: Moment, answer: WhyAnswer, events: frozenset[int]) -> Iterator[int]:
-    """Yield the clients that act in the cited events, or whose messages end in a step."""
+    """Yield the clients that act in ``events``, or whose messages end in a step of the answer."""
     stepped = {at for step in answer.steps for at in step.events}
     for number in () if moment.secrecy.hides_clients else sorted(events):
         record = moment.branch[number]
@@ -38,7 +38,7 @@ def _clients(moment: Moment, answer: WhyAnswer, events: frozenset[int]) -> Itera
 
 
 def _compared_entries(moment: Moment, answer: WhyAnswer) -> Iterator[tuple[int, int, int]]:
-    """Yield each compared entry with the term that it had at the decision. Another one can replace it later."""
+    """Yield the server, the index and the term of each compared entry at the explained event."""
     counts = [
         min(max(0, at), moment.count) for at in (answer.event, answer.event + 1, moment.count)
     ]

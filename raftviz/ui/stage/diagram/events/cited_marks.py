@@ -24,7 +24,7 @@ def time_words(end: Moment, number: int) -> str:
 
 
 def with_citation(mark: EventMark, scope: DiagramScope) -> EventMark:
-    """Return a mark whose words have the numbers of its steps, and its time if it is blamed."""
+    """Add to a mark the numbers of the answer's steps that begin there, and its time if blamed."""
     steps = enumerate(scope.cited.steps, 1)
     numbers = tuple(at for at, step in steps if step.events[:1] == (mark.number,))
     time = time_words(scope.end, mark.number) if mark.number in scope.cited.blamed else ""
@@ -39,7 +39,10 @@ def with_citation(mark: EventMark, scope: DiagramScope) -> EventMark:
 
 
 def plain_mark(scope: DiagramScope, number: int) -> EventMark:
-    """Return a mark for an event that other diagrams leave out. A client without a lane uses that of its server."""
+    """Return a mark for a cited event that normally has none.
+
+    If the event belongs to a client without a lane, the mark is on the lane of the client's server.
+    """
     record, shown = scope.end.branch[number], shown_kinds(scope.end)
     lane, words = max(record.part, NETWORK), ""
     signs: tuple[LaneSign, ...] = (DOT,)

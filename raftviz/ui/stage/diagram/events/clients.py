@@ -42,7 +42,7 @@ class ClientNotes:
         """The responses that are a part of the harm, by their ids."""
         reason = LABELS[Kind.REDIRECT] * scope.end.secrecy.shows("roles")
         self.redirection = LaneSign("no", "no", reason=reason)
-        """The answer of a server that does not lead."""
+        """The sign with which a server tells a client that it is not the leader."""
 
     def ticket(self, flight: Flight) -> LaneNote:
         """Return the note for a response to a client."""

@@ -1,4 +1,4 @@
-"""Find what a server has counted, and say it, such as “S1, S3, S4” or “2 copies, needs 3”."""
+"""Find the votes or copies that a server has counted, and label them, as in “2 copies, needs 3”."""
 
 from collections.abc import Iterator
 
@@ -24,7 +24,7 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import entry_label
 
 _LONGEST_NAMES = 32
-"""If the names of the counted servers need more characters, a result says their number."""
+"""If the names of the counted servers need more characters, the label gives only their number."""
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
@@ -38,9 +38,9 @@ def is_result(change: Change) -> bool:
 def result_labels(
     change: Change, words: str, scope: DiagramScope, *, is_usual: bool
 ) -> tuple[str, str]:
-    """Add its count to the ``words`` for a result. Return the label, and the one for a tight diagram.
+    """Return the full and the short label of a result: ``words`` with the count added.
 
-    The words are not usual if the recorded reason has a label of its own.
+    ``is_usual`` is false if ``words`` is the special label of the recorded reason.
     """
     kind, reason = change.kind, change.because and change.because.reason
     counts = event_counts(moment_after(scope.end, change.number + 1), change.record)
@@ -77,14 +77,14 @@ def result_labels(
 
 
 def _is_evident(count: QuorumCount, scope: DiagramScope) -> bool:
-    """Return whether the thick arrows say all about a count: it is a majority of all lanes."""
+    """Return whether the thick arrows suffice to show a count: a visible majority of all lanes."""
     is_of_all = not count.members.outgoing and len(count.voters) == len(scope.end.servers)
     is_seen = not any(map(scope.filter.excludes, count.agreed))
     return is_of_all and is_seen and 2 * len(count.agreed) > len(count.voters)
 
 
 def _earlier_words(commit: Change, scope: DiagramScope) -> str:
-    """Name the entries that are committed with the counted one, by index if their tiles read alike."""
+    """Name the entries before the last one in a commit, by index if a label would be ambiguous."""
     *earlier, last = commit.entries
     if earlier[1:]:
         return f"#{earlier[0].index}–{earlier[-1].index}"
@@ -136,7 +136,7 @@ def _counted_names(count: QuorumCount | None, scope: DiagramScope) -> str:
 
 
 def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
-    """Return a mark with the responses that its result has counted. Events before ``since`` are not read."""
+    """Add to a result's mark the responses that it counted, reading no event before ``since``."""
     if not mark.is_result:
         return mark
     record = scope.end.branch[mark.number]
@@ -157,7 +157,7 @@ def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
 def _arrivals(
     scope: DiagramScope, mark: EventMark, count: QuorumCount, since: int
 ) -> Iterator[Spot]:
-    """Yield each other server of a count, with the event in which its response added it to this count."""
+    """Yield each counted response's event of arrival (-1 if before ``since``) and its sender."""
     wanted = {*count.agreed} - {mark.lane}
     for number in range(mark.number, since - 1, -1):
         record = scope.end.branch[number]

@@ -99,7 +99,7 @@ class DiagramDraft:
         marks = self._with_last_counts() if self._lanes else ()
         self._marks = {mark.spot: with_counted(scope, mark, self.since) for mark in marks}
         self._counted = {number for mark in self._marks.values() for number, _ in mark.counted}
-        """The events in which a response has arrived that a result has counted."""
+        """The events that deliver a response which counts toward a result."""
         self._events = defaultdict[int, list[int]](list)
         """For each lane, the numbers of its marks."""
         for number, lane in self._marks:
@@ -130,7 +130,7 @@ class DiagramDraft:
         return self._joined != (self.marks, self.arrows)
 
     def join_like(self, compared: "DiagramDraft") -> None:
-        """Join the elections that a compared branch has, too, only as far as that branch can."""
+        """Merge failed elections that both branches have only if ``compared`` merges them, too."""
         if compared is not self._compared:
             self._compared = compared
             vars(self).pop("_joined", None)
@@ -208,7 +208,7 @@ class DiagramDraft:
                 yield messages.stub(flight, NOT_SENT)
 
     def _exchanges(self, requests: list[Flight]) -> dict[int, list[Flight]]:
-        """Return for the id of each request that is drawn this request and its drawn responses."""
+        """Map the id of each drawn request to a list of the request and its drawn responses."""
         exchanges, tried = {}, set[object]()
         for request in requests:
             exchange = [request, *self._messages.responses(request)]
@@ -223,7 +223,7 @@ class DiagramDraft:
         return exchanges
 
     def _only_tells_commit(self, exchange: list[Flight]) -> bool:
-        """Return whether a heartbeat ends in a mere tick, and its responses change nothing."""
+        """Return whether a request only announces a commit, and its responses change nothing."""
         request, *responses = exchange
         mark = self._marks.get((self._messages.endings.get(request.id, -1), request.target))
         if mark is None or mark.kind is not Kind.KNOWN_COMMIT or mark.words:

@@ -38,7 +38,7 @@ class _Attempt:
 
     timeout: EventMark
     name: object
-    """What the same attempt in a compared branch has, too."""
+    """A key that is equal for the same attempt in a compared branch."""
     term: int = 0
     spots: set[Spot] = attrs.Factory(set)
     arrows: list[MessageArrow] = attrs.Factory(list)
@@ -72,7 +72,7 @@ def with_joined_elections(
 def _divided_alike(
     all_series: Iterator[list[_Attempt]], compared: _Run
 ) -> Iterator[list[_Attempt]]:
-    """Divide series so that attempts which both branches have are joined in both or in neither."""
+    """Split series of failed elections, so that both branches merge their common attempts alike."""
     shared = {attempt.name for attempt in _attempts(*compared)}
     links = {(it.name, after.name) for own in _series(*compared) for it, after in pairwise(own)}
     for series in all_series:

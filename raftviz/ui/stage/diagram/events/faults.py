@@ -72,7 +72,7 @@ def _names(servers: Collection[int], naming: Naming) -> str:
 
 
 def link_words(links: frozenset[Link], naming: Naming) -> str:
-    """Name links with arrows. Servers whose links go to the same servers share an arrow."""
+    """Return links as text, such as “S1, S2 → S3”. Sources with equal targets share an arrow."""
     named, rest = list[str](), {*links}
     while rest:
         first = min(rest)[0]

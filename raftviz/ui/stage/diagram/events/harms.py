@@ -28,7 +28,10 @@ def rivalry_at(scope: DiagramScope, server: int, term: int) -> int:
 
 
 def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
-    """Return a mark with its red signs. If neither a sign nor a title tells one of the first harms, a note does."""
+    """Return the mark with its harmful signs in red.
+
+    If no sign and no title shows one of the scope's ``first_harms``, add a note about it.
+    """
     if not scope.harms:
         return mark
     own = [harm for harm in scope.harms if harm.event == mark.number]
@@ -70,7 +73,7 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
 
 
 def with_forbidden(mark: EventMark, scope: DiagramScope) -> EventMark:
-    """If Raft forbids the decision of a mark, return the mark with red words, or else with red signs."""
+    """If Raft forbids a mark's decision, color its words red, or its signs if it has no words."""
     end, number = scope.end, mark.number
     is_secret = end.secrecy.hides_harm or end.secrecy.hides_explanations or hides_rules(end)
     if is_secret or not any(map(is_forbidden, end.branch[number].because)):

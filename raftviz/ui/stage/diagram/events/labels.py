@@ -38,7 +38,7 @@ WITH_WORDS = {
     *INTERRUPTIONS, *SAVES, Kind.WIN, Kind.STEP_DOWN, Kind.COMMIT, Kind.GIVE_UP,
     Kind.LOST_VOTE, Kind.KEPT_VOTE, Kind.DECISION, Kind.ELECTION,
 }  # fmt: skip
-"""The signs of the other changes speak for themselves."""
+"""The kinds of changes that get a label. For all other kinds, the sign is enough."""
 
 _HINTS = {
     Kind.DELETION: LABELS[Kind.DELETION],
@@ -53,7 +53,7 @@ def own_label(change: Change) -> str | None:
 
 
 def is_telling_commit(change: Change, scope: DiagramScope) -> bool:
-    """Return whether it is the point that a follower learns of a commit, so that a tick is not enough."""
+    """Return whether a follower's learning of a commit is important enough for a label."""
     record = change.record
     is_harm = any(harm.event == change.number for harm in scope.harms)
     return (
@@ -64,7 +64,7 @@ def is_telling_commit(change: Change, scope: DiagramScope) -> bool:
 
 
 def stays_leader(change: Change, end: Moment) -> bool:
-    """Return whether a leader leads a further term without having won it."""
+    """Return whether a leader stays the leader in a new term without winning an election."""
     record = change.record
     has_led = isinstance(record.before, Host) and isinstance(record.before.server.role, Leader)
     is_unelected = not (end.history.is_recording or record.has(why.WIN_ELECTION, APPOINTED))
@@ -74,7 +74,7 @@ def stays_leader(change: Change, end: Moment) -> bool:
 def word_notes(
     scope: DiagramScope, number: int, changes: Sequence[Change], shown: set[Kind], term: int
 ) -> Iterator[LaneNote]:
-    """Yield the words for the marked changes of an event. Only a result has the color of its ``term``."""
+    """Yield the labels for an event's changes. Only a result's labels get the color of ``term``."""
     record, has_result = scope.end.branch[number], any(map(is_result, changes))
     labels = {it.kind: _labels(it, scope, shown) for it in changes if _has_words(it, scope)}
     if Kind.DECISION in shown and _is_too_old_for_reads(record):
@@ -109,7 +109,7 @@ def _has_words(change: Change, scope: DiagramScope) -> bool:
 
 
 def _labels(change: Change, scope: DiagramScope, shown: set[Kind]) -> tuple[str, str]:
-    """Return the words for a change, and those for a tight diagram."""
+    """Return the full label of a change, and the short label for a tight diagram."""
     own = own_label(change) if Kind.DECISION in shown else None
     template = _template(change, scope.end, shown) if own is None else own
     words = change_label(template, change, scope.end)
@@ -136,7 +136,11 @@ def _template(change: Change, end: Moment, shown: set[Kind]) -> str:
 
 
 def _hint(change: Change, scope: DiagramScope) -> str:
-    """Name a sign. A copy of the followed entry tells its server's term, which its color does not."""
+    """Return the words that explain a change's sign.
+
+    For a copy of the followed entry, they include the server's term, because the tile has the color
+    of the entry's term.
+    """
     is_copy = change.kind in LABELS_WITH_TERMS and scope.filter.entry in change.entries
     labels = LABELS_WITH_TERMS if is_copy and not scope.end.secrecy.hides_explanations else _HINTS
     return change_label(labels[change.kind], change, scope.end) if change.kind in labels else ""

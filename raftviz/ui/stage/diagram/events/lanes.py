@@ -47,7 +47,7 @@ def lane_state(moment: Moment, lane: int, count: int) -> LaneState | None:
 
 
 def term_signs(term: int) -> tuple[LaneSign, ...]:
-    """Return the sign of a server's current term, unless it is 0. The short form “t5” belongs to entries."""
+    """Return the sign “term 5” for a current term above 0. Only entries use the short form “t5”."""
     return (LaneSign("term", f"term {term}", term),) if term else ()
 
 

@@ -55,7 +55,7 @@ _MARKED = {
 }  # fmt: skip
 
 _WITHOUT_OWN_MARK = APPOINTED, DAMAGE, why.STAY_LEADER
-"""The labels of these reasons belong to a change, such as a new leader."""
+"""These reasons get no mark of their own. They label another change, such as a new leader."""
 
 
 class MarkMaker:
@@ -69,7 +69,7 @@ class MarkMaker:
             self._shown.add(Kind.COMMIT)  # The sentences of a story name each commit of a leader.
         self.clients = ClientNotes(scope)
         self.ticked: set[int] = set()
-        """The events in which a follower gets a tick even if it learns of further commits later."""
+        """The events in which a follower gets a commit tick, even if later commits follow."""
 
     def mark(self, number: int, response: Flight | None = None) -> EventMark | None:
         """Return the mark of an event in which a server has sent this ``response``, or None if it needs none."""
@@ -135,7 +135,7 @@ class MarkMaker:
         return not change.entries or any(map(scope.follows, change.entries))
 
     def _is_marked_decision(self, change: Change) -> bool:
-        """Return whether a reason without a change has a label, which is neither secret nor routine."""
+        """Return whether a decision that changes no state gets a mark in the diagram."""
         reason = change.because and change.because.reason
         is_named = change.number == self._scope.focus or change.number in self._scope.cited
         if reason is why.HOLD_COMMIT:
@@ -145,7 +145,10 @@ class MarkMaker:
         return own_label(change) is not None and reason not in _WITHOUT_OWN_MARK
 
     def _is_last_commit(self, change: Change) -> bool:
-        """Return whether a follower learns of the commit that makes its last tiles solid, or is ``ticked``."""
+        """Return whether to draw a tick where a follower learns of a commit.
+
+        Usually, only the follower's last commit gets a tick. The events in ``ticked`` get one, too.
+        """
         scope, secrecy = self._scope, self._end.secrecy
         if scope.cited or secrecy.hides_cards or not secrecy.shows_known_commits:
             return False
@@ -221,7 +224,7 @@ def _is_last_of_term(commit: Change, end: Moment) -> bool:
 
 
 def _confirms_follower_read(change: Change) -> bool:
-    """Return whether a leader sends a read index to a follower, so that no ticket shows the result."""
+    """Return whether a leader answers a follower's read index request instead of a client."""
     is_answer = change.because is not None and change.because.reason is extensions.ANSWER_READS
     return is_answer and any(type(it.message) is ReadIndexResponse for it in change.record.flights)
 

@@ -83,11 +83,11 @@ class MessageIndex:
         return self._responses.get(self.endings.get(request.id, -1), [])
 
     def answer(self, request: Flight) -> Flight | None:
-        """Return the response to a request, even if it has never left the receiver's disk."""
+        """Return the response to a request, even if it waited for a write and was never sent."""
         return next(iter(self.responses(request) or self._saved_first(request)), None)
 
     def _saved_first(self, request: Flight) -> Iterator[Flight]:
-        """Yield the responses to a request that had to wait for the disk, as if they were sent at once."""
+        """Yield a request's responses that waited for a write, as if they were sent at once."""
         if (end := self.endings.get(request.id)) is None:
             return
         asker, record = request.source, self._branch[end]
@@ -96,7 +96,10 @@ class MessageIndex:
             yield Flight(-1 - request.id, request.target, asker, message, end, 0, 0)
 
     def note_of(self, flight: Flight) -> tuple[str, int]:
-        """Return whether a message was duplicated, delayed or overtaken by a cut, and from which event on."""
+        """Return a note on a message, and the event from which the note holds, or ``("", -1)``.
+
+        The note says that the message was duplicated, delayed, or sent before its link was cut.
+        """
         end, last = self.endings.get(flight.id), self._end.count - 1
         if self._originals[_identity(flight)] != flight.id:
             return DUPLICATE, max(flight.cause, min(flight.id // FLIGHTS_PER_EVENT, last))
@@ -151,7 +154,7 @@ class MessageIndex:
         )
 
     def _outlives_role(self, flight: Flight) -> bool:
-        """Return whether a sender's role or term has changed while a message waited for its disk."""
+        """Return whether the sender's role or term changed while a message waited for a write."""
         decision = decision_of(self._end, flight)
         if decision in (-1, flight.cause) or flight.source < 0:
             return False

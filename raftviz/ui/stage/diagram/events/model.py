@@ -41,7 +41,7 @@ class LaneSign(NamedTuple):
     candidate: str = ""
     """The name that follows a yes, if its term has rivals."""
     reason: str = ""
-    """Why a server says no."""
+    """Why the server refuses, if the sign is a “no”."""
 
     @property
     def shown_text(self) -> str:
@@ -63,7 +63,7 @@ class LaneNote(NamedTuple):
     short: str = ""
     """What a tight diagram says instead, because a token or a sign nearby has the rest."""
     numbers: tuple[int, ...] = ()
-    """The steps of an answer that happen in the event. Their numbers stand before the text."""
+    """The numbers of the *Why?* answer's steps that begin in this event. They precede the text."""
 
     @property
     def shortened(self) -> "LaneNote":
@@ -85,7 +85,7 @@ class EventMark:
     covered: range = range(0)
     """If the mark is a gap, the events for which it stands. Its ``number`` is the last of them."""
     counted: tuple[Spot, ...] = ()
-    """For each other server that a result has counted, the ``arrival`` of its response. An unread event is -1."""
+    """For a result, the ``arrival`` of each counted response. An unknown event number is -1."""
 
     @property
     def spot(self) -> Spot:
@@ -99,7 +99,7 @@ class EventMark:
 
     @property
     def terse(self) -> "EventMark":
-        """The mark without a tick beside other signs. The words for a tick stand only where there is room."""
+        """The mark without its commit tick if it has other signs, and with its words optional."""
         signs = tuple(sign for sign in self.signs if sign.kind is not Kind.KNOWN_COMMIT)
         if signs == self.signs or any(it.form == "symbol" and it != DOT for it in signs):
             return self
@@ -108,7 +108,7 @@ class EventMark:
 
     @property
     def crowded(self) -> "EventMark":
-        """The mark with the reason of a refusal beside its lane, and without the term that a vote implies."""
+        """A narrower mark: a refusal's reason becomes a note, and a vote's term sign is omitted."""
         reasons = [LaneNote("words", sign.reason) for sign in self.signs if sign.reason]
         implied = {sign.term for sign in self.signs if sign.form == "yes"}
         signs = tuple(
@@ -144,7 +144,7 @@ class MessageArrow:
     noted_at: int = -1
     """The event that makes the ``note`` true. A growing diagram must not tell it earlier."""
     falls_short: bool = False
-    """Whether it is a response that was counted, although its broadcast has no result."""
+    """Whether this response was counted, but the count for its broadcast led to no result."""
 
     @property
     def lanes(self) -> tuple[int, int]:
@@ -191,7 +191,7 @@ class Diagram:
 
     @property
     def crowded(self) -> "Diagram":
-        """The diagram with its narrowest marks. Only the ticks that a story is about keep their room."""
+        """The diagram with its narrowest marks. Only important events keep their commit ticks."""
         named = {self.scope.focus, *(harm.event for harm in self.scope.harms)}
         marks = (
             it if it.is_result or it.number in named or it.number in self.scope.cited else it.terse

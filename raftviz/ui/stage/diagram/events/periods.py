@@ -17,13 +17,13 @@ from raftviz.ui.stage.model.messages import shown_term
 ELECTION, TERM = "Election of term {}", "Term {}"
 
 _CHANGES_PER_SERVER = 50
-"""No window is wide enough for more changes."""
+"""A period shows at most this many changes per server, because no window has room for more."""
 
 
 def period_scope(
     now: Moment, period: range, violations: Sequence[Violation], index: ChangeIndex
 ) -> DiagramScope:
-    """Return the scope of a period, with the secrecy of the moment ``now``."""
+    """Return the scope of a period. It hides the same details as the moment ``now``."""
     most = _CHANGES_PER_SERVER * len(now.servers)
     later = (number for number in index.last(most, period.stop) if number > period.start)
     changes = (period.start, *later)[-most:]
@@ -32,7 +32,7 @@ def period_scope(
 
 
 def named_periods(now: Moment, index: ChangeIndex) -> dict[str, range]:
-    """Return the terms and their elections by their titles. A term without a leader is only an election."""
+    """Return the period of each election, and of each term that had a leader, by title."""
     if not shown_kinds(now) >= {Kind.TERM, Kind.WIN}:
         return {}
     starts, wins, pre_votes = dict[int, int](), dict[int, int](), dict[tuple[int, int], int]()

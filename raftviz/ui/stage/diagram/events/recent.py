@@ -53,7 +53,7 @@ def recent_scope(end: Moment, violations: Sequence[Violation], index: ChangeInde
 
 
 class RecentDraft(TimedDraft):
-    """The draft of a scope that knows its ``changes``. It reads only the events near them."""
+    """A draft that reads only the events near the ``changes`` of its scope."""
 
     @cached_property
     def _numbers(self) -> Sequence[int]:

@@ -22,7 +22,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Entry
 
 _MOST_FRAMED = 8
-"""Only this number of the last alike violations is searched for red tiles."""
+"""Of the ``first_harms``, only this many recent ones are searched for tiles to mark in red."""
 
 
 @attrs.frozen
@@ -42,11 +42,11 @@ class DiagramFilter:
     servers: frozenset[int] = frozenset()
     """If there are any, only these servers have lanes."""
     entry: Entry | None = None
-    """An entry to follow. Only it, its rivals and the ``deciding_entries`` get tiles."""
+    """An entry to follow. Only the entries at its index and the ``deciding_entries`` get tiles."""
     has_combs: bool = False
     """Whether broadcasts fold even if there is room for their arrows."""
     is_strict: bool = False
-    """Whether the entries that decide about the followed one have no tiles either."""
+    """Whether the ``deciding_entries`` get no tiles, although an ``entry`` is followed."""
 
     def excludes(self, server: int) -> bool:
         """Return whether an author has left out the lane of a server."""
@@ -74,11 +74,11 @@ class StoryOutline:
 
 @attrs.frozen
 class Citations:
-    """What an answer of *Why?* refers to. The diagram of anything else has no citations."""
+    """What a *Why?* answer refers to. In all other diagrams, the citations are empty."""
 
     answer: WhyAnswer | None = None
     events: frozenset[int] = frozenset()
-    """The events that the answer tells, including the ``blamed`` actions."""
+    """The events that the answer mentions, including the ``blamed`` actions."""
     blamed: frozenset[int] = frozenset()
     clients: tuple[int, ...] = ()
     """The clients that have a lane."""
@@ -93,18 +93,18 @@ class Citations:
 
     @property
     def lines(self) -> tuple[RollLine, ...]:
-        """The lines of the roll call."""
+        """The lines of the answer's roll call, which say what each server did."""
         return self.answer.roll_call.lines if self.answer and self.answer.roll_call else ()
 
     @property
     def steps(self) -> tuple[WhyStep, ...]:
-        """The steps that stand beside the lanes."""
+        """The answer's numbered steps. They are shown beside the lanes if there is no roll call."""
         return self.answer.steps if self.answer and not self.lines else ()
 
 
 @attrs.frozen
 class OtherRun:
-    """What a compared run adds to a diagram. Without such a run, there is no ``end``."""
+    """What a compared run adds to a diagram. If no run is compared, ``end`` is None."""
 
     end: Moment | None = None
     unsent: tuple[Flight, ...] = ()
@@ -131,7 +131,7 @@ class DiagramScope:
     changes: tuple[int, ...] = ()
     """In the panel *Diagram*, the events that change something. Silences lie between them."""
     step: tuple[int, ...] = ()
-    """The events of the present step, or the difference that the user has gone to. They get an outline."""
+    """The events to outline: the current step, or the difference that the user has gone to."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""
@@ -171,12 +171,16 @@ class DiagramScope:
 
     @cached_property
     def first_harms(self) -> list[Violation]:
-        """The first violation, and the later ones of the same property. All others can be its effects."""
+        """The violations of the first violated property. Other violations may only be effects."""
         return [harm for harm in self.harms if harm.property is self.harms[0].property]
 
     @cached_property
     def deciding_entries(self) -> set[Entry]:
-        """The entries with which the followed ``entry`` is committed, or with which a server wins without it."""
+        """The entries that decide whether the followed entry survives.
+
+        These are the last entry of each commit that includes it, and the last entry of each server
+        that wins an election without it, thanks to a higher last term.
+        """
         entry, found = self.filter.entry, list[Entry]()
         if entry is None or self.filter.is_strict:
             return set()
@@ -192,7 +196,7 @@ class DiagramScope:
 
     @cached_property
     def disputed(self) -> set[int]:
-        """The indexes that are followed, or at which a promise breaks. Their entries never share a tile."""
+        """The indexes of the followed entry and of harmful violations. Each gets its own tile."""
         indexes = {it.index for it in self.violations if breaks_promise(it)}
         return indexes | {self.filter.entry.index} if self.filter.entry else indexes
 
@@ -201,7 +205,7 @@ class DiagramScope:
         return number == self.focus and self.end.branch[number].part in (0, lane)
 
     def is_in_step(self, flight: Flight, end: int | None) -> bool:
-        """Return whether the ``step`` of a compared branch sends a message, ends it, or acts on it."""
+        """Return whether an event in ``step`` sends, delivers, loses or acts on this message."""
         if self.fork is None:
             return False
         events = (self.end.branch[number].event for number in self.step)

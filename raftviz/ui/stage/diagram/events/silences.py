@@ -1,4 +1,7 @@
-"""Complete a diagram that no sentences accompany, so that nothing omitted reads as absent or as an instant."""
+"""Add waits and gaps to a diagram that has no explaining sentences.
+
+Without them, readers would assume that omitted messages were never sent, or that no time passed.
+"""
 
 from bisect import bisect_left
 from collections.abc import Iterator
@@ -25,7 +28,7 @@ from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote, MessageArrow
 
 _SAMPLE = 60
-"""No state changes in a silence, so it repeats itself. Only this number of events at each end is read."""
+"""How many events are read at each end of a gap. No state changes there, so its events repeat."""
 
 
 class TimedDraft(DiagramDraft):
@@ -50,7 +53,7 @@ class TimedDraft(DiagramDraft):
         return bool(agrees) and arrow.fate == "arrived" and self._has_effect(arrow.flight)
 
     def _exchanges(self, requests: list[Flight]) -> dict[int, list[Flight]]:
-        """Add what an action has dropped, the first loss at each cut, and the rest of each broadcast."""
+        """Also draw dropped messages, the first loss at each cut link, and whole broadcasts."""
         exchanges = super()._exchanges(requests)
         if self.scope.filter.entry:
             return exchanges
@@ -69,7 +72,7 @@ class TimedDraft(DiagramDraft):
         return exchanges
 
     def _add_tick(self, request: Flight) -> None:
-        """Give the receiver of a drawn heartbeat its tick, if it learns of a commit from it."""
+        """If a drawn heartbeat tells its receiver of a commit, give the receiver a tick."""
         end = self._messages.endings.get(request.id)
         if end is None or carries_data(request.message):
             return
@@ -84,7 +87,7 @@ class TimedDraft(DiagramDraft):
         return isinstance(event, Lost) and event.why == "dropped"
 
     def _cut_of(self, request: Flight) -> tuple[int, int] | None:
-        """If a request is lost at a cut, return its sender and the number of the network's changes so far."""
+        """If a cut link loses a request, return its sender and how often the network changed."""
         end = self._messages.endings.get(request.id)
         if end is None or not isinstance(self._branch[end].event, Lost):
             return None
@@ -107,7 +110,7 @@ class TimedDraft(DiagramDraft):
 
 
 def _with_wait(end: Moment, mark: EventMark) -> EventMark:
-    """Return the mark of an expired timer with the time for which its server has waited."""
+    """If a mark is a timeout, add a note that says how long the server has waited."""
     record, secrecy = end.branch[mark.number], end.secrecy
     host, is_told = record.before, secrecy.shows("heartbeats") and not secrecy.hides_explanations
     if not (is_told and isinstance(record.event, TimedOut) and isinstance(host, Host)):
@@ -128,7 +131,7 @@ def _with_wait(end: Moment, mark: EventMark) -> EventMark:
 
 
 def _gap_words(end: Moment, events: range, length: str) -> str:
-    """Say what servers have sent each other in a silence, and what was lost, unless that is unknown or hidden."""
+    """Return the label of a gap: what was sent and lost in it, unless that is unknown or hidden."""
     sample = {*events[:_SAMPLE], *events[-_SAMPLE:]}
     if not any(isinstance(end.branch[at].event, Delivered) for at in sample):
         is_certain = len(sample) == len(events) or _is_disconnected(end, events.stop)

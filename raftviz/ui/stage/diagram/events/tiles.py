@@ -31,7 +31,10 @@ def shows_log(moment: Moment, host: Host) -> bool:
 
 
 def is_unsaved(moment: Moment, host: Host, index: int) -> bool:
-    """Return whether an entry is visibly only in memory. Without a running write, that can reveal a bug."""
+    """Return whether to draw an entry as stored only in memory.
+
+    While the rules are secret, this needs a pending write. Otherwise, it could reveal the bug.
+    """
     saved = host.disk.durable.log
     is_visible = moment.secrecy.shows_saving and "durable" not in host.unknown
     return (
@@ -86,7 +89,10 @@ def _snapshot(log: Log, moment: Moment, whose: str = "") -> LaneSign:
 def changed_tiles(
     scope: DiagramScope, before: Host, after: Host, *, compacts: bool
 ) -> Iterator[LaneSign]:
-    """Yield what an event has deleted from a log and added. A server that ``compacts`` takes its own snapshot."""
+    """Yield the signs for the entries and snapshots that an event has deleted or added.
+
+    ``compacts`` is true if the server has taken the snapshot itself.
+    """
     old, new, end = shown_log(before), shown_log(after), scope.end
     if old is new or not (shows_log(end, before) and shows_log(end, after)):
         return

@@ -25,16 +25,16 @@ from raftviz.ui.stage.diagram.events.model import (
 _Thing = TypeVar("_Thing")
 
 _SAME_COLUMN_US = 30_000
-"""Equal things share a column only if they are at most this far apart. A longer delay must be visible."""
+"""Equal events share a column only within this time, so that a longer delay stays visible."""
 
 
 @attrs.frozen
 class SharedParts:
-    """The spots of the marks and the ids of the flights that the other branch has, too."""
+    """The marks and the messages of a diagram that the compared branch has, too."""
 
     marks: frozenset[Spot]
     notes: frozenset[Spot]
-    """The marks whose words are equal, too. Equal results can have counted different servers."""
+    """The shared marks whose notes are equal, too. Two equal wins can name different voters."""
     flights: frozenset[int]
 
 
@@ -44,7 +44,7 @@ def is_fault(mark: EventMark) -> bool:
 
 
 def mark_content(mark: EventMark) -> object:
-    """Return what a mark says, without the words of a result."""
+    """Return a key for comparing marks. It ignores the notes of a result."""
     return mark.lane, mark.kind, _timeless(mark.signs), mark.is_result or _timeless(mark.notes)
 
 
@@ -67,7 +67,7 @@ class Twins:
     def _pairs(
         self, described: Callable[[Diagram], Iterable[tuple[object, int, _Thing]]]
     ) -> Iterator[tuple[_Thing, _Thing]]:
-        """Pair equal things, the nearest in time first."""
+        """Yield pairs of equal items from the two diagrams, the closest in time first."""
         above, below = (it.scope.end for it in self._diagrams)
         upper, lower = ([*described(it)] for it in self._diagrams)
         places = defaultdict[object, list[int]](list)
@@ -86,7 +86,11 @@ class Twins:
 
     @staticmethod
     def _described_marks(diagram: Diagram) -> Iterator[tuple[object, int, EventMark]]:
-        """On the clock, the time of a fault is part of it, because it can be the only cause."""
+        """Yield a key, the event number and the mark for each mark.
+
+        With the clock, a fault's key includes its time, which can be the only difference between
+        the runs.
+        """
         end = diagram.scope.end
         for mark in diagram.marks:
             is_timed = is_fault(mark) and not end.network.is_whiteboard
@@ -94,7 +98,11 @@ class Twins:
             yield (mark_content(mark), time_us), mark.number, mark
 
     def shared(self, side: int) -> SharedParts:
-        """Return what one diagram shares. A message must also end alike, and be counted in both or in neither."""
+        """Return the parts of the diagram ``side`` that the other diagram has, too.
+
+        A message is shared only if it has the same fate in both, and counts toward a result in both
+        or in neither.
+        """
         counted = [{at for mark in it.marks for at in mark.counted} for it in self._diagrams]
         flights = (
             pair[side].flight.id
@@ -109,7 +117,7 @@ class Twins:
         return SharedParts(marks | ticks, notes | ticks, frozenset((*flights, *heartbeats)))
 
     def _shared_ticks(self, side: int) -> Iterator[Spot]:
-        """Yield the ticks that happen in both branches. A diagram omits one that a later tick outdates."""
+        """Yield the spots where a follower learns of a commit that it learns in both branches."""
         own, other = self._diagrams[side], self._diagrams[1 - side].scope.end
         for mark in (it for it in own.marks if it.kind is Kind.KNOWN_COMMIT):
             record = own.scope.end.branch[mark.number]
@@ -119,7 +127,7 @@ class Twins:
                 yield mark.spot
 
     def upper_spots(self) -> dict[Spot, Spot]:
-        """Return for spots of the lower diagram the spots that belong above them."""
+        """Map spots of the lower diagram to the spots of the upper one that share their column."""
         pairs: list[tuple[Spot | None, Spot | None]] = [
             *((upper.spot, lower.spot) for upper, lower in self._marks),
             *((upper.start, lower.start) for upper, lower in self._arrows),
@@ -143,7 +151,7 @@ def _delivery(record: Record) -> object:
 
 
 def _ending(arrow: MessageArrow) -> object:
-    """Return what has happened to a message. A cut behind it has not changed it."""
+    """Return a message's fate and note. Ignore a cut of its link that came too late to stop it."""
     return arrow.fate, "" if arrow.note == SENT_BEFORE else arrow.note
 
 

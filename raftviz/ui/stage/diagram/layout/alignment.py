@@ -39,7 +39,10 @@ def aligned(diagrams: Sequence[Diagram], columns: Sequence[list[Column]]) -> lis
 def _combed_alike(
     diagrams: Sequence[Diagram], columns: Sequence[list[Column]], upper_spots: dict[Spot, Spot]
 ) -> Iterator[list[Column]]:
-    """Take an event out of its comb if the other branch has it elsewhere. It would seem to be earlier."""
+    """Yield each diagram's columns, without folding events that the other branch has elsewhere.
+
+    In a folded broadcast, such an event would seem to happen earlier than in the other branch.
+    """
     heads = [{it.spot: column[0].spot for column in own for it in column} for own in columns]
     unlike = [
         (upper, lower)
@@ -127,7 +130,7 @@ def sweep(
 
 
 def _instant(tracks: Sequence[Track], abreast: Abreast) -> object:
-    """Return a value that only alike faults of one instant share, such as the crashes of a power failure."""
+    """Return a key that is equal only for simultaneous faults of one kind, such as crashes."""
     instants = []
     for side, (head, *branches) in abreast.items():
         scope, mark = tracks[side].diagram.scope, head.mark
@@ -138,7 +141,7 @@ def _instant(tracks: Sequence[Track], abreast: Abreast) -> object:
 
 
 def _put(tracks: Sequence[Track], abreast: Abreast, x: float, right: float, step: float) -> float:
-    """Put columns at the first position from ``x`` on at which they all have room, and return it."""
+    """Place the columns at the first position from ``x`` on where all fit. Return this position."""
 
     def attempts(at: float) -> list[list[PlacedStation]]:
         tried = (tracks[side].attempt(column, at) for side, column in abreast.items())

@@ -1,7 +1,7 @@
-"""Route the responses that a result has counted, so that no sign and no note covers them.
+"""Route the arrows of responses that count toward a result, so that no sign or note covers them.
 
-Such a line is straight if it can be. Otherwise, it first follows the *margin* of its sender's lane: the strip
-between the signs and their notes, which is always free.
+An arrow is straight if possible. Otherwise, it first follows the *margin* of its sender's lane: the
+strip between the signs and their notes, which is always free.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -18,10 +18,10 @@ _MARGIN = SIGN_HEIGHT / 2 + 0.02
 """The distance between a lane and its margin, in text sizes."""
 
 _LEAST_SLANT, _TIGHT_RUN = 0.12, 0.5
-"""A line goes this far to the right for each pixel of its height. In a tight diagram, this many text sizes suffice."""
+"""An arrow's least width per pixel of height, and a width in text sizes that suffices if tight."""
 
 _STRAIGHTENING = 2.4
-"""A result moves this number of text sizes to the right if a line then needs no corner."""
+"""A result moves to the right if this many text sizes more make an arrow into it straight."""
 
 
 def covers(box: Box, routes: Iterable[Route]) -> bool:
@@ -32,7 +32,7 @@ def covers(box: Box, routes: Iterable[Route]) -> bool:
 
 
 def tip_at(sign: Box, y: float, senders: Iterable[float]) -> Point:
-    """Return where the line from the lane at ``y`` meets a sign. Lines from nearer lanes end further to the left."""
+    """Return where the arrow from the lane at ``y`` meets a sign. Nearer lanes end further left."""
     x, middle = sign.x + sign.h / 2, sign.at(0, 0.5)[1]
     farther = sum((other - y) * (y - middle) > 0 for other in senders)
     angle, radius = radians(min(5 + 45 * farther, 80)), 0.49 * sign.h
@@ -42,7 +42,7 @@ def tip_at(sign: Box, y: float, senders: Iterable[float]) -> Point:
 def route_to(
     tip: Point, origin: Box, taken: Sequence[Box], font: float, *, is_tight: bool
 ) -> Route | None:
-    """Return a free line from the signs at ``origin`` to a tip, or None if the tip must move to the right."""
+    """Return a clear route from ``origin`` to ``tip``, or None if the tip must move right."""
     right, y = origin.at(1, 0.5)
     run = _LEAST_SLANT * abs(tip[1] - y)
     start, last = (
@@ -70,7 +70,7 @@ def route_to(
 
 
 def continuation(route: Route, result: Box, font: float) -> Route:
-    """Return the line that leads on from a response to a later result, along the margin of the receiver's lane."""
+    """Return a route from a response's arrival to a later result, along the receiver's lane."""
     (x, y), middle = route[-1], result.at(0, 0.5)[1]
     margin = middle + copysign(_MARGIN * font, y - middle)
     tip = result.x + result.h / 2, middle + copysign(0.4 * result.h, y - middle)
@@ -78,7 +78,11 @@ def continuation(route: Route, result: Box, font: float) -> Route:
 
 
 def arriving_before(x: float, route: Route, result: Box, font: float) -> Route:
-    """Return the line of a response from before the diagram. It must not seem to pass the fault at ``x``."""
+    """Return the route of a response that arrived before the diagram begins.
+
+    The route reaches the receiver's lane before the fault at ``x``, so that it does not seem to
+    cross the fault.
+    """
     start = route[0]
     _, *along = continuation(((max(start[0], x - font / 2), start[1]),), result, font)
     return start, *along
@@ -87,7 +91,7 @@ def arriving_before(x: float, route: Route, result: Box, font: float) -> Route:
 def routes_into(
     sign: Box, origins: Mapping[int, Box], taken: Sequence[Box], font: float, *, is_tight: bool
 ) -> dict[int, Route] | None:
-    """Return for each sender the line from its signs to this sign, or None if one has no room."""
+    """Return the route from each sender's box to ``sign``, or None if any route has no room."""
     ys, routes = {lane: box.at(0, 0.5)[1] for lane, box in origins.items()}, {}
     for lane, origin in origins.items():
         tip = tip_at(sign, ys[lane], ys.values())

@@ -1,7 +1,7 @@
-"""Find the most open form in which diagrams fit a width, and then use the spare room.
+"""Find the most detailed form in which diagrams fit a width, and then use the spare room.
 
-The room goes first to the events, then to the logs at the ends, then to full labels and open broadcasts.
-Only what is left enlarges the text, and at last widens the gaps between the columns.
+The room goes first to the events, then to the logs at the ends, then to full labels and unfolded
+broadcasts. Any remaining room enlarges the text, and finally widens the gaps between the columns.
 """
 
 from bisect import bisect_left
@@ -25,7 +25,7 @@ from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import Track
 
 _SHARES = 3, 2.2, 1.6, 1.25, 0.95
-"""The multiples of an equal share of the spare width that a gap can get. Many gaps are wide already, because of their notes."""
+"""The column spacings to try, as multiples of an equal share of the spare width."""
 
 _MOST_SPACING = 1 / 8
 """A gap gets at most this part of the width, so that a few events still belong together."""
@@ -34,10 +34,10 @@ _FILLED = 0.94
 """Enlarged diagrams fill about this part of the width, so that their columns do not touch."""
 
 _ANSWER_GROWTH = 1.35
-"""The text in the diagram of an answer must not outgrow the sentences above it."""
+"""The text of a *Why?* diagram grows at most by this factor, to stay below the answer's size."""
 
 _SCARCE = 0.85
-"""If the narrowest form fills this part of the width, the first form that is too wide ends the search."""
+"""If the narrowest form fills this part of the width, try the forms from narrow to wide."""
 
 
 class _Form(IntEnum):
@@ -223,7 +223,7 @@ def _tight_fit(
 def _answer_fit(
     draft: AnswerDraft, with_ends: Callable[..., SheetFrame], sizes: DiagramSizes
 ) -> tuple[SheetFrame, _Fit | None, _Form]:
-    """Return the same as ``_tight_fit`` for an answer, whose logs give way, and which never begins later."""
+    """Do the work of ``_tight_fit`` for a *Why?* answer. Drop details, but never the beginning."""
     diagrams, short = draft.diagrams(), with_ends(ends="short")
     # The logs give way to legible arrows, unless the answer compares them.
     with_logs = _Form.CROWDED if draft.scope.cited.outlined else _Form.TIGHT
@@ -274,8 +274,10 @@ def lay_out(
 ) -> DiagramSheet:
     """Return the sheet with the diagrams of one or two runs. A very narrow sheet has no panels.
 
-    Its text has at least the given ``sizes``. Unless it ``may_cut``, it omits only the past.
-    A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
+    The text has at least the given ``sizes``. If ``may_cut`` is false, the sheet can omit only the
+    events before the scope begins.
+    With ``only``, the sheet shows the diagram with this index. If both diagrams fit, it keeps the
+    columns that they would share.
     """
     are_branches = len(drafts) > 1 and drafts[0].scope.fork is not None
     for draft, compared in permutations(drafts) if are_branches else ():

@@ -33,7 +33,7 @@ class Station:
     outgoing: list[MessageArrow] = attrs.Factory(list)
     tokens: dict[MessageArrow, LaneNote] = attrs.Factory(dict)
     counted: dict[int, MessageArrow | None] = attrs.Factory(dict)
-    """The counted responses whose heads are here, by their senders. One from before the diagram is None."""
+    """The counted responses that end here, by sender. A response before the diagram is None."""
 
     @property
     def is_mixed(self) -> bool:
@@ -142,9 +142,10 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
 
 
 def _counted_heads(diagram: Diagram) -> dict[MessageArrow, Spot]:
-    """Return where each counted response has its head.
+    """Return the spot at which the arrow of each counted response ends.
 
-    The head is at the result, unless this would move it past a fault or another event of its receiver.
+    The arrow ends at the result, unless it would then pass a fault or another event of its
+    receiver.
     """
     scope, heads = diagram.scope, {}
     results = {arrival: mark for mark in reversed(diagram.marks) for arrival in mark.counted}
@@ -167,7 +168,7 @@ def _counted_heads(diagram: Diagram) -> dict[MessageArrow, Spot]:
 def _is_implied(
     arrow: MessageArrow, diagram: Diagram, answers: set[Spot | None], goal: Station | None
 ) -> bool:
-    """Return whether a response that no result has counted says no more than the sign at which it begins."""
+    """Return whether an uncounted response needs no arrow, because its sender's sign is enough."""
     if not arrow.is_response or arrow.fate != "arrived" or arrow.note or goal is None:
         return False
     if (
@@ -215,7 +216,7 @@ def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None
 
 
 def _name_receivers(station: Station, diagram: Diagram) -> None:
-    """Let the tokens of a mixed broadcast say whose they are, because its arrows begin side by side."""
+    """If the requests of a broadcast differ, add the names of the receivers to their labels."""
     for arrow, token in station.tokens.items() if station.is_mixed else ():
         if arrow in station.outgoing and not arrow.is_response:
             sharing = (

@@ -26,19 +26,19 @@ ROLE_WIDTH, _RULER_HEIGHT, _TITLE_PADDING = 6.0, 1.5, 0.45
 _NARROWEST_TILE, _WIDEST_TILE = 3.0, 5.5
 
 _MARGIN = SIGN_HEIGHT / 2 + NOTE_HEIGHT + 0.1
-"""There is a row of notes above the first lane, and below the last one."""
+"""The room for a row of notes above the first lane and below the last lane, in text sizes."""
 
 NARROW = 36
 """Below this width, the events need the room of “time →” and of the lanes' ends."""
 
 _ROLL_SHARES = 0.3, 0.36, 0.42
-"""A roll call takes the first of these parts of the width in which its lines need no more than the height."""
+"""Fractions of the width for the column beside the lanes. The first whose text fits is used."""
 
 _WIDEST_SHARED = 85
-"""Beyond this width, a roll call no longer grows."""
+"""Beyond this sheet width, in text sizes, the column beside the lanes no longer grows."""
 
 _ANSWER_SPREAD = 2.2
-"""An answer has the page to itself, so its lanes can be further apart by this factor."""
+"""The diagram of *Why?* has a page to itself, so its lanes can be further apart by this factor."""
 
 _WIDTH_PER_TILE = 22
 """The logs at the ends have three columns, or one for each part of the sheet with this width."""
@@ -81,8 +81,8 @@ def frame_of(
 ) -> SheetFrame:
     """Return the frame for diagrams. Their lanes share the height that the fixed parts leave.
 
-    If the sheet shows ``only`` one of them, each has the whole height.
-    The ends show the indexes ``logs``, or else as many as suit the width.
+    With ``only``, the sheet shows a single diagram, so each diagram gets the whole height.
+    The logs at the ends of the lanes show the indexes in ``logs``, or else as many as fit.
     """
     scope, font, lanes = diagrams[0].scope, sizes.font, lanes_in_order(diagrams)
     lanes[:0] = scope.cited.clients if lanes else ()

@@ -76,7 +76,7 @@ def targets_of(sheet: DiagramSheet, present: Moment | None) -> list[DiagramTarge
 
 
 def found_boxes(places: Placement) -> list[Box]:
-    """Return the places of the ``step`` of a branch: its marks, or else its messages, or else its lane's end."""
+    """Return the boxes to outline for ``scope.step``: its marks, arrow tips or lane ends."""
     scope, font = places.diagram.scope, places.sizes.font
     if not scope.step or scope.end.secrecy.hides_marks:
         return []

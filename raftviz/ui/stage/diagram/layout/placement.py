@@ -69,7 +69,7 @@ class PlacedArrow:
 
 @attrs.frozen
 class CountLink:
-    """A line into a ``result``, for a counted response that has arrived earlier. It leads on from this arrival."""
+    """A line from the arrival of a counted response to the later ``result`` that counts it."""
 
     result: Spot
     arrival: Spot
@@ -203,7 +203,7 @@ class Placement:
         return not any(map(Box.around(*point, radius, radius).touches, notes))
 
     def _uncover_crosses(self) -> None:
-        """Move a cross that lies under a note half a lane away from its receiver, unless another one is there."""
+        """If a note covers a lost message's cross, end the arrow earlier where there is room."""
         lost = [arrow for arrow in self._paths if arrow.fate == "lost"]
         for arrow in (it for it in lost if not self._is_free(self._paths[it][-1])):
             path = self._path(arrow, ends_early=True)
@@ -258,7 +258,7 @@ class Placement:
         return (x, y), tip
 
     def _improve_tokens(self, placed: PlacedStation) -> None:
-        """Move the tokens of single arrows onto their lines, or beside a line that has not arrived."""
+        """Move the labels of single arrows onto the arrows, or beside those still in flight."""
         is_mixed, y = placed.station.is_mixed, placed.box.y
         # The longest arrow chooses first, because it leaves the others their only places.
         for arrow in sorted(placed.station.tokens, key=lambda it: -abs(self.ys[it.lanes[1]] - y)):
@@ -276,7 +276,7 @@ class Placement:
                 )
 
     def _beside(self, stub: tuple[Point, ...], token: Box) -> Iterator[tuple[float, Box]]:
-        """Yield the places of a token to the right of a stub, or else on it, each with its cost."""
+        """Yield a cost and a box for each position of a label beside the arrow ``stub``."""
         line = LineSegment(*stub[0], *stub[1])
         nearest = (SIGN_HEIGHT * self.sizes.font + token.h) / 2 + 1
         last = self.area.x + self.area.w - token.w - 1
@@ -320,7 +320,7 @@ class Placement:
             )
 
     def _strays(self, note: Box, placed: PlacedStation) -> bool:
-        """Return whether the middle of a result's note is nearer to another mark of its lane."""
+        """Return whether a result's note is nearer to another mark than to the result."""
         x, station = note.at(0.5, 0)[0], placed.station
         return bool(station.mark and station.mark.is_result) and any(
             it.box.distances(x, 0)[0] < placed.box.distances(x, 0)[0]
@@ -367,7 +367,7 @@ class Placement:
 
 
 def _is_covered(route: Route, result: PlacedStation, events: list[PlacedStation]) -> bool:
-    """Return whether a note, or a sign other than the result, lies on a line."""
+    """Return whether any note, or any sign except that of ``result``, covers a route."""
     notes = (box for placed in events for box in placed.notes.values())
     others = (it for it in events if it is not result and it.station.mark)
     signs = (box for placed in others if placed.station.spot[1] != NETWORK for box in placed.signs)

@@ -1,4 +1,8 @@
-"""Place the column after the lanes of an answer: its tally and its roll call, or else its steps."""
+"""Lay out the column of text to the right of the lanes in the diagram of *Why?*.
+
+It has either the answer's numbered steps or a *roll call*: a tally of the counted responses, and a
+line for each server that says what the server did.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -21,7 +25,7 @@ from raftviz.ui.stage.ring.tally_forms import TallyForm
 INDENT, _SPACING, _ROW_LABEL = 2.5, 0.3, 2.6
 
 NO_EVENT = -1
-"""The number of a line that tells no event."""
+"""The event number of a line of the column that refers to no event."""
 
 
 class TextRow(NamedTuple):
@@ -35,7 +39,7 @@ class TextRow(NamedTuple):
 
 @attrs.frozen
 class PlacedLine(PlacedMark):
-    """A line beside the lanes. It can be selected like a mark, and its sign is a fate or the number of a step."""
+    """A selectable text beside the lanes, with a response's fate, a step number or a tally."""
 
     rows: tuple[TextRow, ...] = ()
     sign: Fate | int | TallySign | None = None
@@ -43,7 +47,7 @@ class PlacedLine(PlacedMark):
 
 @attrs.frozen
 class RollColumn:
-    """The lines of a scope in a column that begins at ``left``."""
+    """Lays out the roll call or the steps of a scope in a column that begins at ``left``."""
 
     scope: DiagramScope
     sizes: DiagramSizes
@@ -64,7 +68,7 @@ class RollColumn:
         return cls(scope, sizes, right - width, width)
 
     def lines(self, ys: Mapping[int, float], top: float, height: float) -> list[PlacedLine]:
-        """Return the tally at the ``top`` and a line for each lane, or the steps, which spread over a ``height``."""
+        """Return the steps, spread over ``height``, or else the tally and a line per lane."""
         if self.scope.cited.steps:
             steps = [*self._steps(top, _SPACING * self.sizes.font)]
             spare = (top + height - steps[-1].box.at(0, 1)[1]) / len(steps)
@@ -75,7 +79,7 @@ class RollColumn:
         return [*self.tally(top), *(self.line(lines[at], y) for at, y in ys.items() if at in lines)]
 
     def line(self, line: RollLine, y: float) -> PlacedLine:
-        """Return a line of the roll call, centered on its lane. Its event is the loss, or what its server did."""
+        """Return a server's line, centered at ``y``. It links to a loss or the server's event."""
         end, text, cause = self.scope.end, str(line.text), str(line.cause)
         events = [at for at in line.events or line.blamed if at in self.scope.cited]
         own = [at for at in events if end.branch[at].part == line.server]
@@ -87,7 +91,7 @@ class RollColumn:
         return _placed(number, line.server, (text, cause), box, rows, line.fate)
 
     def tally(self, top: float) -> Iterator[PlacedLine]:
-        """Yield the slots of the count with their label. Slots promise a result, so only a plain count has them."""
+        """Yield the count's label. A plain majority also gets a slot per needed response."""
         end, answer, font = self.scope.end, self.scope.cited.answer, self.sizes.font
         if not (answer and (call := answer.roll_call) and call.label):
             return
@@ -115,7 +119,7 @@ class RollColumn:
         yield _placed(NO_EVENT, NETWORK, (words,), box, rows, sign)
 
     def _counted_term(self) -> int:
-        """Return the term in which the requests of the roll call were sent, or else the highest one."""
+        """Return the term of the counted requests, or else the highest current term."""
         end, cited = self.scope.end, self.scope.cited
         sent = [at for line in cited.lines for at in line.events[:1] if at in cited]
         spots = [(end.branch[at].part, at + 1) for at in sent]

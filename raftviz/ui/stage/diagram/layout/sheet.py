@@ -19,7 +19,7 @@ class DiagramPanel:
     frame: PanelFrame
     places: Placement
     shared: SharedParts | None = None
-    """What is gray, if the diagram shows one of two branches."""
+    """The parts that the compared branch has, too. They are drawn in gray."""
 
 
 @attrs.frozen

@@ -17,7 +17,7 @@ SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _TICK, _PADDING = 0.6, 1.1, 0.7
 
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
-"""At these distances, one row of notes fits between two lanes, or a row for each of them."""
+"""The distances between two lanes at which one row of notes fits, and at which two rows fit."""
 
 MOST_PITCH = 5 * SIGN_HEIGHT
 """Lanes that are further apart do not look like one diagram."""
@@ -79,7 +79,7 @@ class DiagramSizes:
 
 
 def _with_whole_values(text: str) -> str:
-    """Replace the spaces at which a line must not end, as in “404 ms”, “term 3” and “S1 → S2”."""
+    """Use no-break spaces inside values such as “404 ms”, “term 3” and “S1 → S2”."""
     words = text.split(" ")
     joined = words[0]
     for left, right in pairwise(words):

@@ -34,7 +34,7 @@ from raftviz.ui.stage.diagram.layout.sizes import (
 _GAP, _STAGGER, _BRANCH, _BAND = 0.3, 0.15, 0.9, 2.3
 
 _SLANT = 0.17
-"""An arrow goes at least this far to the right for each pixel of its height, unless its lanes have spread."""
+"""An arrow's least width per pixel of height. It is reduced if the lanes are far apart."""
 
 _TWO_ROWS = SIGN_HEIGHT + 3.5 * NOTE_HEIGHT
 """From this distance between lanes on, a note in the second row is still nearer to its own lane."""
@@ -201,7 +201,7 @@ class Track:
         return placed if all(self._add_notes(placed, station) for station in placed) else None
 
     def _add_routes(self, head: PlacedStation) -> bool:
-        """Lead the counted responses to a station. Return False if it must move on."""
+        """Route the counted responses to ``head``. Return False if it must move to the right."""
         origins = {}
         for lane, arrow in head.station.counted.items():
             is_drawn = arrow and arrow.origin >= self.diagram.since
@@ -328,7 +328,7 @@ class Track:
         return True
 
     def _second_row(self, placed: PlacedStation, places: list[Box]) -> Iterator[Box]:
-        """Yield places one row further from a lane, if a crowded diagram has the height to keep them on its side."""
+        """In a crowded diagram, yield ``places`` one row further from the lane, if they fit."""
         y, row = self._ys.get(placed.station.spot[1]), NOTE_HEIGHT * self._font + 1
         # A past that is drawn only if there is room does not justify the clutter.
         is_needed = self.diagram.is_crowded and self.diagram.since >= self.diagram.scope.first
@@ -367,7 +367,7 @@ class Track:
         ]
 
     def _at_sender(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> Iterator[Box]:
-        """Yield the places beside the start of a counted response. At its result, all lines converge."""
+        """Yield boxes for a counted response's label near its sender, where there is room."""
         if arrow in placed.station.counted.values():
             (x, y), *_, (_, goal_y) = placed.routes[arrow.flight.source]
             row = y + copysign(((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * self._font, goal_y - y)

@@ -1,4 +1,4 @@
-"""The buttons and the menu that copy and save a diagram. They run commands of the window, which knows the file formats."""
+"""The buttons and the menu that copy and save a diagram by running the window's commands."""
 
 from functools import partial
 
@@ -13,12 +13,12 @@ _TEXTS = {"copy-diagram": "Copy", "save-diagram": "Save…"}
 
 
 class ExportButtons(QWidget):
-    """Has a button and an item of its ``menu`` for each of these commands that the window of the ``diagram`` offers."""
+    """A button and an item in ``menu`` for each export command that the diagram's window offers."""
 
     def __init__(self, diagram: QWidget) -> None:
         super().__init__(diagram)
         self.is_clicked = False
-        """True while a button or an item runs its command, which must choose among the visible diagrams."""
+        """True while a command runs from here, so that it knows which diagram to export."""
         self.menu = QMenu(diagram)
         row = row_layout(self, margins=2, spacing=4)
         previous = diagram

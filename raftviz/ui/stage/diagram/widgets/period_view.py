@@ -18,7 +18,7 @@ _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, 
 
 
 class PeriodView(MovesView):
-    """Shows a band over the events that the user is choosing."""
+    """A diagram that draws a rubber band over the events that the user is choosing."""
 
     period_chosen = Signal(object)
     """Emitted with the range of the events in the band."""
@@ -30,7 +30,7 @@ class PeriodView(MovesView):
         self._band.setGraphicsEffect(QGraphicsOpacityEffect(self, opacity=0.45))
         self._band.hide()
         self._anchor = 0.0
-        """Where the band began."""
+        """The x position at which the rubber band began."""
 
     def select(self, target: DiagramTarget | None) -> None:
         """Select a mark or an arrow, and remove the band."""

@@ -73,7 +73,7 @@ class DiagramView(QWidget):
     """
 
     _names_rules = True
-    """Whether the footnote names a changed rule, because no badge does."""
+    """Whether the footnote names the changed rules. It must if no badge in the window does."""
 
     section_pointed = Signal(int)
     """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
@@ -94,7 +94,7 @@ class DiagramView(QWidget):
         self.uses_enter = False
         """Whether Enter chooses the selection, as it does in an answer. Otherwise it continues a lesson."""
         self.has_buttons = True
-        """Whether buttons export the diagram. Its context menu always does."""
+        """Whether the export buttons are shown. The context menu always offers the export."""
         self._buttons: ExportButtons | None = None
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
@@ -229,7 +229,11 @@ class DiagramView(QWidget):
         bar.setVisible(excess > 0)
 
     def _sheet_in(self, width: int, height: float, bar_width: int) -> DiagramSheet:
-        """Let two runs or an answer scroll sideways, because they begin with the fork or the root."""
+        """Return the sheet for this size, or a wider sheet that scrolls sideways.
+
+        A comparison or a *Why?* answer gets a wider sheet, so that its fork or first cause is not
+        cut off.
+        """
         scope, fit = self._drafts[0].scope, partial(lay_out, self._drafts, only=self._only)
         if (scope.other.end and scope.story.stops) or scope.cited or scope.fork is not None:
             plain = attrs.evolve(self._sizes, most_growth=1)
@@ -446,7 +450,7 @@ class DiagramView(QWidget):
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
 
     def _paint_pinned(self, painter: QPainter, sheet: DiagramSheet, drawing: Drawing) -> None:
-        """Paint the logs and the key of a wide sheet at the right edge."""
+        """Paint the logs and the legend at the right edge, where they stay during scrolling."""
         font, left, region = sheet.sizes.font, sheet.logs_left, QRegion()
         logs = (it.frame.area.grown(0, 0.4 * font)._replace(x=left) for it in sheet.panels)
         key = Box(sheet.width - KEY_WIDTH * font, _lanes_end(sheet), sheet.width, 2 * font)

@@ -125,7 +125,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
 
 
 def _at_once(moment: Moment, number: int) -> list[Record]:
-    """Return an event. An action comes with the other actions of its instant, such as a crash before a restart."""
+    """Return an event's record. For an action, also return the earlier actions of its instant."""
     branch, told = moment.branch, moment.branch[number]
     if not isinstance(told.event, Acted):
         return [told]

@@ -9,7 +9,7 @@ from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
 from raftviz.ui.stage.model.state import StageState
 
 HIDDEN = "{} are hidden"
-"""The one wording for what a question or an author hides."""
+"""The template for saying that a question or an author hides something."""
 
 HIDDEN_COMMITS, HIDDEN_VOTE = HIDDEN.format("commits"), HIDDEN.format("votes")
 

@@ -18,7 +18,7 @@ from raftviz.ui.stage.model.cards.waits import saving_words
 from raftviz.ui.stage.model.state import StageState
 
 _FILL_STEPS = 32
-"""A write fills up in this number of steps, so that most frames paint nothing again."""
+"""A write's progress has this number of steps, so that most frames need no repainting."""
 
 
 class ShelfValues(NamedTuple):
@@ -54,7 +54,7 @@ class DiskShelf(msgspec.Struct, frozen=True, gc=False):
     words: tuple[str, str]
     """What is on the disk, and what is only in memory, for screen readers."""
     saving: tuple[str, ...]
-    """The parts of the card's note that the shelf shows, too."""
+    """The lines of the card's note that describe the write. The disk shelf makes them redundant."""
 
     def share(self, time_us: float) -> float:
         """Return how much of the first write is done. A write that is still pending is never full."""
@@ -63,14 +63,14 @@ class DiskShelf(msgspec.Struct, frozen=True, gc=False):
         return min(max(steps, 0), _FILL_STEPS - 1) / _FILL_STEPS
 
     def write_of(self, index: int) -> int | None:
-        """Return the number of the first write that adds, replaces or deletes an entry, or None."""
+        """Return the position in ``writes`` of the first write that changes this index, or None."""
         old = self.stored.log.slice(index, index)
         changes = (write.log.slice(index, index) != old for write in self.writes)
         return next((at for at, has_changed in enumerate(changes) if has_changed), None)
 
 
 def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
-    """Return the disk of a server, or None if it is no topic or unknown."""
+    """Return a server's disk shelf, or None if it is hidden or the server's state is unknown."""
     if "memory" not in state.details or host.unknown:
         return None
     moment, disk = state.moment, host.disk
@@ -107,7 +107,7 @@ def _values(moment: Moment, state: Persistent) -> ShelfValues:
 
 
 def _start_of(moment: Moment, server: int, write: Write) -> int:
-    """Return when a write became the oldest one of its disk, or began again after a failure."""
+    """Return when the disk began this write, or began it again after a failure."""
     number = moment.branch.last_change(server, moment.count)
     while number is not None:
         record = moment.branch[number]

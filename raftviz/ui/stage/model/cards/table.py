@@ -183,16 +183,16 @@ class LogsTable:
     """The indexes that the tallies on the ring name."""
     committed_changes: CommittedChanges = ()
     time_us: float = 0
-    """The time that decides how full the writes are. Without a write it is 0, so that tables stay equal."""
+    """The time for the progress of writes. It is 0 without writes, so that tables compare equal."""
 
     def at_time(self, time_us: float) -> "LogsTable":
-        """Return the table for a time before the next event."""
+        """Return the table with the progress of its writes at a time before the next event."""
         is_saving = any(row.disk and row.disk.writes for row in self.rows)
         return attrs.evolve(self, time_us=time_us) if is_saving else self
 
     @property
     def has_disks(self) -> bool:
-        """Whether the cards have two shelves, if there is room."""
+        """Whether the cards show memory and disk separately, if there is room."""
         return any(row.disk for row in self.rows)
 
     @property

@@ -60,7 +60,7 @@ def _reason_lines(state: StageState, answer: VoteAnswer, *, is_past: bool) -> Li
 
 
 def _note(state: StageState, answer: VoteAnswer, case: str = "") -> str:
-    """Return the note of the recorded reason, or its words for a ``case``. A recording can lack the reason."""
+    """Return the note that explains a vote, in the wording for ``case`` if there is one."""
     row = words_about(answer.explanation) if answer.explanation else words_for(why.GRANT_VOTE)
     name, vote = state.moment.naming.name, answer.other_vote or answer.voter.voted_for
     return row.cases.get(case, row.note).format(

@@ -15,7 +15,7 @@ _SHARE = "shareOfZoom"
 
 
 def keep_small(*widgets: QWidget, share: float = 0.0) -> None:
-    """Enlarge these widgets only to a ``share`` of the page's text. What only the teacher reads needs none."""
+    """Limit these widgets to a ``share`` of the page's zoom. With 0, they are never enlarged."""
     for widget in widgets:
         widget.setProperty(_SHARE, share)
 

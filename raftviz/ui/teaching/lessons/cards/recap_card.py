@@ -22,7 +22,7 @@ SKIPPED = "You have reached the end of this lesson. To finish it, do {steps}, to
 
 
 def _ending(lesson: LessonIds, store: ProgressStore) -> str:
-    """Return the first sentence, which calls a lesson finished only if the course does."""
+    """Return the first sentence of the recap: that the lesson is finished, or what was skipped."""
     done = store.standing(lesson).steps
     skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
     if skipped and not store.problem:

@@ -408,14 +408,14 @@ class LessonController(QObject):
             return course.next_step(str(self.source), is_leaving=True)
 
     def optional_lessons(self) -> list[CourseItem]:
-        """Return the optional lessons that the end of the open lesson offers."""
+        """Return the unfinished optional lessons that are offered after the open lesson."""
         with self.progress.store.reading():
             return (
                 Course(self.progress.store).optional_after(self.run.lesson.name) if self.run else []
             )
 
     def following_challenges(self) -> list[LessonSummary]:
-        """Return the challenges between the open lesson and the next one that is not optional."""
+        """Return the challenges between the open lesson and the next required lesson."""
         from raftviz.teaching.lessons.library.catalog import is_bundled, read_listed_file
 
         later = (found for found in self._lessons_from_here()[1:] if not found.optional_after)

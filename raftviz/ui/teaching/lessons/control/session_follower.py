@@ -68,7 +68,7 @@ class SessionFollower(QObject):
 
 
 def _runs_past_play(run: "LessonRun") -> bool:
-    """Return whether the clock runs at a waiting ``{play}``, where nothing else would stop it."""
+    """Return whether the clock runs while the lesson waits at a ``{play}`` directive."""
     session = run.session
     is_running = session.playback.playing and not session.is_on_whiteboard
     return is_running and run.awaits_play and session.count >= run.current.position.count

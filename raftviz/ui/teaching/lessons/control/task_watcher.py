@@ -53,7 +53,7 @@ class TaskWatcher(QObject):
         """Whether the student has acted, and playback waits to learn how far the effects reach."""
         self._pause: object = None
         self._feedback: tuple[object, AttemptFeedback | None] = None, None
-        """The position and the forecast for which the feedback was written, and this feedback."""
+        """The position and the forecast of the last feedback, and then this feedback."""
         self._background = BackgroundSteps(self, perf_counter, slice_s=0)
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)

@@ -52,7 +52,7 @@ _SHELF_TITLES = (
     re.compile(r"(on )?disk\b(?!:? (full|damaged|\d))|lost\b", re.IGNORECASE),
     re.compile(r"(only )?(in |from )?memory\b|wiped\b", re.IGNORECASE),
 )
-"""How a link to the disk shelf or to the memory shelf begins. Earlier releases drew such lines."""
+"""Match link texts that point to a card's disk or memory, also in earlier releases' words."""
 
 
 class PointedPlace(NamedTuple):
@@ -187,7 +187,7 @@ class _StageSearch:
             yield from found or self._shelves()
 
     def _shelves(self) -> Iterator[Box]:
-        """Yield the shelves whose description a link quotes. Without room for them, yield the card's head."""
+        """Yield the box of each disk or memory that the link quotes, or else its card's head."""
         table, grid, quote = self._logs.table, self._logs.grid, self._pointer.words
         if table is None or self._pointer.kind != "text":
             return
@@ -331,7 +331,10 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
 
 
 def _contains(text: str, words: str) -> bool:
-    """Return whether a text or a former wording contains whole words. So “x=10” does not contain “x=1”."""
+    """Return whether a text, or a former wording of it, contains ``words`` as whole words.
+
+    For example, “x=10” does not contain “x=1”.
+    """
     pattern = re.compile(rf"(?<!\w){re.escape(with_word_gaps(words))}(?!\w)", re.IGNORECASE)
     return not words or any(map(pattern.search, wordings_of(with_word_gaps(text), words)))
 

@@ -98,9 +98,10 @@ class DecideCard(QuestionCard):
 
 
 class MistakeCard(QuestionCard):
-    """Replaces the step while a wrong decision plays. The missing rule waits for both endings.
+    """The card that replaces the step while the consequence of a wrong decision plays.
 
-    ``answer`` is the wrong answer, or a right second try. Raft's reason follows in the ``DecidedCard``.
+    It names the missing rule only when both endings are shown. ``answer`` is the wrong answer, or a
+    right second try. The ``DecidedCard`` later gives Raft's reason.
     """
 
     def __init__(
