@@ -57,10 +57,10 @@ def find_commands(
     return [command for _, command in sorted(found, key=lambda pair: pair[0])]
 
 
-def is_named(typed: str, command: WindowCommand) -> bool:
+def matches_title(typed: str, command: WindowCommand) -> bool:
     """Return whether the typed text matches words or initials of a command's title.
 
-    If the text is a Raft term, the title must begin with it. The titles of slides are exempt.
+    A word of the glossary must begin the title, unless the command opens a slide.
     """
     text = _normalized(typed)
     if entry_of(text) is not None and command.group != SLIDES:

@@ -12,7 +12,7 @@ from raftviz.core.explain.events.outcomes import (
 from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.pages.answer import Fate
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import milestone_at
@@ -38,7 +38,7 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         yield "caption", explained_count(moment) - 1, moment_headline(moment, ()).sentence
         page = ask_why(causality, moment, PickedEvent(number))
         yield from (
-            ("why", number, reason_phrase(because)) for because in titled_reasons(moment.last)
+            ("why", number, reason_phrase(because)) for because in reasons_with_values(moment.last)
         )
         yield from (("why", *told) for told in _page_texts(page, moment, number))
         for flight in moment.last.flights:

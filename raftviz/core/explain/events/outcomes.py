@@ -21,7 +21,7 @@ from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.moves.side_results import afterword
 from raftviz.core.explain.wordings.action_text import naming_targets
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.change_words import KNOWN_ENTRIES
 from raftviz.core.explain.wordings.clauses import (
@@ -137,7 +137,7 @@ def is_minor(record: Record) -> bool:
 
 
 def _without_minor(record: Record) -> tuple[Explanation, ...]:
-    because = titled_reasons(record)
+    because = reasons_with_values(record)
     return (
         tuple([explanation for explanation in because if explanation.reason not in MINOR_REASONS])
         or because
@@ -409,7 +409,7 @@ def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
 
 def _main_reason(record: Record) -> Explanation:
     if len(record.because) == 1:
-        return titled_reasons(record)[0]
+        return reasons_with_values(record)[0]
     return min(
         _without_minor(record),
         key=lambda explanation: _RANK.get(explanation.reason, len(_RANK)),

@@ -91,7 +91,7 @@ def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
     return paragraph(sentence, f"{BROKEN_ASSUMPTION}: {violation.assumption.cause}.")
 
 
-def breaks_promise(violation: Violation) -> bool:
+def is_direct_harm(violation: Violation) -> bool:
     """Return whether a violation is a harm in itself, and not only a broken rule that can lead to one."""
     return violation.property in _FINDERS
 

@@ -14,7 +14,7 @@ from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Voice, shared
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
@@ -106,7 +106,7 @@ class _MoveTeller:
         is_on_its_way = len(move.records) == 1
         if is_on_its_way and (retry := retry_sentence(moment, move.first)):
             yield MoveResult(move.first, retry, "§5.1")
-        for because in titled_reasons(moment.branch[move.first]):
+        for because in reasons_with_values(moment.branch[move.first]):
             if because.reason is LEARNER_TOO_SLOW:
                 yield MoveResult(move.first, reason_phrase(because), because.reason.section)
         if hides_rules(moment):

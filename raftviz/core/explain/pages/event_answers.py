@@ -15,7 +15,7 @@ from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import extended, has_room
 from raftviz.core.explain.pages.triggers import blamed_for_event, triggers_of
 from raftviz.core.explain.wordings import count_text
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.event_text import event_sentence, flight_words
@@ -167,7 +167,7 @@ def _reason(after: Moment, change: Change) -> Phrase:  # noqa: PLR0911 - one ret
     if because and because.reason is ANSWER_READS and count_text.read_count(change, after):
         return text.with_reason
     if because is None or count_text.is_unusual(record, after) or change.kind is Kind.DECISION:
-        return paragraph(*(reason_phrase(reason) for reason in titled_reasons(record)))
+        return paragraph(*(reason_phrase(reason) for reason in reasons_with_values(record)))
     return _usual_reason(text, because)
 
 

@@ -161,7 +161,8 @@ def _taken_votes(past: RunPast, me: int, roll_call: RollCall) -> dict[int, int]:
 def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> RollSummary:
     """Say why a candidate's votes are missing.
 
-    If requests are still in flight and other actions hindered the previous attempt, describe that attempt instead.
+    If its requests are still in flight, they may not show the cause yet. Then describe its previous
+    election instead, if an action is blamed only for that election.
     """
     if taken := _taken_votes(past, me, roll_call):
         lines = (

@@ -37,10 +37,10 @@ def _catalogue_words(name: str) -> tuple[str, str] | None:
     return clause.sentence((name,)).removesuffix("."), slot.wording_with((name,))
 
 
-def titled_reasons(record: Record) -> tuple[Explanation, ...]:
-    """Return the reasons of an event, with the values added that their sentences need but that are not recorded.
+def reasons_with_values(record: Record) -> tuple[Explanation, ...]:
+    """Return the reasons of an event, and add the unrecorded values that their wordings need.
 
-    These values are the sentence of a changed rule, the slow learners, or the followers that asked for a read index.
+    These values are the description of a changed rule, the slow learners, or the followers that asked for a read index.
     """
     values: dict[str, object]
     if isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction):

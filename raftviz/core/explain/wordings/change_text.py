@@ -11,7 +11,7 @@ from raftviz.core.explain.findings.member_changes import change_between, members
 from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words, ticket_holder
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings import count_text
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
 from raftviz.core.explain.wordings.clauses import EventClause, Voice
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
@@ -273,7 +273,7 @@ class ChangeText:
                     return WORDINGS[Kind.FINISHED_WRITE], {}
             case Kind.DECISION if because and because.reason is extensions.ANSWER_READS:
                 told = next(
-                    it for it in titled_reasons(change.record) if it.reason is because.reason
+                    it for it in reasons_with_values(change.record) if it.reason is because.reason
                 )
                 answered = say_about(told, "{answered}")
                 return Wording(words_for(because.reason).decision), {"answered": answered}

@@ -289,7 +289,7 @@ class LookAhead:
         only_waits = bool(rest) and not any(map(word_of, rest))
         done = None
         if recent or not (rest and word_of(rest[0])):
-            done = yield from self._waiting(step, at, rest)
+            done = yield from self._events_to_wait(step, at, rest)
         is_untouched = at.count <= step.position.count and not self.actions(step.student_start, at)
         if not recent and (is_untouched or done is not None):
             return TaskForecast(done is not None or only_waits, done, done)
@@ -417,12 +417,12 @@ class LookAhead:
         count = len(trial.world.branch)
         return count if has_leader and count > stop and (yield from trial.running(rest)) else stop
 
-    def _waiting(
+    def _events_to_wait(
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, int | None]:
-        """Return the number of events after which waiting has finished all tasks, or None.
+        """Return the number of events until which the student must only wait, or None if waiting fails.
 
-        Finishing only the next task is enough if the solution can still finish the other tasks.
+        Waiting must finish all tasks, or else the next task while the solution can still finish the others.
         """
         trial = StepTrial(self._session, at, step)
         first, task = next(iter(trial.open.items()))

@@ -168,8 +168,8 @@ def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None
         open_article(context, run)
 
 
-def _skip_preparation(context: AppContext) -> None:
-    """Skip to a playing scenario's next bookmark. Open a paused one as *Explore* does."""
+def _show_scenario(context: AppContext) -> None:
+    """If the scenario plays, skip to its next bookmark. If it is paused, show it as *Explore* does."""
     controller = context.controller
     if not controller.session.playback.playing:
         context.get(SessionOpener).show_shipped()
@@ -207,7 +207,7 @@ def open_article(context: AppContext, article: Article) -> None:
         case "Scenario":
             text = read_text(article.target)
             context.get(SessionOpener).open_text(
-                text, article.title, lambda: _skip_preparation(context)
+                text, article.title, lambda: _show_scenario(context)
             )
         case "Logs":
             context.get(SessionOpener).position_wanted.emit(article.target)

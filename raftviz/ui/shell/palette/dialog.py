@@ -28,7 +28,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageBrowser
-from raftviz.ui.shell.command_search import find_commands, is_named
+from raftviz.ui.shell.command_search import find_commands, matches_title
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.palette import contents
 from raftviz.ui.shell.palette.ranking import ranked_results
@@ -330,7 +330,7 @@ class CommandPalette(Dialog):
         self._finish_search()
         article = self.current
         command = self._commands[article.target] if article and article.kind == "Command" else None
-        if not (self._has_chosen or (command and is_named(self.line.text(), command))):
+        if not (self._has_chosen or (command and matches_title(self.line.text(), command))):
             self.finish_index()
         self._run_current()
 

@@ -13,7 +13,7 @@ from raftviz.teaching.lookup.wording import (
     without_fillers,
 )
 from raftviz.ui.base.session.command_type import WindowCommand
-from raftviz.ui.shell.command_search import is_named
+from raftviz.ui.shell.command_search import matches_title
 from raftviz.ui.shell.palette.contents import command_article
 
 NEAREST_QUESTIONS, THIS_MOMENT = "Nearest questions", "Questions about this moment"
@@ -67,7 +67,7 @@ def ranked_results(
     titled = index.titled(typed) if index else []
     commands = [hit for hit in hits if hit.kind == "Command"]
     texts = [hit for hit in hits if hit.kind != "Command"]
-    named = [command for command in matching if is_named(typed, command)]
+    named = [command for command in matching if matches_title(typed, command)]
     is_weak = index is not None and index.good_questions(typed).isdisjoint(hits)
     is_question = needs_answer(typed)
     if is_question or asks_for_action(typed) or "?" in typed:

@@ -105,7 +105,7 @@ def grid_for(
     least_column = _COMMAND if table.has_commands else _TERM_ONLY
     has_notes = table.has_commands or any(row.note for row in table.rows)
     lines = needs.lines if needs else has_notes + table.has_facts
-    small, shelves = _with_shelves(table, room, lines, max(last, 3) * least_column)
+    small, shelves = _card_sizes(table, room, lines, max(last, 3) * least_column)
     places = _places(room, small, len(table.rows), scroll[1], lines, shelves)
     left, tight = (
         _head_width(table, room, small),
@@ -160,7 +160,7 @@ def grid_for(
     )
 
 
-def _with_shelves(
+def _card_sizes(
     table: LogsTable, room: LogsRoom, lines: int, log_width: float
 ) -> tuple[int, tuple[int, int]]:
     """Return the text size, and the heights of a card's title and disk.

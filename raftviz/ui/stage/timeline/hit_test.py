@@ -4,7 +4,7 @@ import attrs
 import numpy as np
 
 from raftviz.core.explain.wordings.action_text import event_words
-from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.event_text import flight_title, flight_words
 from raftviz.core.explain.wordings.unknown_values import value_or_unknown
 from raftviz.core.reason_words.table import reason_phrase
@@ -202,7 +202,7 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
 def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
     """Return the tooltip of an action: what happened, when, and the effect on a server."""
     record = index.branch[mark.event]
-    reasons = [reason_phrase(because) for because in titled_reasons(record)]
+    reasons = [reason_phrase(because) for because in reasons_with_values(record)]
     when = index.history.times.when("at", record.time_us)
     return joined("\n", [Phrase((mark_words(index, mark), when)), *reasons])
 

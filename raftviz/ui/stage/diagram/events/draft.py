@@ -215,7 +215,7 @@ class DiagramDraft:
             attempt = request.source, request.target, _content(request), self._era_of(request)
             is_news = self._says_something(request) and attempt not in tried
             endings = self._messages.endings
-            is_found = any(self.scope.is_in_step(it, endings.get(it.id)) for it in exchange)
+            is_found = any(self.scope.step_concerns(it, endings.get(it.id)) for it in exchange)
             if is_news or is_found or any(map(self._has_effect, exchange)):
                 tried.add(attempt)
                 is_routine_reply = not (is_news or is_found) and self._only_tells_commit(exchange)

@@ -8,7 +8,7 @@ import attrs
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.harms.conflicts import breaks_promise, harm_at
+from raftviz.core.explain.harms.conflicts import harm_at, is_direct_harm
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhyStep
 from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
@@ -151,7 +151,7 @@ class DiagramScope:
         if end.secrecy.hides_harm:
             return NO_HARM
         # Unless a promise is broken, the frames belong to the violations that have red notes.
-        has_victim = any(map(breaks_promise, self.harms))
+        has_victim = any(map(is_direct_harm, self.harms))
         harm = harm_at(end, self.violations if has_victim else self.first_harms)
         alike = () if has_victim else self.first_harms[-_MOST_FRAMED:-1]
         involved = {server for it in self.violations for server in it.servers}
@@ -197,14 +197,14 @@ class DiagramScope:
     @cached_property
     def disputed(self) -> set[int]:
         """The indexes of the followed entry and of harmful violations. Each gets its own tile."""
-        indexes = {it.index for it in self.violations if breaks_promise(it)}
+        indexes = {it.index for it in self.violations if is_direct_harm(it)}
         return indexes | {self.filter.entry.index} if self.filter.entry else indexes
 
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
 
-    def is_in_step(self, flight: Flight, end: int | None) -> bool:
+    def step_concerns(self, flight: Flight, end: int | None) -> bool:
         """Return whether an event in ``step`` sends, delivers, loses or acts on this message."""
         if self.fork is None:
             return False

@@ -88,7 +88,7 @@ def found_boxes(places: Placement) -> list[Box]:
     tips = [
         Box.around(*it.path[-1], 0.6 * font, 0.6 * font)
         for it in places.arrows
-        if scope.is_in_step(it.arrow.flight, it.arrow.end)
+        if scope.step_concerns(it.arrow.flight, it.arrow.end)
     ]
     lanes = (scope.end.branch[number].part for number in scope.step)
     right = places.area.at(1, 0)[0] - font
