@@ -10,13 +10,13 @@ begins, because a real cluster must keep running, and most visits end with the w
 """
 
 from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from enum import Enum
 from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 import attrs
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QObject, Signal
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session, is_fresh
@@ -87,8 +87,15 @@ class Activities(QObject):
     changed = Signal()
     """Emitted when an ``Occupation``, such as a certain lesson, has begun or ended."""
 
-    def __init__(self, context: AppContext, filing: DocumentController) -> None:
+    def __init__(
+        self,
+        context: AppContext,
+        filing: DocumentController,
+        stage_batch: Callable[[], AbstractContextManager[None]],
+    ) -> None:
+        """Create the owner. ``stage_batch`` is the method ``batch`` of the window's stage."""
         super().__init__(context.window)
+        self._stage_batch = stage_batch
         self._context, self._controller, self._filing = context, context.controller, filing
         self._parts: list[Callable[[], Resume | None]] = []
         self.is_at_home = False
@@ -154,7 +161,7 @@ class Activities(QObject):
     @contextmanager
     def within(self, occupation: Occupation | None = None) -> Iterator[None]:
         """Let a block open sessions for an occupation, by default the current one. Suspend any other."""
-        with self._context.actions.batch():
+        with self._context.actions.batch(), self.switching() if occupation else nullcontext():
             if occupation is not None:
                 if occupation != self._begun:
                     self._suspend(occupation.activity)
@@ -164,6 +171,14 @@ class Activities(QObject):
                 yield
             finally:
                 self._is_continuing = before
+
+    @contextmanager
+    def switching(self) -> Iterator[None]:
+        """Lay out the stage only once, although it passes through many sizes between two activities."""
+        with self._stage_batch():
+            yield
+            # The pending layouts of the window decide the final size of the stage.
+            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
 
     def begin(self, occupation: Occupation) -> None:
         """Begin an occupation on a new cluster. A run that cannot be kept, such as a real cluster, stays open."""
@@ -201,7 +216,8 @@ class Activities(QObject):
         self.following = following
         occupation, run = self.occupation, self._filing.own_run
         parts = *self._parts, self._context.arrangement.suspend, self._controller.suspend
-        resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
+        with self._stage_batch():
+            resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
         self._begun = Occupation(Activity.RUN)
         if occupation.title and (run or occupation.activity is not Activity.RUN):
             self._keep(Suspension(occupation, run, resumes[::-1]))
@@ -226,6 +242,7 @@ class Activities(QObject):
     def return_to(self, suspension: Suspension) -> None:
         """Suspend the current occupation, and continue a suspended one."""
 
+        @self.switching()
         def go_back() -> None:
             self.suspended.remove(suspension)
             self._suspend(suspension.occupation.activity)

@@ -135,7 +135,7 @@ class MainWindow(WindowParts):
         context, register = self.context, self.context.register
         preferred = context.preferences
         self.filing = register(DocumentController(context))
-        self.activities = register(Activities(context, self.filing))
+        self.activities = register(Activities(context, self.filing, self.stage.batch))
         self.activities.add_part(self.canvas.planner.stop)
         self.opener = register(SessionOpener(context, self.filing))
         self.live = register(LiveController(context, self.filing))

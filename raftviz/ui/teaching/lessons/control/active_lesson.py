@@ -3,7 +3,7 @@
 from collections.abc import Callable, Container
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QCoreApplication, QEvent, QObject, QTimer, Signal
+from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.session.lesson_hooks import NO_LESSON
 from raftviz.system.text_file import decode_text
@@ -20,7 +20,6 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
-from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.view_director import ViewDirector
@@ -61,7 +60,7 @@ class ActiveLesson(QObject):
         self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
         """Returns whether a lesson, which need not be open, can still give points."""
         self.view = ViewDirector(context.controller, self)
-        self._activities, self._stage = context.get(Activities), context.get(Stage)
+        self._activities = context.get(Activities)
         self._activities.add_part(self._suspend)
         self._lab.changed.connect(self._rules_changed)
         self._controller.session_changed.connect(self._session_changed)
@@ -150,11 +149,8 @@ class ActiveLesson(QObject):
             data = run.lesson.data
             self._notices[run.number] = missing_font_message(decode_text(data, len(data), "lesson"))
         occupation = None if run.is_slide or text is None else self._occupation_with(run, text)
-        # Between two lessons, the stage passes through many sizes that the user never sees.
-        with self._stage.batch(), self._activities.within(occupation):
+        with self._activities.within(occupation):
             self._open(run, text)
-            if occupation:  # The layouts that still wait decide the final size of the stage.
-                QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
 
     def _open(self, run: "LessonRun", text: "LessonText | None") -> None:
         # Later, these two calls would build the new cards on the old session.

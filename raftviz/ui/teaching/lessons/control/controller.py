@@ -361,7 +361,8 @@ class LessonController(QObject):
 
     def close(self) -> None:
         """Close the lesson, but keep its cluster open."""
-        self.active.close()
+        with self._context.get(Activities).switching():
+            self.active.close()
 
     def leave_to_next_student(self) -> None:
         """Close a test or a lesson with work, because this work would be stored for the next student."""
