@@ -276,7 +276,7 @@ def test_the_visible_letters_of_an_svg_need_no_font() -> None:
     svg = ET.fromstring(exported("own.raft a.svg --diagram"))
     texts = svg.findall(".//{*}text")
     assert {text.attrib["fill-opacity"] for text in texts} == {"0"}
-    assert len(svg.findall(".//{*}use")) == len(texts)
+    assert len(svg.findall(".//{*}use/..")) == len(texts)
 
 
 @pytest.mark.slow
