@@ -16,14 +16,19 @@ def save_png(image: QPixmap, path: Path) -> None:
     write_atomically(path, png_bytes(image.toImage()))
 
 
-def png_bytes(image: QImage) -> bytes:
-    """Return an image in the format PNG, with its resolution. Raises OSError."""
+def with_resolution(image: QImage) -> QImage:
+    """Return a copy that declares its resolution, so that other programs show it in its intended size."""
     dots = round(DPI * image.devicePixelRatio() * _INCHES_PER_METER)
     image = QImage(image)
     image.setDotsPerMeterX(dots)
     image.setDotsPerMeterY(dots)
+    return image
+
+
+def png_bytes(image: QImage) -> bytes:
+    """Return an image in the format PNG, with its resolution. Raises OSError."""
     buffer = QBuffer()
     buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    if not image.save(buffer, "PNG"):  # type: ignore[call-overload]
+    if not with_resolution(image).save(buffer, "PNG"):  # type: ignore[call-overload]
         raise OSError("the image is empty or too large")
     return bytes(buffer.data().data())

@@ -15,7 +15,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import Text
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
-from raftviz.ui.base.qt.image_file import png_bytes
+from raftviz.ui.base.qt.image_file import png_bytes, with_resolution
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.qt.svg_file import painted_text, svg_bytes
 from raftviz.ui.base.theme.missing_font import missing_font_message
@@ -72,7 +72,7 @@ class PicturePainter:
     def image(self, page: PictureContents, area: QRect) -> QImage:
         """Return an area of a page as an image that is sharp enough for a slide."""
         longest = max(area.width(), area.height())
-        return self._image(page, area, min(_SHARPNESS, _MOST_PIXELS / longest))
+        return with_resolution(self._image(page, area, min(_SHARPNESS, _MOST_PIXELS / longest)))
 
     def _image(self, page: PictureContents, area: QRect, ratio: float) -> QImage:
         image = QImage(area.size() * ratio, QImage.Format.Format_RGB32)

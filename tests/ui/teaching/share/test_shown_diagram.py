@@ -77,6 +77,13 @@ def test_a_diagram_is_saved_in_each_format(
     assert saved(qtbot, views[0], tmp_path / f"election.{suffix}").startswith(start)
 
 
+def test_a_copied_diagram_has_the_resolution_of_a_saved_one(
+    qtbot: QtBot, views: list[DiagramView], tmp_path: Path
+) -> None:
+    copy, file = copied(views[0]), QImage.fromData(saved(qtbot, views[0], tmp_path / "a.png"))
+    assert copy.dotsPerMeterX() == copy.dotsPerMeterY() == file.dotsPerMeterX()
+
+
 def test_a_growing_diagram_is_exported_without_its_future(
     qtbot: QtBot, person: Person, views: list[DiagramView], tmp_path: Path
 ) -> None:
