@@ -5,6 +5,7 @@ import pytest
 from raftviz.extras.report.log_choice import known_programs
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.sentences.advice import LEVEL_HIDES
+from raftviz.extras.report.sentences.leader_sentences import LONGER_VIEW
 from tests.extras.report.log_accounts import account_of
 from tests.extras.report.sample_logs import _patterns
 
@@ -50,6 +51,39 @@ def test_a_time_of_day_is_read_without_a_date(tmp_path):
 def test_the_silence_of_a_server_that_has_just_won_is_no_sign_of_an_outage(tmp_path):
     report = LogReport(account_of(tmp_path, "hashicorp-raft", *JUST_WON))
     assert "whole cluster" not in " ".join(report.as_text())
+
+
+@pytest.mark.parametrize("action", ["aborting pipeline", "pipelining"])
+def test_a_peer_that_has_only_an_address_is_a_server(tmp_path, action):
+    line = f"09:00:01 [INFO] raft: {action} replication to peer c:1"
+    account = account_of(tmp_path, "hashicorp-raft", JUST_WON[2], line)
+    assert len(account.log.servers) == 2
+
+
+def account_after_step_down(folder, timeout="Heartbeat timeout reached"):
+    lines = (
+        "09:00:04 [WARN] raft: Failed to contact quorum of nodes, stepping down",
+        "09:00:04 [INFO] raft: Node at a:1 [Follower] entering Follower state",
+        f"09:00:06 [WARN] raft: {timeout}, starting election",
+        "09:00:06 [INFO] raft: Node at a:1 [Candidate] entering Candidate state",
+        "09:00:08 [WARN] raft: Election timeout reached, restarting election",
+    )
+    return account_of(folder, "hashicorp-raft", *lines)
+
+
+def test_the_time_as_a_silent_follower_is_not_proved_to_be_without_a_leader(tmp_path):
+    assert account_after_step_down(tmp_path).outages[-1].duration.min_us == 1_000_000
+
+
+@pytest.mark.parametrize(
+    ("timeout", "is_counted"),
+    [("Heartbeat timeout reached", True), ('Heartbeat timeout from "b:1" reached', False)],
+)
+def test_an_outage_is_also_counted_from_the_step_down_unless_a_leader_is_named(
+    tmp_path, timeout, is_counted
+):
+    text = " ".join(LogReport(account_after_step_down(tmp_path, timeout)).as_text())
+    assert (LONGER_VIEW.format("a:1", " at 09:00:04", "at least 3 s") in text) == is_counted
 
 
 def test_the_list_of_programs_says_which_part_of_nats_is_read():

@@ -367,12 +367,15 @@ class LeaderFinder:
             is_silent = self._announces and (is_first_loss or not view.last_leader)
             # A log without any leader or start can be filtered, for example for warnings.
             is_complete = view.first in self._after_pause and view.server in self._named
-            if (
+            is_separate = (
                 old.next_leader
                 or (old.is_cut and not is_complete)
                 or old.last.file != view.first.file
-                or not (is_silent or is_same_term)
-            ):
+            )
+            if is_separate or not (is_silent or is_same_term):
+                # A candidate that gives up has often heard from a leader.
+                if not (is_separate or old.is_end_seen or view.followed or view.last_leader):
+                    view.earlier = old.earlier or old.first
                 found.append(view)
                 continue
             old.last, old.end, old.next_leader = view.last, view.end, view.next_leader

@@ -55,6 +55,8 @@ class LeaderlessView:
     last_leader: int = 0
     followed: int = 0
     """The last leader that a line of this process named before the view, or 0."""
+    earlier: CitedLine | None = None
+    """The first line of an earlier view, if the server can have followed a leader since then, but names none."""
     end: CitedLine | None = None
     """The line after which the server knew a leader or can have known one."""
     is_end_seen: bool = False

@@ -36,6 +36,11 @@ MIXED_GROUPS = (
     "several runs. raftviz cannot tell these apart, so it does not know which of them have a leader."
 )
 
+LONGER_VIEW = (
+    "{} already had no leader{}. Unless it followed one in between without logging it, "
+    "it had none for {}."
+)
+
 RESIGNATIONS = {
     "stop": ", because it was shut down",
     "no-majority": ", because it could not reach a majority",
@@ -150,8 +155,10 @@ class LeaderSentences:
             if others := [view.server for view in views if view.server != server]:
                 text += f" The last lines of {words.names(others)} also show no leader."
         why, lines = self._causes.loss(outage)
-        first = [outage.last, *outage.lines, *lines]
-        yield Statement(f"{text} {why}".strip(), "concluded", first, outage.first.server)
+        longer, earlier = self._longer(outage)
+        first = [outage.last, *outage.lines, *lines, *earlier]
+        text = " ".join(filter(None, (text, why, longer)))
+        yield Statement(text, "concluded", first, outage.first.server)
         if outage.view:
             yield from self._others(outage.view)
 
@@ -222,9 +229,25 @@ class LeaderSentences:
             then = (
                 "Then it became a follower. raftviz found no line that shows whether a server won."
             )
-        text = " ".join(filter(None, (self._length(outage), why, then)))
+        longer, earlier = self._longer(outage)
+        text = " ".join(filter(None, (self._length(outage), why, then, longer)))
         server = outage.next.leader if outage.next else outage.first.server
-        return Statement(text, "concluded", [outage.end, *outage.lines, *lines], server)
+        return Statement(text, "concluded", [outage.end, *outage.lines, *lines, *earlier], server)
+
+    def _longer(self, outage: Outage) -> Cause:
+        """Say how long a view has lasted if its server followed no leader without logging it."""
+        view, previous, log = outage.view, outage.previous, self._account.log
+        if not (view and view.earlier) or (
+            previous and previous.last.time_us > view.earlier.time_us
+        ):
+            return "", []
+        gap = time_between(log, view.earlier, view.first)
+        whole = time_between(log, view.earlier, view.last)
+        if not (whole and _is_long(gap)):
+            return "", []
+        name, when = self._name(view.server), self._words.when("at", view.earlier)
+        length = interval_text(Interval(whole.min_us))
+        return LONGER_VIEW.format(name, when, length), [view.earlier]
 
     def _then(self, outage: Outage, end: CitedLine) -> str:
         """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
