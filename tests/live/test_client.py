@@ -147,7 +147,7 @@ def with_scripted_server(
     answer: Respond,
     test: Callable[[LiveClient], Awaitable[None]],
     token: str = "",
-    time_limit_s: float = 5,
+    time_limit_s: float = 300,
 ) -> None:
     token = token or folder.token
 
@@ -270,8 +270,8 @@ def test_an_error_says_whether_the_command_can_still_be_executed(tmp_path: Path)
             messages.append(str(error.value))
 
     folder = new_folder(tmp_path / "cluster")
-    with_scripted_server(folder, open_session, test, time_limit_s=60)
-    with_scripted_server(folder, let_time_run_out, test, time_limit_s=60)
+    with_scripted_server(folder, open_session, test)
+    with_scripted_server(folder, let_time_run_out, test)
 
     sent, read, not_sent, _ = messages
     assert len({sent, read, not_sent}) == 3

@@ -1,9 +1,10 @@
 """Tests of sessions whose cluster uses rules that the user wrote."""
 
-import time
+from types import SimpleNamespace
 
 import pytest
 
+from raftviz.core.session import branch_simulator
 from raftviz.core.session.auto_speed import EventLookahead
 from raftviz.core.session.session import Session
 from raftviz.core.sim.events import Acted
@@ -60,16 +61,20 @@ def test_predicted_events_are_outdated_after_a_change_of_the_rules() -> None:
     assert not events.are_current()
 
 
-@pytest.mark.slow
-def test_slow_rules_do_not_block_the_window() -> None:
+def test_slow_rules_do_not_block_the_window(monkeypatch: pytest.MonkeyPatch) -> None:
+    calls = []
+    clock = SimpleNamespace(monotonic=lambda: 60.0 * len(calls))
+    monkeypatch.setattr(branch_simulator, "time", clock)
+
     def slow(voted_for: int, candidate_id: int) -> bool:
-        time.sleep(0.2)
+        calls.append(candidate_id)
         return False
 
     session = Session.of_settings(Settings(seed=4))
     session.set_own_rules({"may_vote": slow})
     assert not session.advance_to(ms(60_000))
     assert 0 < session.time_us < ms(60_000)
+    assert len(calls) == 1
 
 
 def test_a_rule_that_causes_an_error_in_the_algorithm_stops_the_server() -> None:

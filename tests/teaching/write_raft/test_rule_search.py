@@ -70,7 +70,8 @@ def test_an_unusable_rule_is_reported_with_its_line(case: str) -> None:
 
 def test_a_slow_rule_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(own_rule, "_SLOW_AFTER_S", 0.02)
-    text = "import time\ndef may_vote(v, c): time.sleep(0.005); return v in (0, c)"
+    call_s = 2 * own_rule._SLOW_MS / 1_000
+    text = f"import time\ndef may_vote(v, c): time.sleep({call_s}); return v in (0, c)"
     verdict = try_rule(text)
     assert isinstance(verdict, SearchFailed)
     assert verdict.line == 2

@@ -98,7 +98,7 @@ def test_a_calculation_that_cannot_be_interrupted_is_ended(
     start: Start, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(rule_server, "_BLOCKED_S", 0.1)
-    server = start("def may_vote(voted_for, candidate_id): return 9 ** 9 ** 9 > 0")
+    server = start("import itertools\ndef may_vote(v, c): return sum(itertools.count()) > 0")
     assert server.rules["may_vote"](0, 2) is True
     assert server.has_ended
 

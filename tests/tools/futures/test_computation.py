@@ -2,6 +2,8 @@
 
 import pickle
 import time
+from itertools import count
+from types import SimpleNamespace
 
 import attrs
 import pytest
@@ -52,19 +54,27 @@ def test_another_seed_gives_other_futures():
     assert summary_of(CRASH, 5).median_us != summary_of(CRASH, 5, seed=1).median_us
 
 
+@pytest.fixture
+def slow_computer(monkeypatch):
+    """Let a second pass whenever the computation reads its clock, so that each slice has one step."""
+    monkeypatch.setattr(computation, "time", SimpleNamespace(monotonic=count().__next__))
+
+
+@pytest.mark.usefixtures("slow_computer")
 def test_the_shortest_slice_interrupts_a_future_and_results_grow():
     futures, seen = futures_of(session_at_end(CRASH), 3, jobs=0), []
     while not futures.is_complete:
-        summary = futures.poll(slice_s=1e-12)
+        summary = futures.poll(slice_s=1)
         seen.append(summary and summary.runs)
     assert seen[0] is None
     assert list(filter(None, seen)) == [1, 2, 3]
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("slow_computer")
 def test_stopped_futures_keep_their_results():
     futures = futures_of(session_at_end(CRASH), 50, jobs=0)
-    while (summary := futures.poll(slice_s=1e-12)) is None:
+    while (summary := futures.poll(slice_s=1)) is None:
         pass
     futures.stop()
     assert (futures.poll(), futures.summary) == (None, summary)

@@ -65,7 +65,7 @@ def test_a_missing_file(tmp_path: Path) -> None:
 
 def test_an_expression_that_needs_years(tmp_path: Path) -> None:
     pattern = read_pattern("[[line]]\nexpression = '^(?P<server>(a|aa)+)$'\n", "own")
-    path = write(tmp_path, "n1.log", f"abc\n{'a' * 50}c\n")
+    path = write(tmp_path, "n1.log", f"abc\n{'a' * 100}c\n")
     wanted = "n1.log, line 2: the expression “^(?P<server>(a|aa)+)$” needs too long for this line"
     assert wanted in fault(path, pattern=pattern)
 

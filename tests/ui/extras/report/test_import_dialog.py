@@ -83,7 +83,8 @@ def test_a_mistake_is_shown_with_its_line(dialog: ImportDialog) -> None:
 
 
 def test_an_endless_expression_is_stopped(dialog: ImportDialog) -> None:
-    expression = r"^(\w|\w\w|\s|,)+\d$"
+    # The expression can match each character in several ways, and it tries all of them for each line.
+    expression = r"^(.|\S|\S\S?|[^#]|[^%]|[^&])+\d$"
     dialog.editor.setPlainText(f"[[line]]\nexpression = '{expression}'\n")
     dialog.check()
     assert expression in dialog.fault.text()

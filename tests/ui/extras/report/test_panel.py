@@ -193,8 +193,10 @@ class TestFollowing:
         line = paths[1].read_text("utf-8").splitlines(keepends=True)[-1]
         with paths[1].open("a") as file:
             file.write(line.replace("became leader at term 3", "became follower at term 9"))
-        person.window.context.get(LogController)._look()
-        QTest.qWait(1)
+        logs = person.window.context.get(LogController)
+        logs._look()
+        while logs._reading.isActive():
+            QApplication.processEvents()
         QApplication.processEvents()
 
     def follow(self, person: Person) -> None:

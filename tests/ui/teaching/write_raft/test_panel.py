@@ -258,7 +258,7 @@ def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(rule_server, "_BLOCKED_S", 0.1)
-    text = "def may_vote(voted_for, candidate_id): return 9 ** 9 ** candidate_id ** 9 > 0\n"
+    text = "import itertools\ndef may_vote(v, c): return c < 9 or sum(itertools.count()) > 0\n"
     open_rules(person, tmp_path, text)
     assert trials
     cluster = lab(person).cluster
