@@ -16,7 +16,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide
 from raftviz.teaching.classes.moments import own_scenario
-from raftviz.teaching.classes.slide_pictures import picture_files
+from raftviz.teaching.classes.slide_pictures import SlidePicture, picture_files, picture_link
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, read_bytes
 from raftviz.teaching.lessons.markup.markdown import is_safe_picture, references
@@ -60,6 +60,26 @@ def copies_for_pictures(slides: Iterable[Slide], folder: Path, target: Path) -> 
     """Return the copies with which ``target`` gets the PDF files and pictures of a plan in ``folder``."""
     paths = picture_files(slides, folder)
     return _lacking(*(FileCopy(path, target / path.relative_to(folder)) for path in paths))
+
+
+def with_pictures_in(target: Path, slides: Iterable[Slide], folder: Path) -> tuple[Slide, ...]:
+    """Return slides that show the same pictures in ``target`` as these slides in ``folder``. Raises OSError.
+
+    Copy the files that ``target`` lacks. If another file has the name of a copy, the copy gets a free name.
+    """
+    return tuple(_with_picture_in(target, slide, folder) for slide in slides)
+
+
+def _with_picture_in(target: Path, slide: Slide, folder: Path) -> Slide:
+    for copy in copies_for_pictures([slide], folder, target):
+        if copy.replaces:
+            page = SlidePicture.find(slide.picture, folder).page
+            link = picture_link(place_in(target, copy.source), page)
+            before, old, after = slide.source.partition(f"]({slide.picture})")
+            source = old and f"{before}]({link}){after}"
+            return attrs.evolve(slide, picture=link, source=source)
+        copy.write()
+    return slide
 
 
 def place_in(folder: Path, source: Path) -> str:

@@ -1,6 +1,7 @@
 """Opens class plans, changes their slides, and saves each change at once."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -259,18 +260,22 @@ class ClassPlans(QObject):
         Return why the plan refuses these slides, or an empty text.
         """
         old, old_number = self.plan, self.show.number if self.show else 0
+        folder = self.folder
         if refusal := self._replace(slides, number, title):
             return refusal
         if old is not None and (new := self.plan) is not None:
             # The copy of an included plan keeps its own title.
-            before = PlanVersion(old.slides, old_number, old.title if title else new.title)
-            self.history.add(before, PlanVersion(new.slides, number, new.title))
+            before = PlanVersion(old.slides, old_number, old.title if title else new.title, folder)
+            self.history.add(before, PlanVersion(new.slides, number, new.title, self.folder))
             self._context.update_actions()
         return ""
 
     def _restore(self, version: PlanVersion) -> None:
         is_renamed = self.plan is not None and self.plan.title != version.title
-        self._replace(version.slides, version.number, version.title if is_renamed else "")
+        slides = version.slides
+        with suppress(OSError):  # Saving the plan reports a folder that cannot be written.
+            slides = _moved(slides, version.folder, self.folder)
+        self._replace(slides, version.number, version.title if is_renamed else "")
 
     def _replace(self, slides: Sequence["Slide"], number: int, title: str) -> str:
         from raftviz.teaching.classes.class_plan import MAX_SLIDES, ClassPlan, read_plan
@@ -324,8 +329,8 @@ class ClassPlans(QObject):
             def write() -> None:
                 self._write(path, data, copies)
                 written.extend(copies)
-                if self.plan and self.show and data != self.plan.text.encode():
-                    self._take_saved(read_plan(data), self.show.number)
+                if self.plan and self.show and self._data != self.plan.text.encode():
+                    self._take_saved(read_plan(self._data), self.show.number)
 
             self._context.save_file(path, write)
             if written:
@@ -343,11 +348,11 @@ class ClassPlans(QObject):
         assert self.plan is not None
         folders = [*(path.parent for path in self._own_path()), *lesson_folders]
         copies = copies_for_plan(self.plan, [*dict.fromkeys(folders)], target)
-        if self.folder and not self._own_path():
-            # Each raftviz finds the included lessons, but pictures must be beside the plan.
-            pictures = copies_for_pictures(self.plan.slides, self.folder, target)
-            return [*{copy.target: copy for copy in (*copies, *pictures)}.values()]
-        return copies
+        # Each raftviz finds the included lessons, but pictures must be beside the plan.
+        pictures = copies_for_pictures(self.plan.slides, self.folder, target) if self.folder else []
+        needed = {copy.target: copy for copy in (*copies, *pictures)}.values()
+        # If the name of a picture is taken, ``_write`` gives its copy another name.
+        return [copy for copy in needed if not (copy.replaces and copy in pictures)]
 
     def _write_new(self, folder: Path, title: str, data: bytes) -> str:
         """Write the plan to a new file. Return sentences about the files that it needs. Raises OSError."""
@@ -362,10 +367,22 @@ class ClassPlans(QObject):
         return f"{copied_text(copies)} {kept}".strip()
 
     def _write(self, path: Path, data: bytes, copies: Sequence["FileCopy"] = ()) -> None:
+        from raftviz.teaching.classes.class_plan import read_plan
+
         for copy in copies:
             copy.write()
+        plan = read_plan(data)
+        slides = _moved(plan.slides, self.folder, path.parent)
+        has_other_links = slides != plan.slides
+        if has_other_links:
+            data = attrs.evolve(plan, slides=slides).text.encode()
         write_atomically(path, data)
         self._remember(path, data)
+        if has_other_links and (show := self.show):
+            was_open = show.is_only_title
+            self._take_saved(read_plan(data), show.number)
+            if was_open and not show.is_only_title:
+                show.open(show.number)
         self._adopt()
         self._context.preferences.add_recent(str(path))
 
@@ -413,6 +430,17 @@ class ClassPlans(QObject):
 
     def _say(self, words: str) -> None:
         self._context.controller.show_status(with_full_stop(words))
+
+
+def _moved(
+    slides: "tuple[Slide, ...]", folder: Path | None, target: Path | None
+) -> "tuple[Slide, ...]":
+    """Return the slides for a plan that has moved from ``folder`` to ``target``. Raises OSError."""
+    from raftviz.teaching.classes.needed_files import with_pictures_in
+
+    if folder is None or target is None or folder == target:
+        return slides
+    return with_pictures_in(target, slides, folder)
 
 
 def _subject(slide: "Slide") -> object:

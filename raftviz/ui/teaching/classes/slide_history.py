@@ -1,6 +1,7 @@
 """Undo and redo the changes of a class plan."""
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 from weakref import ref
 
@@ -17,6 +18,8 @@ class PlanVersion(NamedTuple):
     slides: "tuple[Slide, ...]"
     number: int
     title: str
+    folder: Path | None
+    """The folder in which the slides find their pictures."""
 
 
 class _Change(NamedTuple):

@@ -2,11 +2,16 @@
 
 from pathlib import Path
 
+import attrs
 import pytest
 from PySide6.QtGui import QImage
 
+from raftviz.resources import lesson_path
+from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.plan_check import check_lesson_or_plan
+from raftviz.teaching.classes.slide_pictures import picture_files
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from tests.teaching.classes.sample_decks import write_deck
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.teaching.classes.class_window import PLAN, person
 from tests.ui.user import Person
@@ -83,3 +88,51 @@ def test_a_plan_that_moves_to_the_lessons_folder_has_its_files(
     plans.change(plans.show.slides[::-1], 0)
     assert plans.path.parent == tmp_path
     assert files_in(tmp_path) >= NEEDED
+
+
+FIGURES = "raft-overview.pdf"
+
+
+@pytest.fixture
+def ready_class(shipped: object, person: Person, tmp_path: Path) -> ClassPlans:
+    """The second class. The lessons folder has another file with the name of its figures."""
+    write_deck(tmp_path / FIGURES)
+    person.window.class_plans.open(str(lesson_path("second-class.plan.md")))
+    return person.window.class_plans
+
+
+def figures_of(path: Path) -> set[bytes]:
+    slides = read_plan(path.read_bytes()).slides
+    return {file.read_bytes() for file in picture_files(slides, path.parent)}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("way", ["edit", "undo", "save as"])
+def test_a_copy_of_a_class_has_its_own_figures(
+    ready_class: ClassPlans, tmp_path: Path, way: str
+) -> None:
+    other = (tmp_path / FIGURES).read_bytes()
+    if way == "save as":
+        ready_class.save_as(tmp_path / "b.plan.md")
+    else:
+        ready_class.change(ready_class.show.slides[1:], 0)
+    if way == "undo":
+        ready_class.history.undo()
+    assert ready_class.path.parent == tmp_path
+    assert figures_of(ready_class.path) == {lesson_path(FIGURES).read_bytes()}
+    assert (tmp_path / FIGURES).read_bytes() == other
+
+
+@pytest.mark.long
+def test_the_open_slide_shows_the_copy_of_its_figure(
+    ready_class: ClassPlans, tmp_path: Path, qtbot
+) -> None:
+    show = ready_class.show
+    slides = [*show.slides]
+    at = next(at for at, slide in enumerate(slides) if slide.picture)
+    show.open(at)
+    qtbot.waitUntil(lambda: show.picture is not None)
+    slides[at] = attrs.evolve(slides[at], title="Mine", source="")
+    ready_class.change(slides, at)
+    qtbot.waitUntil(lambda: show.picture is not None)
+    assert show.picture.path == tmp_path / "raft-overview-2.pdf"
