@@ -32,8 +32,8 @@ from raftviz.files.document_kind import (
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
 from raftviz.system.text_file import decode_text, warn_if_guessed
+from raftviz.teaching.classes.slide_titles import intended_title
 from raftviz.teaching.classes.stop_choices import STOPS
-from raftviz.teaching.lessons.markup.answer_settings import false_backtick_warning
 from raftviz.teaching.lessons.markup.escapes import escaped, escaped_line, one_line, unescaped
 from raftviz.teaching.lessons.markup.markdown import LINKS, block_parser, references
 from raftviz.teaching.lessons.model.ids import id_from
@@ -47,7 +47,9 @@ from raftviz.teaching.lessons.parsing.directive import (
     markup_mistakes,
     missing_end,
 )
+from raftviz.teaching.lessons.parsing.foreign_blocks import foreign_block_warning
 from raftviz.teaching.lessons.parsing.outline import FrontMatter
+from raftviz.teaching.lessons.parsing.question_lines import answer_warnings
 
 ENDING = ".plan.md"
 MAX_SIZE = 16_000_000
@@ -83,7 +85,7 @@ _PICTURE = re.compile(
     rf"""\( ?<?(?!https?:)([^<>]{{1,600}}?(?:{_ENDING})(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)""",
     re.IGNORECASE,
 )
-"""A picture that a slide can show. Other pictures, such as SVG files or those on the web, stay a text."""
+"""A picture that a slide can show. Other pictures, such as SVG files or those on the web, cause a warning."""
 _ANY_PICTURE = re.compile(r"!\[|<img\s", re.IGNORECASE)
 _PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
@@ -111,6 +113,10 @@ UNSHOWN_PICTURE = (
 UNSHOWN_LESSON = (
     "the slide does not show this lesson. Write “[Title](lesson:NAME)”, without further brackets "
     "in the title or spaces in the link"
+)
+UNREAD_TITLE = (
+    "the slide cannot show the markup in this line. Write “[Title](lesson:NAME)” for a lesson, "
+    "or “**Title**” for a text, and then your note"
 )
 
 
@@ -216,7 +222,11 @@ class Slide:
 def _note_line(line: str) -> str:
     """Escape a line of a note, so that the parser does not read it as a slide or a directive."""
     is_like_slide = _SLIDE.match(line) or (_LIST_MARK.match(line) and _AMOUNT.search(line))
-    is_markup = is_like_slide or directive_mistake(line, DIRECTIVES)
+    is_markup = (
+        is_like_slide
+        or directive_mistake(line, DIRECTIVES)
+        or foreign_block_warning(line, DIRECTIVES)
+    )
     return escaped_line(line, f"^.|{_FALSE_LINK}" if is_markup else _FALSE_LINK)
 
 
@@ -373,7 +383,7 @@ def editable_bytes(path: Path) -> bytes:
 
 
 def _slide(lines: Sequence[str], line: int) -> Slide:
-    """Read a slide. Its title is a link to a lesson, a picture, bold text, or else the whole first line."""
+    """Read a slide. Its title is a link, a picture, bold text, or else the plain first line."""
     match = _TYPED_SLIDE.fullmatch(lines[0].rstrip())
     assert match is not None
     whole = match["rest"]
@@ -410,14 +420,25 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     )
     unclosed = (block for block in blocks if isinstance(block, ScriptError))
     broken = *color_mistakes(lines, line), *unclosed, *_broken_directives(notes, line)
-    unshown = _unshown_links("" if picture else title, {line: rest, **notes}, line)
+    warnings = [*_unshown_links("" if picture else title, {line: rest, **notes}, line)]
+    can_be_raw = not found or (found.re is _BOLD and title.startswith("[") and "](" in title)
+    if can_be_raw and (intended := intended_title(title)):
+        # ``note_source`` lacks the first line, so that its links do not fail the check.
+        note = "\n".join((whole, *map(str.strip, notes.values()))).strip()
+        slide = attrs.evolve(slide, title=unescaped(intended), note=unescaped(note))
+        if all(warning.line != line for warning in warnings):
+            warnings.insert(0, ScriptError(UNREAD_TITLE, line, 1))
+    for number, text in notes.items():
+        if message := foreign_block_warning(text, DIRECTIVES):
+            warnings.append(ScriptError(message, number, 1))
+    warnings += (warning for directive in directives for warning in answer_warnings(directive))
     return attrs.evolve(
         slide,
         mistakes=mistakes,
         markup_mistakes=broken,
         has_bullet=has_bullet,
         pool=pool,
-        warnings=(*broken, *unshown, *_false_backticks(directives)),
+        warnings=(*broken, *warnings),
     )
 
 
@@ -452,14 +473,6 @@ def _unshown_links(title: str, notes: Mapping[int, str], first: int) -> Iterator
     for number, note in notes.items():
         if _ANY_PICTURE.search(note) or (number == first and is_in_title):
             yield ScriptError(UNSHOWN_PICTURE, number, 1)
-
-
-def _false_backticks(directives: Iterable[Directive]) -> Iterator[ScriptError]:
-    """Yield a warning for each answer that shows its explanation because of a wrong sign."""
-    for directive in directives:
-        for at, line in enumerate(directive.lines if directive.name == "predict" else ()):
-            if message := false_backtick_warning(line):
-                yield directive.error(message, at)
 
 
 def _stray_lines(lines: Mapping[int, str], first: int) -> Iterator[ScriptError]:

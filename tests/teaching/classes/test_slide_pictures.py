@@ -84,8 +84,11 @@ class TestThePlan:
             "![A](a.png)\n  ```{moment}\n  scenario: split-vote\n  ```",
         ],
     )
-    def test_a_picture_that_cannot_be_shown_stays_a_text(self, tmp_path: Path, line: str) -> None:
-        assert slide_of(f"- 2 min: {line}").title == line.splitlines()[0]
+    def test_a_picture_that_cannot_be_shown_leaves_its_title(
+        self, tmp_path: Path, line: str
+    ) -> None:
+        slide = slide_of(f"- 2 min: {line}")
+        assert (slide.title, slide.picture, slide.note) == ("A", "", line.splitlines()[0])
         assert check_plan(plan_of(f"- 2 min: {line}"), set(), tmp_path) == []
 
     @pytest.mark.slow

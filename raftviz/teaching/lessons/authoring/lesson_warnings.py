@@ -13,7 +13,6 @@ from raftviz.teaching.lessons.authoring.lesson_length import (
     estimated_minutes,
     words_of,
 )
-from raftviz.teaching.lessons.markup.answer_settings import false_backtick_warning
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.deciding_event import late_stop
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -33,6 +32,7 @@ def find_warnings(lesson: Lesson) -> list[LessonFault]:
     """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
     later = LaterWords(lesson)
     found = [*_step_warnings(lesson), *_reveal_warnings(lesson, later)]
+    found += (LessonFault(line, message) for line, message in lesson.markup_warnings)
     found += *later.in_texts(), *later.in_pictures()
     if not lesson.is_challenge:
         found += _size_warnings(lesson)
@@ -70,10 +70,6 @@ def _step_warnings(lesson: Lesson) -> Iterator[LessonFault]:
                 f"the step “{step.title}” has {words} words; shorten it to {RECOMMENDED_WORDS}"
             )
             yield LessonFault(step.line, message)
-        for question in step.predictions:
-            for option in question.options:
-                if message := false_backtick_warning(option.source):
-                    yield LessonFault(option.line, message)
         for task in step.tasks:
             if key := _ONLY_KEY.search(task.sentence):
                 message = (

@@ -24,6 +24,9 @@ _KEY = r"(?:because|believes) ?[:：]"
 _FALSE_BACKTICK = re.compile(
     rf"([{_SIGNS}]) ?{_KEY}|([{_ACCENTS}])if |`(?:{_KEY}|if )[^`]*([{_SIGNS}])$", re.IGNORECASE
 )
+_BARE_KEY = re.compile(r"\b(because|believes|explanation|feedback)[*_ ]{0,3}[:：].*", re.IGNORECASE)
+
+BARE_SETTING = "students see “{}” in this answer; write it at the end of the answer, between backticks: `{}: …`"
 
 
 def settings_in(text: str) -> list[tuple[str, str]]:
@@ -37,12 +40,15 @@ def without_settings(answer: str) -> str:
     return found["text"] if found else answer
 
 
-def false_backtick_warning(answer: str) -> str:
-    """If a setting has an accent or a quotation mark instead of a backtick, name this sign. Else return ""."""
+def shown_setting_warning(answer: str) -> str:
+    """If a setting lacks its backticks, or has other signs in their place, say how to write it. Else return ""."""
     text = without_settings(answer)
     found = _FALSE_BACKTICK.search(text)
     if found is None:
-        return ""
+        if (bare := _BARE_KEY.search(text)) is None:
+            return ""
+        key = "believes" if bare[1].lower() == "believes" else "because"
+        return BARE_SETTING.format(bare[0], key)
     sign = "".join(found.groups(""))
     return (
         f"students see “{text[found.start() :]}” in this answer; replace the "

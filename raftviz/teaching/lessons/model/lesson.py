@@ -219,6 +219,8 @@ class Lesson:
 
     The keys are pairs such as ``("link", "server:S1")`` and ``("picture", "plan.png")``.
     """
+    markup_warnings: tuple[tuple[int, str], ...] = attrs.field(default=(), kw_only=True)
+    """The line and the message for each text that is probably misread, but does not fail the check."""
     pictures: Mapping[str, str] = attrs.field(factory=dict)
     """The name of each picture in the lesson, with the picture as a data URL. Pictures are loaded
     when the lesson is shown.

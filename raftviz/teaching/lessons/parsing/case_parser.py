@@ -23,7 +23,8 @@ from raftviz.teaching.lessons.model.blocks import Block, LessonAction
 from raftviz.teaching.lessons.model.cases import CASE_RULES, CaseQuestion, accusation_options
 from raftviz.teaching.lessons.model.passages import is_work
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.question_parser import QuestionParser, with_hyphens
+from raftviz.teaching.lessons.parsing.question_lines import with_hyphens
+from raftviz.teaching.lessons.parsing.question_parser import QuestionParser
 
 FEWEST_MOVES, MOST_MOVES = 3, 14
 FEWEST_RULES, MOST_RULES = 4, 6

@@ -81,6 +81,7 @@ from raftviz.teaching.lessons.parsing.drawn_bug import (
     with_drawn_name,
     without_name,
 )
+from raftviz.teaching.lessons.parsing.foreign_blocks import foreign_blocks, private_lines
 from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
 from raftviz.teaching.lessons.parsing.idea_parser import read_idea
 from raftviz.teaching.lessons.parsing.label_parser import LABEL_FORM, read_labels, split_labels
@@ -93,6 +94,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     split_title,
 )
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
+from raftviz.teaching.lessons.parsing.question_lines import answer_warnings
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
 from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders, read_sliders
 from raftviz.teaching.write_raft.exercises import EXERCISES
@@ -187,6 +189,7 @@ def _read_lesson(
         hides_bug=is_hunt or any(step.case for step in steps),
         rules=read_rules(head, steps),
         links=reader.links,
+        markup_warnings=tuple((warning.line, warning.message) for warning in reader.warnings),
         new_servers=reader.draft.new_servers,
     )
 
@@ -211,6 +214,8 @@ class _LessonReader:
     draft: ScenarioDraft = attrs.field(factory=ScenarioDraft)
     """The statements so far. Later statements can use their bookmarks and their names of servers."""
     links: dict[tuple[str, str], int] = attrs.field(factory=dict)
+    warnings: list[ScriptError] = attrs.field(factory=list)
+    private_lines: frozenset[int] = frozenset()
     servers: int = 0
     proof_lines: int = 0
     decision_ids: Counter[str] = attrs.field(factory=Counter)
@@ -270,6 +275,9 @@ class _LessonReader:
                 line = first + definition["map"][0]
                 sentence = f"Markdown hides the line “{self.lines[line].strip()}”; write “\\” before its “[”"
                 self.add_mistake(sentence, line + 1)
+        fences = (_lines_of(token) for token in tokens if token.type == "fence")
+        code = {first + at for begin, end in fences for at in range(begin, end)}
+        self.private_lines = frozenset(private_lines(self.lines, code))
         self.markup_mistakes += markup_mistakes(tokens, first, _DIRECTIVES)
         for mistake in self.markup_mistakes:
             self.add_mistake(mistake.message, mistake.line)
@@ -302,12 +310,10 @@ class _LessonReader:
                 )
                 raise ScriptError(message, begin + 1, 1)
             directive = read_directive(token, begin) if token.type == "fence" else None
-            text = "\n".join(self.lines[begin:end])
-            if directive is None and token.type in ("fence", "code_block"):
-                yield Prose(begin + 1, text)
-            elif directive is None:
-                yield self._text(Prose, text, begin + 1)
+            if directive is None:
+                yield self._prose(begin, end, is_code=token.type in ("fence", "code_block"))
             elif self._is_for_drawn_bug(directive):
+                self.warnings += answer_warnings(directive)
                 block = self._block(directive)
                 if isinstance(block, WrongIdea):
                     continue
@@ -319,6 +325,15 @@ class _LessonReader:
                 if isinstance(block, SliderTask):
                     yield SliderBlock(block.line, block.study)
         self._forget_ideas(())
+
+    def _prose(self, begin: int, end: int, *, is_code: bool) -> Prose:
+        """Return the text between these indexes of lines, without the teacher's private lines."""
+        shown = (self.lines[at] for at in range(begin, end) if at not in self.private_lines)
+        text = "\n".join(shown)
+        if is_code:
+            return Prose(begin + 1, text)
+        self.warnings += foreign_blocks(self.lines[begin:end], begin + 1, _DIRECTIVES)
+        return self._text(Prose, text, begin + 1)
 
     def _forget_ideas(self, used: Collection[WrongIdea | None]) -> None:
         for name, idea in self.ideas.items():

@@ -22,7 +22,7 @@ from raftviz.core.reference.source_code import SourceMissingError
 from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.tokens import MESSAGE_KINDS
-from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, list_item
+from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.host import Host
@@ -35,8 +35,14 @@ from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.parsing.bug_questions import code_options, rule_options
-from raftviz.teaching.lessons.parsing.directive import MISSING_COLON, Directive
+from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
+from raftviz.teaching.lessons.parsing.question_lines import (
+    OPTION_START,
+    PREDICT_SETTINGS,
+    joined_lines,
+    with_hyphens,
+)
 
 DEFAULT_WITHIN_US = 2 * US_PER_S
 """How long the simulation continues to find a correct answer, if the question does not set
@@ -50,25 +56,7 @@ MOST_ANSWERS = 8
 ALWAYS = Condition("True", lambda _: True)
 """The condition of an answer that is correct because of its mark."""
 
-_SETTINGS = {
-    "check", "answer", "answers", "until", "within", "stop_at", "because", "id", "shuffle", "lesson",
-    "try_again", "you", "guess",
-}  # fmt: skip
 _OPTION = re.compile(rf"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?{TEXT_AND_SETTINGS}")
-_OPTION_START = re.compile(r"-(?:\s|\[|$)")
-_ITEM_NUMBER = re.compile(r"^\s*\(?[0-9]+[.)](?=\s)")
-_ANSWER_SETTING = re.compile(r"answers?\s*[:：]", re.IGNORECASE)
-_KEYS = "|".join(_SETTINGS - {"you", "guess"})  # A continued text can begin with these words.
-_SETTING_START = re.compile(
-    rf"\s*(?:{_KEYS})\s*[:：]|\w+\s*[:：]|(?P<bare>{_KEYS})\b",
-    re.IGNORECASE,
-)
-"""The beginning of a setting. ``bare`` is the name of a setting without its colon."""
-_SHORT_SETTING = re.compile(
-    r"(you)\s+s\d+|(guess)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
-)
-"""Matches settings that lack their colon, such as “guess yes”. They are read as continued text."""
-_COLON_OR_INDENT = f"{MISSING_COLON}; or, if this line continues the previous one, indent it"
 _AFTER_LOSS = "the message after the lost one"
 _RECEIVES = re.compile(r"(S\d+|leader) receives (\w+)")
 _WRONG_MARK = re.compile(r"\[[^\]]{,3}\]|\(.?\)")
@@ -103,7 +91,7 @@ def question_settings(
     directive: Directive, known: Collection[str], links: dict[tuple[str, str], int]
 ) -> dict[str, tuple[str, int]]:
     """Return the settings of a question that lists no answers. A setting can have several lines."""
-    return attrs.evolve(directive, lines=_joined_lines(directive, known, links)).settings(known)
+    return attrs.evolve(directive, lines=joined_lines(directive, known, links)).settings(known)
 
 
 def within_us(directive: Directive, settings: Mapping[str, tuple[str, int]]) -> int:
@@ -118,43 +106,6 @@ def within_us(directive: Directive, settings: Mapping[str, tuple[str, int]]) -> 
     if time_us is None or not 0 < time_us <= MAX_WITHIN_US:
         raise directive.error("expected a duration of at most 60 s, such as 300 ms", at)
     return time_us
-
-
-def with_hyphens(directive: Directive) -> Directive:
-    """Replace the numbers of a list with hyphens. If a question has other answers, its numbers are prose."""
-    items = (list_item(line.strip()) for line in directive.lines)
-    if any(_OPTION_START.match(item) or _ANSWER_SETTING.match(item) for item in items):
-        return directive
-    return attrs.evolve(directive, lines=[_ITEM_NUMBER.sub("-", line) for line in directive.lines])
-
-
-def _joined_lines(
-    directive: Directive, known: Collection[str], links: dict[tuple[str, str], int]
-) -> list[str]:
-    """Return the lines of the question. If an answer or a setting has several lines, join them.
-
-    An empty line replaces each line that is joined with the previous one. If such a line looks like one of the
-    ``known`` settings, add a mistake to ``links``.
-    """
-    joined: list[str] = []
-    first = None
-    for at, line in enumerate(directive.lines):
-        item = list_item(line.strip())
-        setting = _SETTING_START.match(line)
-        if setting and setting["bare"]:
-            raise directive.error(_COLON_OR_INDENT.format(setting["bare"]), at)
-        if setting or _OPTION_START.match(item):
-            first = at
-        elif not item:
-            first = None
-        elif first is not None and not item.startswith("```"):
-            short = _SHORT_SETTING.fullmatch(line.lower().rstrip())
-            if short and (key := "".join(short.groups(""))) in known:
-                links.setdefault(("mistake", _COLON_OR_INDENT.format(key)), directive.line_at(at))
-            joined[first] += f" {item}"
-            item = ""
-        joined.append(item)
-    return joined
 
 
 def _has_just_received(server: Condition, kind: str, scene: StateView) -> bool:
@@ -185,17 +136,17 @@ class QuestionParser:
         directive: Directive,
         servers: int,
         links: dict[tuple[str, str], int],
-        known: Collection[str] = _SETTINGS,
+        known: Collection[str] = PREDICT_SETTINGS,
         ideas: Mapping[str, WrongIdea] | None = None,
     ) -> None:
         self.directive = directive
         self.servers = servers
         self.links = links
         self.ideas = ideas or {}
-        lines = _joined_lines(directive, known, links)
-        self.options = [(at, line) for at, line in enumerate(lines) if _OPTION_START.match(line)]
+        lines = joined_lines(directive, known, links)
+        self.options = [(at, line) for at, line in enumerate(lines) if OPTION_START.match(line)]
         """The lines with the possible answers, and their indexes in the directive."""
-        others = ["" if _OPTION_START.match(line) else line for line in lines]
+        others = ["" if OPTION_START.match(line) else line for line in lines]
         self.settings = attrs.evolve(directive, lines=others).settings(known)
 
     def question(self) -> Question:
