@@ -10,7 +10,7 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.reasons import Because, explain
 from raftviz.raft.rules import first_conflict
-from raftviz.raft.server import Follower, Leader, Server
+from raftviz.raft.server import Candidate, Follower, Leader, Server
 from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Transition
 
 
@@ -30,6 +30,7 @@ def handle_append_entries(
     if type(server.role) is Leader:
         return _reject_leader(server, request, why.REJECT_SECOND_LEADER)
     because: Because = ()
+    receiver = server
     # Only the winner of the election sends these requests. So other candidates give up (§5.2).
     if not isinstance(server.role, Follower) or server.role.leader_id != leader:
         because = explain(why.FOLLOW_LEADER, server.id, leader=leader, term=request.term)
@@ -38,7 +39,8 @@ def handle_append_entries(
     # 2. Accept entries only if the logs match up to them. By induction, they then match completely
     # up to the last new entry. This is the Log Matching Property (§5.3).
     if not rules.entries_match(server.log, request.prev_log_index, request.prev_log_term):
-        return _reject_entries(cluster, server, request, because)
+        rejection = _rejection_as_candidate(cluster, receiver, request)
+        return rejection or _reject_entries(cluster, server, request, because)
     # 3. Delete conflicting entries. 4. Append the new entries (§5.3).
     if request.entries:
         conflict = first_conflict(server.log, request.entries)
@@ -80,6 +82,17 @@ def _reject_leader(server: Server, request: AppendEntriesRequest, reason: why.Re
     because = narration.leader_rejected(reason, server, request)
     response = AppendEntriesResponse(server.current_term, success=False)
     return Transition(server, because, ((request.leader_id, response),))
+
+
+def _rejection_as_candidate(
+    cluster: Cluster, server: Server, request: AppendEntriesRequest
+) -> Transition | None:
+    """Let a candidate reject entries without following the leader. In correct Raft, this never happens."""
+    if type(server.role) is not Candidate or cluster.rules.follows_despite_mismatch():
+        return None
+    # The election timer continues. So the response confirms no round, because a lease would rely on it.
+    rejection = _reject_entries(cluster, server, replace(request, round=0), ())
+    return replace(rejection, timer=KEEP)
 
 
 def _rejection_for_conflict(

@@ -129,14 +129,16 @@ def _next_try(
     if not refusal.conflict_index or flow.transfer is not None or _is_late(log, known, refusal):
         return following
     if cluster.rules.skips_terms(cluster.options.skip_terms):
-        return cluster.rules.back_off(log, known, refusal)
-    if flow.probing:
+        retry_index = cluster.rules.back_off(log, known, refusal)
+    elif flow.probing:
         # Go back by one entry after each rejection, as in §5.3.
-        return max(known + 1, following - 1)
-    # Earlier responses have shown that the logs match. So the follower rejected this request only
-    # because an earlier request was lost. Send all entries again, beginning with the oldest request
-    # without a response.
-    return flow.start or following
+        retry_index = max(known + 1, following - 1)
+    else:
+        # Earlier responses have shown that the logs match. So the follower rejected this request only
+        # because an earlier request was lost. Send all entries again, beginning with the oldest request
+        # without a response.
+        retry_index = flow.start or following
+    return cluster.rules.next_index_after_rejection(following, known, retry_index)
 
 
 def _is_late(log: Log, match_index: int, refusal: AppendEntriesResponse) -> bool:

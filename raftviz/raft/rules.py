@@ -136,6 +136,14 @@ def log_with_new_leader(server: Server, leader: int) -> Log:  # noqa: ARG001 - u
     return server.log
 
 
+def follows_despite_mismatch() -> bool:
+    """Return whether a candidate follows the leader of its term although it rejects the entries (§5.2).
+
+    It does, because the leader has won the election, whatever the candidate's log contains.
+    """
+    return True
+
+
 def next_index_at_start(log: Log) -> int:
     """Return the index of the first entry that a new leader sends to its followers (§5.3).
 
@@ -288,6 +296,14 @@ def back_off(log: Log, match_index: int, response: AppendEntriesResponse) -> int
     own = log.last_index_of_term(response.conflict_term) if response.conflict_term else None
     hint = response.conflict_index if own is None else own + 1
     return max(match_index + 1, min(hint, log.last_index + 1))
+
+
+def next_index_after_rejection(next_index: int, match_index: int, retry_index: int) -> int:  # noqa: ARG001 - used by a variant
+    """Return a follower's next index after a rejection that calls for the entry ``retry_index`` (§5.3).
+
+    If the leader has already gone back to this entry, the rejection changes nothing.
+    """
+    return min(next_index, retry_index)
 
 
 def replicated_index(leader: Leader, configuration: Configuration) -> int:
@@ -488,6 +504,8 @@ class Rules:
     needs_snapshot: Callable[[int, int], bool] = needs_snapshot
     installed_state: Callable[[Replica, Replica], Replica] = installed_state
     kept_at_conflict: Callable[[int, int], int] = kept_at_conflict
+    follows_despite_mismatch: Callable[[], bool] = follows_despite_mismatch
+    next_index_after_rejection: Callable[[int, int, int], int] = next_index_after_rejection
 
 
 RULES = Rules()

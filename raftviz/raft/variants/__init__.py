@@ -78,6 +78,9 @@ VARIANTS: dict[str, Variant] = {
         remembering.old_snapshot_installed,
         remembering.snapshot_keeps_conflict,
         replicating.conflict_deletes_uncommitted,
+        electing.candidate_stays_after_rejection,
+        committing.commit_index_decreases,
+        replicating.rejection_counted_twice,
     )
 }
 """All typical bugs that a user can enable, by name."""

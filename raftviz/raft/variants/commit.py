@@ -97,3 +97,21 @@ def commit_needs_all(leader: Leader, configuration: Configuration) -> int:
     """
     voters = configuration.voters + configuration.outgoing
     return min(leader.match_index.get(voter, 0) for voter in voters)
+
+
+@replaces(
+    "commit_index_from",
+    "§5.3",
+    "A late request decreases a follower's commit index",
+    "monotonic_commit_index",
+)
+def commit_index_decreases(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:  # noqa: ARG001 - same signature as the rule
+    """Correct: a follower's commit index never decreases, whichever request the follower receives.
+
+    Mistake: the code takes the commit index from each request, without comparing it with the follower's
+    own. But a late request, or the request of a new leader, can contain a lower commit index.
+
+    Effect: Monotonic Commit Index is violated. The follower treats committed entries as uncommitted
+    again. It then installs even an outdated snapshot, which can delete these entries.
+    """
+    return min(request.leader_commit, request.last_new_index)

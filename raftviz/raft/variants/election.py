@@ -359,3 +359,28 @@ def leader_stays_in_higher_term(leader: Server, message: ServerMessage) -> bool:
     accept the entries of both leaders.
     """
     return False
+
+
+@replaces(
+    "follows_despite_mismatch",
+    "§5.2",
+    "A candidate that rejects the leader's entries stays a candidate",
+    PROGRESS,
+    safety=False,
+    slowdown="how often the leader changes after an election with several candidates",
+    progress=Liveness.SLOWER,
+)
+def candidate_stays_after_rejection() -> bool:
+    """Correct: a candidate becomes a follower when it receives a request from the leader of its term.
+
+    Mistake: the code checks the log first. If the logs differ, it rejects the request before it changes
+    its role or resets its election timer.
+
+    Effect: the cluster has unnecessary elections. The candidate can time out before the leader has found
+    an entry that matches. The candidate's higher term then makes a working leader step down.
+
+    Safe: the candidate cannot win in this term, because a majority has voted for the leader. It follows
+    the leader as soon as a request matches its log. But if it times out first, the cluster needs another
+    election.
+    """
+    return False

@@ -253,3 +253,30 @@ def no_no_op(wanted: bool) -> bool:  # noqa: ARG001, FBT001 - same signature as 
     the next command, and so do reads without the log.
     """
     return False
+
+
+@replaces(
+    "next_index_after_rejection",
+    "§5.3",
+    "A repeated rejection decreases the next index again",
+    "no_panic",
+    safety=False,
+    slowdown="how long the cluster has no leader (a leader stops if its next index reaches 0)",
+    progress=Liveness.STUCK,
+)
+def rejection_counted_twice(next_index: int, match_index: int, retry_index: int) -> int:
+    """Correct: if a leader has already gone back far enough, another rejection changes nothing.
+
+    Mistake: until the follower has confirmed an entry, each rejection decreases next_index by at least 1.
+    But a follower rejects a request twice if the leader repeats it, or if the network duplicates it.
+
+    Effect: if the leader has already gone back to entry 1, next_index becomes 0. The leader cannot send
+    entry 0, because it does not exist. So the leader stops with an error. At a later entry, the leader
+    just sends one entry too many.
+
+    Safe: nextIndex is only a guess, and followers keep the entries that match. But a leader that goes
+    back to entry 0 stops with an error. If the remaining servers are no majority, they commit nothing.
+    """
+    if match_index == 0:
+        next_index -= 1
+    return min(next_index, retry_index)

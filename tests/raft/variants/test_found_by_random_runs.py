@@ -52,6 +52,8 @@ KNOWN_SEEDS = {
     "old_snapshot_installed": 15,
     "snapshot_keeps_conflict": 2,
     "conflict_deletes_uncommitted": 11,
+    "commit_index_decreases": 1,
+    "rejection_counted_twice": 1,
 }
 """The first seed that finds a bug, if this is not 0. If it no longer does, the test is only slower."""
 

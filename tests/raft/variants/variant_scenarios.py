@@ -207,6 +207,24 @@ CASES = [
         2,
     ),
     Case("vote_needs_better_log", "cluster 3\nrun 3s", leaderless_ms, 1000, 3000),
+    Case(
+        # S3 loses the election. S1 needs four round trips over a slow link to find where their logs match.
+        "candidate_stays_after_rejection",
+        "cluster 3 skip_terms=off\nserver S1 term=1 log=1,1,1,1\nserver S2 term=1 log=1,1,1,1\n"
+        "server S3 term=1\nlatency 60ms on S1 <-> S3\ntimeout S1\ntimeout S3\nrun 2s",
+        leaders,
+        1,
+        2,
+    ),
+    Case(
+        # S3 has an empty log, and rejects both copies of the first request.
+        "rejection_counted_twice",
+        "cluster 3 no_op=off disk=0\nserver S1 term=1 log=1\nserver S2 term=1 log=1\nserver S3 term=1\n"
+        "crash S2\ntimeout S1\nuntil leader\nduplicate AppendEntries S1 -> S3\nrun 2s",
+        leaderless_ms,
+        100,
+        1500,
+    ),
 ]
 
 
@@ -276,5 +294,8 @@ VIOLATIONS = {
     "conflict_deletes_uncommitted": "cluster 5 no_op=off\nwhiteboard on\nelect S1 with S2 S3\n"
     "request p=1 to S1\nrequest q=1 to S1\ncopy S1 -> S2\ncopy S1 -> S3 up to 1\ncrash S1\n"
     "elect S3 with S4 S5\nrequest r=1 to S3\ncopy S3 -> S2 but lose response\ncrash S3\nelect S4 with S2 S5",
+    # A request from before the commit arrives after S2 has committed entry 1.
+    "commit_index_decreases": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\n"
+    "copy S1 -> S2 but hold request\ncopy S1 -> S2 S3\ncopy S1 -> S2\nrelease AppendEntries S1 -> S2",
 }
 """Scenarios for the variants that violate a property and have no script."""

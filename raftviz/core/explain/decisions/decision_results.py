@@ -64,7 +64,7 @@ _RESULTS = (
     (_if("merge_entries", *_APPEND), why.REPLACE_ENTRIES),
     (_by("kept_at_conflict"), why.DELETE_BEFORE_CONFLICT),
     (_unless(*_APPEND), why.REJECT_STALE_LEADER, why.REJECT_COMMITTED, why.REJECT_MISSING, why.REJECT_MISMATCH),
-    (_by("back_off"), why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
+    (_by("next_index_after_rejection", "back_off"), why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
     (_unless(*_COMMIT), why.COUNT_COPY, why.HOLD_COMMIT),
     (_if(*_COMMIT), why.LEADER_COMMITS),
     (_if("commit_index_from"), why.FOLLOWER_COMMITS),

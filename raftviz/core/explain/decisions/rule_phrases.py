@@ -267,6 +267,9 @@ class RulePhrases:
             text = f"its #{index} has term {own} ≠ {term}"
         return StepPhrase(text, result)
 
+    def follows_despite_mismatch(self, result: bool) -> StepPhrase | None:
+        return None if result else StepPhrase("stays a candidate")
+
     def conflict_at(self, result: tuple[int, int], log: Log, index: int, term: int) -> StepPhrase:
         return StepPhrase("reports term {1} from #{0} on".format(*result))
 
@@ -296,6 +299,10 @@ class RulePhrases:
     ) -> StepPhrase:
         theirs = request.leader_commit
         text = f"the leader committed {_up_to(theirs)}"
+        if result < commit_index:
+            return StepPhrase(
+                text, effect=f"its commit index falls from {commit_index} to {result}"
+            )
         if theirs <= commit_index:
             return _detail(f"{text}: nothing new to commit")
         if request.last_new_index < theirs:
@@ -323,6 +330,11 @@ class RulePhrases:
         index, term = response.conflict_index, response.conflict_term
         hint = f"has term {term} from #{index} on" if term else f"lacks #{index}"
         return StepPhrase(f"{self._sender} {hint}", effect=f"tries #{result}")
+
+    def next_index_after_rejection(
+        self, result: int, old: int, match_index: int, retry: int
+    ) -> StepPhrase | None:
+        return StepPhrase(f"goes back further, to #{result}") if result < min(old, retry) else None
 
     def replicated_index(self, result: int, leader: Leader, members: Configuration) -> StepPhrase:
         committed, stored = self.server.commit_index, leader.match_index

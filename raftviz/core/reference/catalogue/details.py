@@ -23,6 +23,11 @@ _VOTES = (
         slot("each server's vote once", {"a repeated vote again": "votes_counted_not_set"}),
     ),
     clause(
+        "A candidate follows the leader of its term {}.",
+        "follow-leader",
+        slot("even if their logs differ", {"only if their logs match": "candidate_stays_after_rejection"}),
+    ),
+    clause(
         "A server {} vote requests and responses from an earlier term.",
         "ignore-stale refuse-old-candidate",
         slot("rejects", {"accepts": "stale_response_accepted"}),
@@ -80,6 +85,11 @@ _SENDING = (
         "After a rejection, a leader goes back by {}.",
         "back-off",
         slot("a whole term", {"one entry": "back_by_one_entry"}),
+    ),
+    clause(
+        "If a leader has gone back far enough, another rejection {}.",
+        "back-off",
+        slot("changes nothing", {"decreases nextIndex again": "rejection_counted_twice"}),
     ),
     clause(
         "A rejection names the term of {} conflicting entry.",

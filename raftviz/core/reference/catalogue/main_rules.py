@@ -143,6 +143,7 @@ _COMMITTING = (
             "up to prevLogIndex": "commits_up_to_previous",
             "up to leaderCommit, but no entry of the request itself": "commits_no_new_entries",
             "as in Raft, but not after a heartbeat": "heartbeat_commits_nothing",
+            "up to leaderCommit, even if its commit index decreases": "commit_index_decreases",
         }),
     ),
 )  # fmt: skip

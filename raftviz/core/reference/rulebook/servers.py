@@ -66,7 +66,7 @@ FOLLOWERS = Chapter(
             "follow-leader",
             "The sender of an AppendEntries request with the current term is the leader of this term. A "
             "candidate that receives such a request becomes a follower.",
-            (handle_append_entries, rules.log_with_new_leader),
+            (handle_append_entries, rules.log_with_new_leader, rules.follows_despite_mismatch),
         ),
     ),
 )
@@ -144,7 +144,12 @@ LEADERS = Chapter(
             "If a follower rejects the entries because its log does not match, decrease nextIndex for "
             "this follower and try again. As an optional optimization that is not in Figure 2, skip all "
             "entries of a term at once (§5.3).",
-            (rules.back_off, rules.skips_terms, backtrack_next_index),
+            (
+                rules.back_off,
+                rules.skips_terms,
+                rules.next_index_after_rejection,
+                backtrack_next_index,
+            ),
         ),
         Rule(
             "commit",

@@ -320,6 +320,7 @@ def _is_append_without_effect(
         rules.match_index_after_success is RULES.match_index_after_success
         and rules.next_index_after_success is RULES.next_index_after_success
         and rules.back_off is RULES.back_off
+        and rules.next_index_after_rejection is RULES.next_index_after_rejection
         and message.match_index <= role.match_index[source]
         and message.match_index < role.next_index[source]
         and (not in_flight or in_flight[0] > message.match_index)

@@ -177,6 +177,10 @@ class _ServerComparison:
 
     def commit(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
+        if own.commit_index < self.old.commit_index <= raft.commit_index:
+            fall = f"from {self.old.commit_index} to {own.commit_index}"
+            decreased = f"{self.name} decreased its commit index {fall}."
+            yield self._in_raft("does not decrease its commit index", decreased)
         if late := raft.log.slice_with_compacted(own.commit_index + 1, raft.commit_index):
             yield self._in_raft(f"commits {distinct_entries_words(late)}")
         if early := own.log.slice_with_compacted(raft.commit_index + 1, own.commit_index):

@@ -188,6 +188,20 @@ _ON_THE_WHITEBOARD = {
         elect S2 with S3
         request book Eve to S2
         copy S2 -> S3""",
+    "commit_index_decreases": """3 snapshot_every=1
+        elect S1 with S2
+        request book Ann to S1
+        copy S1 -> S3 but hold request
+        copy S1 -> S2
+        copy S1 -> S3 but hold request
+        request book Bob to S1
+        copy S1 -> S3
+        copy S1 -> S3
+        release AppendEntries S1 -> S3
+        release InstallSnapshot S1 -> S3
+        elect S2 with S3
+        request book Eve to S2
+        copy S2 -> S3""",
     "direct_switch": f"""5 members=3
         {_ANN_HAS_A_TICKET}
         members S1 S4 S5
@@ -302,6 +316,13 @@ _STUCK = {
         copy S5 -> S1
         crash S4
         crash S5""",
+    "rejection_counted_twice": f"""3
+        {_ANN_HAS_A_TICKET}
+        elect S2 with S3
+        copy S2 -> S3 but hold response
+        copy S2 -> S3 but hold response
+        release AppendEntriesResponse S3 -> S2
+        release AppendEntriesResponse S3 -> S2""",
     "single_node_no_win": """1
         elect S1""",
     "boundary_term_lost": """3
