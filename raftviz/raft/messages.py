@@ -225,6 +225,12 @@ A server ignores these messages while it receives heartbeats from a leader (diss
 """
 
 
+def is_about_votes(message: Message) -> bool:
+    """Return whether a message is a request for a vote or a pre-vote, or the response to one."""
+    kinds = RequestVoteRequest, RequestVoteResponse, PreVoteRequest, PreVoteResponse
+    return isinstance(message, kinds)
+
+
 def message_name(message: Message) -> str:
     """Return the name that the Raft paper uses for this type of message, such as ``RequestVote``."""
     return _NAMES.get(type(message)) or type(message).__name__

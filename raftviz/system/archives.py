@@ -13,7 +13,6 @@ from typing import NamedTuple
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import (
     CHUNK,
-    DAMAGED_FILE,
     UNPACKING_ERRORS,
     ChunkStream,
     DamageError,
@@ -60,7 +59,7 @@ def zip_members(name: str, path: Path) -> Iterator[Member]:
     except ScriptError:
         raise
     except (*_ZIP_ERRORS, NotImplementedError, OSError) as error:
-        raise DamageError(DAMAGED_FILE.format(name, "its list of files cannot be read")) from error
+        raise DamageError(name, "its list of files cannot be read") from error
 
 
 class _ZipData(io.FileIO):
@@ -81,7 +80,7 @@ def _zip_chunks(name: str, archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> 
         with archive.open(entry) as file:
             yield from iter(partial(file.read, CHUNK), b"")
     except (*_ZIP_ERRORS, *UNPACKING_ERRORS, NotImplementedError) as error:
-        raise DamageError(DAMAGED_FILE.format(name, "its data cannot be unpacked")) from error
+        raise DamageError(name, "its data cannot be unpacked") from error
 
 
 class _TarEntry(tarfile.TarInfo):
@@ -140,6 +139,6 @@ def tar_members(name: str, chunks: Iterator[bytes]) -> Iterator[Member]:
     except ScriptError:
         raise
     except _TAR_ERRORS as error:
-        raise DamageError(DAMAGED_FILE.format(name, "its list of files cannot be read")) from error
+        raise DamageError(name, "its list of files cannot be read") from error
     while data.read1(CHUNK):  # the checksum of compressed data is at its end
         pass

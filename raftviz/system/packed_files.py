@@ -54,7 +54,11 @@ class LimitError(ScriptError):
 
 
 class DamageError(ScriptError):
-    """Packed data is damaged."""
+    """The packed data in the file ``name`` is damaged."""
+
+    def __init__(self, name: str, damage: str) -> None:
+        super().__init__(DAMAGED_FILE.format(name, damage))
+        self.name = name
 
 
 def check_size(name: str, unpacked: int, packed: int, limit: int = MAX_BYTES) -> None:

@@ -22,6 +22,7 @@ ROWS: Rows = {
             "doubted": "it counted {last} as stored on {servers}",
             "own_term": "This entry is from the current <term> {term}",
         },
+        forbidden=("exception",),
     ),
     why.COMMIT_WITHOUT_OWN_COPY: "{index:Entry} is not on the disk of {me} yet, so {me} counted only the disks of the "
     "other <servers>. It had sent the entry without waiting for its own disk.",

@@ -49,6 +49,7 @@ ROWS: Rows = {
         "{me} started in <term> 0 with an empty log, although {why}. Raft does not allow this.",
         fact="{me} started in <term> 0 with an empty log.",
         result="starts with an empty state",
+        forbidden=("usual",),
     ),
     faults.REFUSE_START: ReasonWords(faults.REFUSE_START.statement, result="does not start"),
     faults.TORN: "The disk of {me} contained incomplete data, because {me} had crashed during a write. {me} deleted "

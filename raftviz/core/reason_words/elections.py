@@ -16,6 +16,7 @@ ROWS: Rows = {
         fact="{me} became the <leader>[ of <term> {term}] with the votes of {granted}.",
         plain="{me} became the <leader>[ of <term> {term}].",
         result="becomes leader",
+        forbidden=("exception",),
     ),
     why.START_ELECTION: ReasonWords(
         "{me} started an <election>[ in <term> {term}], <because> it received no <heartbeat> in time. When its "
@@ -38,6 +39,7 @@ ROWS: Rows = {
         note="stayed leader",
         label="stays leader",
         result="stays leader",
+        forbidden=("usual",),
     ),
     why.STEP_DOWN_IN_TERM: ReasonWords(
         "{me} became a <follower>, although the request of {other} had no higher <term>. In Raft, {me} would stay "
@@ -58,6 +60,7 @@ ROWS: Rows = {
             "check": "{me} had not <voted> for another server[ in <term> {term}], and the log of {other} was at "
             "least as up-to-date[: it {their_log}, and the log of {me} {my_log}].",
         },
+        forbidden=("exception",),
     ),
     why.REFUSE_VOTE_STALE_TERM: ReasonWords(
         "{me} refused to <vote> for {other}[, <because> {cause}]. {me} was already[ in <term> {term}].",
@@ -112,6 +115,7 @@ ROWS: Rows = {
         plain="{me} counted a <vote> of {other}[ in <term> {term}].",
         result="waits for more votes",
         cases={"question": "Why does {me} need more <votes>?"},
+        forbidden=("exception",),
     ),
     why.NOTE_REFUSAL: ReasonWords(
         "{other} did not <vote> for {me}[ in <term> {term}]. If no candidate gets a majority, a new election starts "

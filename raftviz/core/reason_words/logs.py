@@ -42,6 +42,7 @@ ROWS: Rows = {
         note="has entry {index} of term {term}",
         result="accepts",
         cases={"narrow": "#{index} matches"},
+        forbidden=("exception",),
     ),
     why.REPLACE_ENTRIES: ReasonWords(
         "{me} replaced {conflict:entry} and all later entries with the entries of {leader}. {conflict:Entry} had "
@@ -59,12 +60,14 @@ ROWS: Rows = {
         fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
         plain="{me} deleted {index:entry} and all later entries.",
         result="accepts",
+        forbidden=("usual", "exception"),
     ),
     why.DELETE_BEFORE_CONFLICT: ReasonWords(
         "{me} deleted {index:entry} and all later entries, although its first conflict with {leader} was at "
         "{conflict:entry}. Raft does not allow this.",
         fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
         result="deletes from #{index} on",
+        forbidden=("usual",),
     ),
     why.REJECT_STALE_LEADER: ReasonWords(
         "{me} rejected a message from {other}, the <leader> of the old <term> {their_term}. {me} was already[ in "

@@ -25,6 +25,8 @@ class ReasonWords:
     changed_rule: str = ""
     corrected: str = ""
     plain: str = ""
+    forbidden: tuple[SentenceForm, ...] = ()
+    """The forms that describe a decision which Raft does not allow. A diagram draws such a decision in red."""
 
     cause: str = ""
     """What follows “because” in a caption. The attributes up to ``decision_in_story`` are ``EventClause`` templates."""

@@ -11,6 +11,7 @@ ROWS: Rows = {
         "not allow this.",
         plain="{me} replaced {up_to} with a snapshot.",
         result="takes a snapshot",
+        forbidden=("exception",),
     ),
     why.NOTHING_TO_COMPACT: why.NOTHING_TO_COMPACT.statement,
     why.STORE_CHUNK: ReasonWords(
@@ -41,5 +42,6 @@ ROWS: Rows = {
         "matched the snapshot. Raft does not allow this.",
         fact="{me} installed the snapshot of {leader}, which replaces {up_to}.",
         result="installs the snapshot",
+        forbidden=("usual",),
     ),
 }

@@ -47,8 +47,8 @@ def reason_template(because: Explanation) -> str:
 
 
 def is_forbidden(because: Explanation) -> bool:
-    """Return whether the sentence of a reason says that Raft does not allow the decision."""
-    return "Raft does not allow" in reason_template(because)
+    """Return whether a reason explains a decision that Raft does not allow."""
+    return because.form in words_for(because.reason).forbidden
 
 
 def reason_phrase(because: Explanation) -> Phrase:

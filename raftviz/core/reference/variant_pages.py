@@ -43,16 +43,17 @@ def falls_words(variant: Variant) -> str:
     return "Progress" if variant.violates == PROGRESS else _TITLES[variant.violates]
 
 
-def safety_verdict(variant: Variant) -> str:
-    """Return sentences that say whether a bug breaks safety or only progress."""
+def safety_verdict(variant: Variant, *, is_short: bool = False) -> str:
+    """Return sentences that say whether a bug breaks safety or only progress. A short verdict omits what this means."""
     if variant.safety:
-        return (
-            "This bug breaks safety: servers can disagree, lose data or give clients wrong results."
-        )
-    if not variant.unsafe_if:
-        return "This bug breaks only progress: the cluster can slow down or stop, but its results stay correct."
-    otherwise = "it breaks only progress" if variant.slowdown else "the results stay correct"
-    return f"This bug breaks safety if {variant.unsafe_if}. Otherwise, {otherwise}."
+        broken, meaning = "safety", "servers can disagree, lose data or give clients wrong results"
+    elif variant.unsafe_if:
+        otherwise = "it breaks only progress" if variant.slowdown else "the results stay correct"
+        return f"This bug breaks safety if {variant.unsafe_if}. Otherwise, {otherwise}."
+    else:
+        broken = "only progress"
+        meaning = "the cluster can slow down or stop, but its results stay correct"
+    return f"This bug breaks {broken}." if is_short else f"This bug breaks {broken}: {meaning}."
 
 
 def groups() -> dict[str, list[Variant]]:

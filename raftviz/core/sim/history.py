@@ -738,9 +738,14 @@ class Moment:
         is_fixed = self.history.is_recording and not self.history.is_live
         return IN_RECORDING if is_fixed else self.staging.permissions
 
+    @property
+    def names_properties(self) -> bool:
+        """Whether texts use the titles of Raft's properties. On a slide, only the teacher names them."""
+        return not (self.staging.is_slide or self.secrecy.precedes_terms)
+
     def property_name(self, title: str) -> str:
-        """Return what to call the property of Raft with this title. On a slide, only the teacher names it."""
-        return UNNAMED_PROPERTY if self.staging.is_slide else self.secrecy.property_name(title)
+        """Return what to call the property of Raft with this title."""
+        return title if self.names_properties else UNNAMED_PROPERTY
 
     @property
     def known_count(self) -> int:

@@ -125,15 +125,17 @@ class SettingDifference:
     is_bug: bool = False
 
 
-def differences(settings: Settings, network: Network, server: int) -> tuple[SettingDifference, ...]:
-    """Return how a server differs from the values for all servers."""
+def differences(
+    settings: Settings, network: Network, server: int, bug_title: Callable[[str], str] = str
+) -> tuple[SettingDifference, ...]:
+    """Return how a server differs from the values for all servers. ``bug_title`` says what to call a bug."""
     if server not in network.overrides and server not in network.server_variants:
         return ()
     usual, own = settings_of(settings, network), settings_of(settings, network, server)
     return (
         *_timing_differences(usual, own),
         *_option_differences(usual.options, own.options),
-        *_variant_differences(usual.variants, own.variants),
+        *_variant_differences(usual.variants, own.variants, bug_title),
     )
 
 
@@ -161,11 +163,12 @@ def _option_differences(usual: Options, own: Options) -> Iterator[SettingDiffere
 
 
 def _variant_differences(
-    usual: tuple[str, ...], own: tuple[str, ...]
+    usual: tuple[str, ...], own: tuple[str, ...], bug_title: Callable[[str], str]
 ) -> Iterator[SettingDifference]:
     for variant in sorted({*usual} ^ {*own}):
         badge, has = ("bug", "has") if variant in own else ("without bug", "does not have")
-        yield SettingDifference(variant, badge, f"it {has} the bug “{variant}”", is_bug=True)
+        words = f"it {has} the bug “{bug_title(variant)}”"
+        yield SettingDifference(variant, badge, words, is_bug=True)
 
 
 # Warn of settings with which a cluster hardly keeps a leader

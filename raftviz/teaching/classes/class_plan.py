@@ -91,6 +91,7 @@ _PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
 _RESERVE = re.compile(r"Reserve(?P<on_paper>, on paper)?:\s+(?P<title>\S.*)")
+"""The mark with which the author of a plan begins the title of a spare slide. It is part of the file format."""
 CASE_NEEDS_LESSON = (
     "a slide cannot contain a “{case}”; write it in a lesson beside the plan, "
     "and link to this lesson, as in “[My case](lesson:my-case)”"

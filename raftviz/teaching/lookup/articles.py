@@ -100,12 +100,11 @@ def bug_articles() -> Iterator[Article]:
 
 def _bug_article(variant: Variant) -> Article:
     correct, mistake, effect = map(without_markup, description_parts(variant))
-    verdict = safety_verdict(variant).partition(":")[0].removesuffix(".")
     return Article(
         "Bug",
         variant.name,
         variant.title,
-        f"{verdict}.",
+        safety_verdict(variant, is_short=True),
         names=(variant.name,),
         sections=(("Mistake", mistake), ("Effect", effect), ("Correct rule", correct)),
     )

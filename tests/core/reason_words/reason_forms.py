@@ -7,7 +7,7 @@ from raftviz.core.sim.all_reasons import ALL_REASONS
 
 
 def _forms(reason):
-    forms = attrs.asdict(words_for(reason))
+    forms = attrs.asdict(words_for(reason), filter=attrs.filters.exclude("forbidden"))
     cases = {f"case {key}": text for key, text in forms.pop("cases").items()}
     cases |= {f"{key} after a restart": text for key, text in forms.pop("after_restart").items()}
     return [(form, text.replace("\n", " / ")) for form, text in (forms | cases).items() if text]

@@ -8,11 +8,12 @@ import attrs
 import pytest
 
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.reason_words.table import ROWS
+from raftviz.core.reason_words.table import ROWS, is_forbidden
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.reasons import Explanation
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
@@ -118,3 +119,9 @@ def test_rewording_rows_keeps_the_points_of_homework(monkeypatch):
         work = read_submission(archive.read("Ada.raftviz-homework"))
     points = json.loads((HOMEWORK / "points.json").read_text(encoding="utf-8"))
     assert [item.points for item in score(assignment, work).items] == points["Ada"]
+
+
+def test_a_reworded_decision_stays_forbidden(monkeypatch):
+    row = attrs.evolve(ROWS[why.STAY_LEADER], sentence="{me} kept leading.")
+    monkeypatch.setitem(ROWS, why.STAY_LEADER, row)
+    assert is_forbidden(Explanation(why.STAY_LEADER, {"me": 1}))

@@ -15,6 +15,7 @@ from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Link, Network
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, enumerated, say
+from raftviz.system.plurals import plural
 
 Blame = tuple[int, ...]
 """The actions that stopped a message, the oldest first."""
@@ -162,6 +163,8 @@ def _move_before(past: RunPast, event: int) -> Blame:
 # Words
 
 
+_CRASH, _MOVE, _ACTION = "crash", "move", "action"
+
 _NOUNS: dict[type, str] = {
     acts.Partition: "partition",
     acts.Cut: "cut",
@@ -191,10 +194,9 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
     owner = "your" if all(map(past.moment.is_by_user, actions)) else "the"
     phrases = []
     for noun, items in details.items():
-        plural = "" if len(items) == 1 else "es" if noun == "crash" else "s"
         first, *others = [*{str(item): item for item in items if str(item)}.values()] or [""]
         rest = (Phrase((" and", item)) for item in others)
-        phrases.append(Phrase((f"{owner} {noun}{plural}", first, *rest)))
+        phrases.append(Phrase((f"{owner} {plural(noun) if items[1:] else noun}", first, *rest)))
     return enumerated(phrases) if phrases else NOTHING_SAID
 
 
@@ -207,17 +209,17 @@ def _noun(past: RunPast, action: int) -> tuple[str, Text]:
     """Return the noun for an action and the words that follow it, such as “crash” and “ of S1”."""
     record, mention = past.record(action), past.moment.naming.mention
     act, after = action_of(record), record.after
-    noun = _NOUNS.get(type(act), "move" if act and act.reach else "action")
+    noun = _NOUNS.get(type(act), _MOVE if act and act.reach else _ACTION)
     if isinstance(act, acts.Cut | acts.Restore):
         old, new = _networks(record)
         if links := sorted(old.cuts ^ new.cuts):
             source, target = map(mention, links[0])
             arrow = "↔" if links[1:] else "→"
             return noun, say(" {a} {arrow} {b}", a=source, arrow=arrow, b=target)
-    if isinstance(after, Host) and noun != "move":
+    if isinstance(after, Host) and noun != _MOVE:
         if isinstance(record.before, Host) and record.before.status is not after.status:
-            noun = {Status.CRASHED: "crash", Status.PAUSED: "pause"}.get(after.status, noun)
-        word = "on" if noun == "action" else "of"
+            noun = {Status.CRASHED: _CRASH, Status.PAUSED: "pause"}.get(after.status, noun)
+        word = "on" if noun == _ACTION else "of"
         return noun, say(" {word} {server}", word=word, server=mention(after.id))
     return noun, ""
 
@@ -225,6 +227,7 @@ def _noun(past: RunPast, action: int) -> tuple[str, Text]:
 def _span(past: RunPast, action: int, end: int, noun: str) -> str:
     if not past.when(action) or past.when(end) in ("", past.when(action)):
         return past.when(action)
-    if noun == "crash":
+    if noun == _CRASH:
         return f"{past.when(action)} ({past.when(end, 'until').strip()})"
-    return past.when(action, "from").removesuffix(" ms") + past.when(end, "to")
+    start = past.moment.history.times.number(past.record(action).time_us, 0)
+    return f" from {start}{past.when(end, 'to')}"

@@ -205,7 +205,7 @@ def tell_failed_copies(page: EntryPage) -> None:
     if has_ended and not is_stopped:
         missing = (line.server for line in page.lines if line.decides)
         is_cause = not all(then.moment.network.is_cut(host.id, server) for server in missing)
-        _tell_end(page, end, "before it had counted enough copies", is_cause=is_cause)
+        _tell_end(page, end, "had counted enough copies", is_cause=is_cause)
     page.add_summary(
         "{me} never <committed> {entry}, <because> {summary}."
         if is_stopped
@@ -216,17 +216,18 @@ def tell_failed_copies(page: EntryPage) -> None:
 
 
 def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:
-    """Say that a leader crashed or stepped down in the event ``end``. The template ``rest`` ends the sentence.
+    """Say that a leader crashed or stepped down in the event ``end``. The template ``rest`` follows “before it”.
 
     The action behind a crash is blamed only if ``is_cause`` says that the crash kept a message from arriving.
     """
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
     template = "{me} crashed{when} " if has_crashed else "{me} stepped down{when} "
+    leader = "it"
     if has_crashed and is_cause and action_of(record):
-        template = "{action} came "
-        rest = rest.replace("before it", "before {me}")
-    page.add(template + rest + ".", end, me=record.part, when=page.past.when(end), **values)
+        template, leader = "{action} came ", "{me}"
+    template += f"before {leader} {rest}."
+    page.add(template, end, me=record.part, when=page.past.when(end), **values)
 
 
 def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
@@ -322,7 +323,7 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
         _tell_end(
             page,
             end,
-            "before it had told {names} of its <commit>{then}",
+            "had told {names} of its <commit>{then}",
             is_cause=any(end in line.blamed for line in page.lines),
             names=names,
             then=past.when(since),

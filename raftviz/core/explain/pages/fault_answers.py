@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from itertools import islice, permutations
+from typing import NamedTuple
 
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blamed_by
 from raftviz.core.explain.causes.fates import exchange_of
@@ -38,7 +39,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Link
 from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, needing, paragraph
+from raftviz.raft.sentences import NOTHING_SAID, Idea, Phrase, enumerated, needing, paragraph
 from raftviz.raft.server import Follower
 from raftviz.system.plurals import counted
 
@@ -47,18 +48,28 @@ _FAULTS = acts.Drop, acts.Hold, acts.Cut, acts.Partition, acts.Crash, acts.Tear,
 _MOST_ACTIONS, _MOST_QUESTIONS, _LISTED = 500, 20, 2
 _MOST_KINDS, _MOST_STEPS, _MOST_EFFECTS = 2, 3, 6
 
-_NOUNS: dict[type, str] = {
-    raft.RequestVoteRequest: "vote request",
-    raft.RequestVoteResponse: "vote",
-    raft.PreVoteRequest: "pre-vote request",
-    raft.PreVoteResponse: "pre-vote",
-    raft.AppendEntriesRequest: "heartbeat",
-    raft.InstallSnapshotRequest: "snapshot chunk",
-    raft.ClientRequest: "request",
-    raft.ReadIndexRequest: "request",
-    raft.TimeoutNowRequest: "request",
+
+class _MessageNoun(NamedTuple):
+    """What a kind of message is called, and the idea that a lesson must have introduced before this word."""
+
+    word: str
+    idea: Idea | None = None
+
+
+_NOUNS: dict[type, _MessageNoun] = {
+    raft.RequestVoteRequest: _MessageNoun("vote request", "roles"),
+    raft.RequestVoteResponse: _MessageNoun("vote", "roles"),
+    raft.PreVoteRequest: _MessageNoun("pre-vote request", "roles"),
+    raft.PreVoteResponse: _MessageNoun("pre-vote", "roles"),
+    raft.AppendEntriesRequest: _MessageNoun("heartbeat", "heartbeats"),
+    raft.InstallSnapshotRequest: _MessageNoun("snapshot chunk"),
+    raft.ClientRequest: _MessageNoun("request"),
+    raft.ReadIndexRequest: _MessageNoun("request"),
+    raft.TimeoutNowRequest: _MessageNoun("request"),
 }
 """The noun for each type of message. All other types are called “response”."""
+
+_COPY = _MessageNoun("copy")
 
 
 def questions(past: RunPast) -> Iterable[WhyQuestion]:
@@ -144,24 +155,22 @@ def _new_cuts(past: RunPast, number: int) -> list[Link]:
 # The stopped messages
 
 
-def _by_kind(fault: PastFault) -> dict[str, list[StoppedMessage]]:
-    kinds: dict[str, list[StoppedMessage]] = {}
+def _by_kind(fault: PastFault) -> dict[_MessageNoun, list[StoppedMessage]]:
+    kinds: dict[_MessageNoun, list[StoppedMessage]] = {}
     for stopped in fault.messages:
         message = stopped.flight.message
-        noun = _NOUNS.get(type(message), "response")
+        noun = _NOUNS.get(type(message), _MessageNoun("response"))
         if raft.agreement_of(message) is False:
-            noun = "refusal"
+            noun = _MessageNoun("refusal")
         elif raft.entries_of(message):
-            noun = "copy"
+            noun = _COPY
         kinds.setdefault(noun, []).append(stopped)
     return kinds
 
 
-def _amount(noun: str, messages: list[StoppedMessage]) -> Phrase:
-    words = counted(len(messages), noun)
-    if "vote" in noun or noun == "heartbeat":
-        return needing("heartbeats" if noun == "heartbeat" else "roles", words)
-    return Phrase((words,))
+def _amount(noun: _MessageNoun, messages: list[StoppedMessage]) -> Phrase:
+    words = counted(len(messages), noun.word)
+    return needing(noun.idea, words) if noun.idea else Phrase((words,))
 
 
 def _route(past: RunPast, messages: Iterable[StoppedMessage], most: int) -> Phrase:
@@ -179,11 +188,11 @@ def _route(past: RunPast, messages: Iterable[StoppedMessage], most: int) -> Phra
     )
 
 
-def _named(past: RunPast, noun: str, messages: list[StoppedMessage]) -> Phrase:
+def _named(past: RunPast, noun: _MessageNoun, messages: list[StoppedMessage]) -> Phrase:
     return Phrase((_amount(noun, messages), _route(past, messages, 2)))
 
 
-def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase:
+def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) -> Phrase:
     past, messages = fault.past, list(fault.messages)
     act, parts = action_of(past.record(fault.number)), []
     if leader := fault.stopped_leader:
@@ -198,9 +207,9 @@ def _summary(fault: PastFault, kinds: dict[str, list[StoppedMessage]]) -> Phrase
         if len(messages) >= MOST_STOPPED:
             amounts = Phrase((f"at least {MOST_STOPPED} messages",))
         elif len(kinds) > _MOST_KINDS:
-            amounts = _amount("message", messages)
+            amounts = _amount(_MessageNoun("message"), messages)
         elif fault.is_single and (index := news_of(past, messages[0])):
-            does = "carried" if "copy" in kinds else "confirmed"
+            does = "carried" if _COPY in kinds else "confirmed"
             news = past.say(", which {does} {index:entry}", does=does, index=index)
         verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "stopped"
         parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2), news)))

@@ -31,11 +31,10 @@ _FORGOTTEN = Kind.LOST_VOTE, Kind.LOST_TERM, Kind.LOST_ENTRIES
 
 def violation_question(moment: Moment, violation: Violation) -> Phrase:
     """Return the title of a violation's page."""
-    title = violation.property.title
     if violation.is_difference:
         return say("Why does this run differ from Raft?")
-    if moment.property_name(title) == title:
-        return say("Why is {title} violated?", title=title)
+    if moment.names_properties:
+        return say("Why is {title} violated?", title=violation.property.title)
     return say("Why is this guarantee violated?")
 
 

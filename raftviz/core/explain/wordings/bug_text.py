@@ -83,11 +83,15 @@ def _short_title(name: str, room: int) -> str:
     return sentence if len(sentence) <= room or len(up_to_change) < room else f"… {changed}"
 
 
-def _noun(on: tuple[str, ...]) -> str:
-    """Return what variants are called. A written condition or a harmless alternative need not be a bug."""
+def _are_bugs(on: tuple[str, ...]) -> bool:
+    """Return whether variants are called bugs. A written condition or a harmless alternative need not be a bug."""
     from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import, and rarely needed
 
-    return "bug" if VARIANTS.keys() >= {*on} else "changed rule"
+    return VARIANTS.keys() >= {*on}
+
+
+def _noun(on: tuple[str, ...]) -> str:
+    return "bug" if _are_bugs(on) else "changed rule"
 
 
 def bug_words(on: tuple[str, ...]) -> str:
@@ -100,13 +104,14 @@ def bug_words(on: tuple[str, ...]) -> str:
 
 def badge_words(on: tuple[str, ...], *, are_named: bool) -> tuple[str, ...]:
     """Return the texts for the badge of enabled variants on the stage, the longest first."""
+    are_bugs = not are_named or _are_bugs(on)
     noun = _noun(on) if are_named else "bug"
-    number = counted(len(on), noun) + (" enabled" if noun == "bug" else "")
-    if not are_named or (noun == "bug" and len(on) > 1):
+    number = counted(len(on), noun) + (" enabled" if are_bugs else "")
+    if not are_named or (are_bugs and len(on) > 1):
         return (number,)
     label = f"{noun.capitalize()}{'' if len(on) == 1 else 's'}: "
     whole = label + short_titles(on, _LONGEST_BADGES[0] - len(label))
-    if noun == "bug" and ":" not in on[0]:
+    if are_bugs and ":" not in on[0]:
         return whole, number  # The beginning of a title can describe correct behavior.
     # A condition needs its room more than a word that says what it is.
     label = "" if all(":" in name for name in on) else label
@@ -119,7 +124,7 @@ WRONG_RULE, CHANGED_RULE = "Not Raft: a wrong rule", "Not Raft: a changed rule"
 
 def lesson_badge(moment: Moment) -> str:
     """Return the text of the badge in a lesson, whose students need not know the word “bug”."""
-    return WRONG_RULE if _noun(moment.named_variants) == "bug" else CHANGED_RULE
+    return WRONG_RULE if _are_bugs(moment.named_variants) else CHANGED_RULE
 
 
 ALL_SERVERS = "all servers"

@@ -52,6 +52,7 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     is_routine: bool = False
     is_uncertain: bool = False
     is_refusal_by_term: bool = False
+    names_stored_index: bool = False
     changes: MemberChanges = ()
     long_label: str = ""
     """What the token says instead of ``label`` on a ring with enough room."""
@@ -133,7 +134,7 @@ def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
 
 
 def _stored(index: int) -> MessageWords:
-    return MessageWords(f"stored #{index}", f"#{index}")
+    return MessageWords(f"stored #{index}", f"#{index}", names_stored_index=True)
 
 
 def tells_of_commit(moment: Moment, flight: Flight) -> bool:
@@ -317,7 +318,8 @@ def decision_of(moment: Moment, flight: Flight) -> int:
 
 def _client_words(moment: Moment, flight: Flight) -> MessageWords:
     message, text = flight.message, _client_text(moment, flight)
-    if flight.unknown & {"command", "result", "leader_id"} or text == _NO.text:
+    hides_leader = isinstance(message, raft.NotLeader) and not moment.secrecy.shows("roles")
+    if flight.unknown & {"command", "result", "leader_id"} or hides_leader:
         return MessageWords(text, text)
     if isinstance(message, raft.NotLeader):
         leader = _short(moment.naming.name(message.leader_id))

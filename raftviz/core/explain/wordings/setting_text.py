@@ -3,8 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator
 
-import attrs
-
 from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import LinkQuality, Network
@@ -35,17 +33,10 @@ def quality_of_server(settings: Settings, network: Network, server: int) -> Link
 def differences_at(moment: Moment, server: int) -> tuple[SettingDifference, ...]:
     """Return how a server and its links differ from the others, without the bugs that a lesson hides."""
     history, network = moment.history, moment.network
-    found = differences(history.settings, network, server)
+    found = differences(history.settings, network, server, title_of)
     if history.is_bug_hunt or history.hidden_variants:
         found = tuple(difference for difference in found if not difference.is_bug)
-    found = tuple(
-        _with_title(difference) if difference.is_bug else difference for difference in found
-    )
     return (*found, *_link_differences(moment, server)) if network.own_qualities else found
-
-
-def _with_title(bug: SettingDifference) -> SettingDifference:
-    return attrs.evolve(bug, words=bug.words.replace(bug.setting, title_of(bug.setting)))
 
 
 def badges_at(moment: Moment) -> dict[int, tuple[str, ...]]:

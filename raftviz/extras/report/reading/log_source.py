@@ -22,7 +22,6 @@ import attrs
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import (
     CHUNK,
-    DAMAGED_FILE,
     UNPACKING_ERRORS,
     ChunkStream,
     DamageError,
@@ -157,7 +156,7 @@ def _decompressed(
         is_whole = abs(int.from_bytes(packed.end, "little") - size % 2**32) < _SAMPLE
         if isinstance(error, EOFError) and not is_whole:
             raise
-        raise DamageError(DAMAGED_FILE.format(name, "its data cannot be unpacked")) from error
+        raise DamageError(name, "its data cannot be unpacked") from error
 
 
 def as_text(name: str, chunks: Iterator[bytes]) -> Iterator[bytes]:
@@ -200,7 +199,7 @@ def _whole_lines(name: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
     except EOFError:
         if has_text:
             raise
-        raise DamageError(DAMAGED_FILE.format(name, "its end is missing")) from None
+        raise DamageError(name, "its end is missing") from None
     if not has_text and not rest:
         raise ScriptError(EMPTY_FILE.format(name))
     yield rest

@@ -188,7 +188,7 @@ class SourceSearch:
         except LimitError:
             raise
         except ScriptError as error:
-            if isinstance(error, DamageError) and not str(error).startswith(source.name):
+            if isinstance(error, DamageError) and not error.name.startswith(source.name):
                 raise  # the archive itself is damaged
             self.skipped.append(error)
             return

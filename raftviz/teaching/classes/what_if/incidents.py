@@ -172,7 +172,7 @@ def _await_votes(run: Recovery, candidates: tuple[int, int], term: int) -> list[
             return True
         moving = (f.message for f in world.flights.values() if not isinstance(f, HeldFlight))
         is_saving = any(host.disk.writes for host in world.hosts.values())
-        return not (is_saving or any("Vote" in messages.message_name(it) for it in moving))
+        return not (is_saving or any(map(messages.is_about_votes, moving)))
 
     run.wait(is_over)
     return [*votes.values()]

@@ -28,6 +28,9 @@ _TITLES = {
 }
 """Short titles for the kinds of messages that have long names."""
 
+_NOUNS = KIND_WORDS | {"ClientRequest": "request", "ClientResponse": "response"}
+"""What a sentence calls each kind of message. The sentence names the client anyway."""
+
 
 @attrs.frozen
 class PastMessage:
@@ -67,8 +70,14 @@ class PastMessage:
     @property
     def is_minor(self) -> bool:
         """Whether a class hardly notices the message: a routine response, or a vote while terms are hidden."""
-        is_early_vote = "Vote" in self.kind and not self.end.secrecy.shows_terms
-        return is_early_vote or self.kind == HEARTBEAT_RESPONSE
+        if messages.is_about_votes(self.flight.message):
+            return not self.end.secrecy.shows_terms
+        return self.kind == HEARTBEAT_RESPONSE
+
+    @property
+    def is_about_heartbeat(self) -> bool:
+        """Whether the message is a heartbeat, or the response that accepts one."""
+        return self.kind in ("Heartbeat", HEARTBEAT_RESPONSE)
 
     @property
     def title(self) -> str:
@@ -80,7 +89,7 @@ class PastMessage:
     def words(self) -> str:
         """The message in a sentence, such as “the heartbeat from S1 to S2”."""
         source, target = map(self.end.naming.name, (self.flight.source, self.flight.target))
-        noun = KIND_WORDS.get(self.kind, self.kind.lower()).removeprefix("client ")
+        noun = _NOUNS.get(self.kind, self.kind.lower())
         return f"the {noun} from {source} to {target}"
 
     def on_its_way(self) -> Moment:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.compare.results import BranchResults, Majority
@@ -22,10 +22,30 @@ _MOST_NAMED = 3
 _LONGEST_QUOTE = 40
 """A run whose name has more characters is called “the first run” or “the second run”."""
 
-_TICKET, _RESPONSE, _WAITS = "has a ticket", "has a response", "waits"
-_PLURALS = {"has": "have", "waits": "wait", "is": "are", "lacks": "lack", "asks": "ask"}
+_LATER_TICKET = "{name} gets the ticket {ms:,} ms later"
+_LONGER_WITHOUT_LEADER = "the cluster is {ms:,} ms longer without a working leader"
 
 _Key = TypeVar("_Key")
+
+
+class _Predicate(NamedTuple):
+    """What a clause says about one client or server, and about several."""
+
+    singular: str
+    plural: str
+
+
+_TICKET = _Predicate("has a ticket", "have tickets")
+_RESPONSE = _Predicate("has a response", "have responses")
+_WAITS = _Predicate("waits", "wait")
+_WAITS_WITH_SEAT = _Predicate("waits with a committed booking", "wait with a committed booking")
+_NOT_RUNNING = _Predicate("is not running", "are not running")
+_CAMPAIGNS = _Predicate("is still trying to get elected", "are still trying to get elected")
+_LACKS_ENTRY = _Predicate("lacks a committed entry", "lack a committed entry")
+
+
+def _has(thing: str) -> _Predicate:
+    return _Predicate(f"has {thing}", f"have {thing}")
 
 
 class RunOutcome:
@@ -38,7 +58,7 @@ class RunOutcome:
         self.harms = [] if moment.secrecy.hides_harm else harmful(cursor.violations)
         self.hosts = hosts_at(moment)
         self.committed = [it for it, by in results.commits.items() if by.event < moment.count]
-        self.clients: dict[str, str] = {}
+        self.clients: dict[str, _Predicate] = {}
         """The state of each passenger or client by name, as words for the sentence."""
         self.tickets = {
             holder: response
@@ -47,24 +67,23 @@ class RunOutcome:
             and (holder := ticket_holder(response.command, response.result))
             and not moment.secrecy.hides_clients
         }
-        self.values = {holder: f"has {ticket.result}" for holder, ticket in self.tickets.items()}
+        self.values = {holder: _has(ticket.result) for holder, ticket in self.tickets.items()}
         if not moment.secrecy.hides_clients:
             self._read_clients()
 
     def _read_clients(self) -> None:
         commands = {entry.command for entry in self.committed}
+        seats = {ticket.result for ticket in self.tickets.values()}
         for client in self.moment.state.clients.values():
             name = self.moment.naming.name(client.id)
             if client.operation is not None:
                 command = client.operation.command
                 passenger = for_display(passenger_of(command.text))
                 is_sold = passenger and command in commands and self.moment.secrecy.shows_commits
-                self.clients[passenger or name] = _WAITS + " with a committed booking" * bool(
-                    is_sold
-                )
-            elif client.answered and f"has {client.last_result}" not in self.values.values():
+                self.clients[passenger or name] = _WAITS_WITH_SEAT if is_sold else _WAITS
+            elif client.answered and client.last_result not in seats:
                 self.clients[name] = _RESPONSE
-                self.values[name] = f"has the response “{for_display(client.last_result)}”"
+                self.values[name] = _has(f"the response “{for_display(client.last_result)}”")
         self.clients |= dict.fromkeys(self.tickets, _TICKET)
 
     def since_fork(self, majorities: Mapping[_Key, Majority]) -> dict[_Key, frozenset[int]]:
@@ -103,20 +122,20 @@ class RunOutcome:
         )
         return ", ".join(clauses) or "no server leads"
 
-    def troubles(self) -> dict[str, str]:
+    def troubles(self) -> dict[str, _Predicate]:
         """Return the servers that are not running, are candidates, or lack a committed entry."""
         known = self.committed if self.moment.secrecy.shows_commits else []
         found, last = {}, max(known, key=lambda entry: entry.index, default=None)
         for host in self.hosts.values():
             name, log = self.moment.naming.name(host.id), host.server.log
             if not host.is_up:
-                found[name] = "is not running"
+                found[name] = _NOT_RUNNING
             elif host.unknown or self.moment.secrecy.untaught:
                 continue
             elif isinstance(host.server.role, Candidate):
-                found[name] = "is still trying to get elected"
+                found[name] = _CAMPAIGNS
             elif last and log.snapshot_index < last.index and log.term_at(last.index) != last.term:
-                found[name] = "lacks a committed entry"
+                found[name] = _LACKS_ENTRY
         return found
 
 
@@ -144,7 +163,8 @@ def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int, original: int
     apart = {}
     if original is not None:
         lone = outcomes[original].clients.keys() - outcomes[1 - original].clients.keys()
-        apart = dict.fromkeys(sorted(lone), f"asks only in {names[original]}")
+        asks = _Predicate(f"asks only in {names[original]}", f"ask only in {names[original]}")
+        apart = dict.fromkeys(sorted(lone), asks)
     sentence = _harmless_sentence(outcomes, names, fork_us, apart.keys())
     return " ".join([sentence, *(f"{clause}." for clause in _grouped(apart))])
 
@@ -192,27 +212,24 @@ def _each(names: Sequence[str], clauses: Iterable[str]) -> str:
     return "; ".join(f"in {name}, {clause}" for name, clause in pairs if clause)
 
 
-def _grouped(states: Mapping[str, str]) -> list[str]:
+def _grouped(states: Mapping[str, _Predicate | None]) -> list[str]:
     """Return a clause for each state, such as “Ann and Bob wait”."""
     groups, clauses = defaultdict(list), []
     for name, state in states.items():
         if state:
             groups[state].append(name)
     for state, names in groups.items():
-        verb, *rest = state.split(" ")
-        if names[1:] and state in (_TICKET, _RESPONSE):
-            rest = [f"{rest[-1]}s"]
         if len(names) > _MOST_NAMED:
             names[_MOST_NAMED - 1 :] = [f"{len(names) - _MOST_NAMED + 1} others"]
-        clauses.append(" ".join([_listed(names), _PLURALS[verb] if names[1:] else verb, *rest]))
+        clauses.append(f"{_listed(names)} {state.plural if names[1:] else state.singular}")
     return clauses[:_MOST_NAMED]
 
 
 def _client_clauses(one: RunOutcome, other: RunOutcome, apart: Set[str]) -> list[list[str]]:
     """Return three lists of clauses about clients: for both runs, for ``one``, for ``other``."""
-    alike, left, right = dict[str, str](), dict[str, str](), dict[str, str]()
+    alike, left, right = (dict[str, _Predicate | None]() for _ in range(3))
     for name in sorted((one.clients | other.clients).keys() - apart):
-        here, there = (it.clients.get(name, "") for it in (one, other))
+        here, there = (it.clients.get(name) for it in (one, other))
         if here != there:
             left[name], right[name] = here, there
         elif here in (_TICKET, _RESPONSE) and one.values[name] != other.values[name]:
@@ -227,17 +244,17 @@ def _delays(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) 
     one, other = outcomes
     if any(it.moment.network.is_whiteboard or it.moment.history.is_recording for it in outcomes):
         return
-    gaps = {
-        f"{name} gets the ticket {{}} ms later": ticket.time_us - other.tickets[name].time_us
+    gaps = [
+        (_LATER_TICKET, name, ticket.time_us - other.tickets[name].time_us)
         for name, ticket in one.tickets.items()
         if name in other.tickets
-    }
+    ]
     here, there = (it.results.leaderless.between(fork_us, it.moment.time_us) for it in outcomes)
-    gaps["the cluster is {} ms longer without a working leader"] = here - there
+    gaps.append((_LONGER_WITHOUT_LEADER, "", here - there))
     least_us = min(it.moment.history.settings.election_timeout_us[0] for it in outcomes)
-    for words, gap_us in gaps.items():
+    for template, name, gap_us in gaps:
         if abs(gap_us) >= least_us:
-            delay = words.replace("{} ms", f"{round(abs(gap_us) / US_PER_MS):,} ms")
+            delay = template.format(name=name, ms=round(abs(gap_us) / US_PER_MS))
             yield f"in {names[gap_us < 0]}, {delay}"
 
 

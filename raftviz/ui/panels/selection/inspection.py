@@ -21,8 +21,6 @@ _SHOWN_ENTRIES = 6
 
 
 NO_VALUE = "–"
-_UNSET = ("0", "empty", "none known", NO_VALUE)
-"""The texts of values that no event has set."""
 
 _FIELDS: dict[Detail, tuple[str, ...]] = {
     "roles": ("leader", "leader_id", "next_index", "durable", "extensions"),
@@ -85,16 +83,17 @@ def paper_row(row: SelectionRow) -> SelectionRow:
     return attrs.evolve(row, title=paper_spelling(row.title), name=row.title, comes_first=True)
 
 
-def field_row(part: Host | Client, field: PartField, text: Text, title: str = "") -> SelectionRow:
+def field_row(
+    part: Host | Client, field: PartField, text: Text, title: str = "", *, is_set: bool = True
+) -> SelectionRow:
     """Return the row for a field. If a recording lacks the field, show “unknown”.
 
-    The user can click the value if an event has set it.
+    The user can click the value if it ``is_set``, which means that an event has set it.
     """
     title = title or field.label or field.name
     if not field.is_known(part):
         return SelectionRow(title, UNKNOWN, name=field.name)
-    can_ask = field.fact and str(text) not in _UNSET
-    asked = PickedField(part.id, field.name) if can_ask else None
+    asked = PickedField(part.id, field.name) if field.fact and is_set else None
     return SelectionRow(title, text, asked, name=field.name)
 
 

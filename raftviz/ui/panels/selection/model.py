@@ -95,7 +95,8 @@ def inspect(  # noqa: C901, PLR0911 - one return for each type
 
 def _inspect_client(moment: Moment, client: Client) -> Inspection:
     operation = client.operation
-    rows = [_client_row(client, "answered", str(client.answered))]
+    answered = client.answered
+    rows = [field_row(client, CLIENT_FIELDS["answered"], str(answered), is_set=answered > 0)]
     if operation is not None:
         rows += [
             _client_row(client, "operation", operation.command.text, "command"),
@@ -397,7 +398,7 @@ def _inspect_machine(moment: Moment, server: int) -> Inspection:
     title = moment.naming.name(server)
     if host.status is Status.CRASHED:
         return Inspection(title, "state machine, lost in the crash", ())
-    applied = paper_row(_row(host, "last_applied", str(host.server.last_applied)))
+    applied = _number_row(host, "last_applied")
     # The values can be many, so they stand below the actions.
     rows = applied, *_key_rows(host), *_card_rows(host, moment)
     return Inspection(title, "state machine", rows)
@@ -414,7 +415,8 @@ def _key_rows(host: Host) -> Iterator[SelectionRow]:
 
 def _values_row(host: Host, title: str = "", first: int = 0) -> SelectionRow:
     values = sorted(host.server.replica.values.items())[first:]
-    return _row(host, "machine", ", ".join(f"{k}={v}" for k, v in values) or "empty", title)
+    text = ", ".join(f"{key}={value}" for key, value in values) or "empty"
+    return _row(host, "machine", text, title, is_set=bool(values))
 
 
 def _server_subtitle(host: Host, role: str) -> Text:
@@ -460,13 +462,13 @@ def _vote_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
 def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     server, role = host.server, host.server.role
     voted = moment.naming.name(server.voted_for) if server.voted_for else NO_VALUE
-    yield paper_row(_row(host, "current_term", str(server.current_term)))
-    yield paper_row(_row(host, "voted_for", voted))
-    yield paper_row(_row(host, "log", log_words(host)))
+    yield _number_row(host, "current_term")
+    yield paper_row(_row(host, "voted_for", voted, is_set=bool(server.voted_for)))
+    yield paper_row(_row(host, "log", log_words(host), is_set=server.log.last_index > 0))
     is_crashed = host.status is Status.CRASHED  # A crashed server has lost all data in memory.
     if not is_crashed:
-        yield paper_row(_row(host, "commit_index", str(server.commit_index)))
-        yield paper_row(_row(host, "last_applied", str(server.last_applied)))
+        yield _number_row(host, "commit_index")
+        yield _number_row(host, "last_applied")
         yield from _role_rows(host, moment)
         yield from _vote_rows(host, moment)
         if isinstance(role, Leader):
@@ -498,8 +500,15 @@ def _own_member_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         yield SelectionRow("voters", NO_MEMBERS)
 
 
-def _row(host: Host, field: str, text: Text, title: str = "") -> SelectionRow:
-    return field_row(host, SERVER_FIELDS[field], text, title)
+def _row(
+    host: Host, field: str, text: Text, title: str = "", *, is_set: bool = True
+) -> SelectionRow:
+    return field_row(host, SERVER_FIELDS[field], text, title, is_set=is_set)
+
+
+def _number_row(host: Host, field: str) -> SelectionRow:
+    number = SERVER_FIELDS[field].value_in(host)
+    return paper_row(_row(host, field, str(number), is_set=bool(number)))
 
 
 def log_words(host: Host) -> Text:
@@ -527,14 +536,15 @@ def log_words(host: Host) -> Text:
 def _role_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     role, naming = host.server.role, moment.naming
     if isinstance(role, Follower):
-        yield _row(host, "leader", naming.name(role.leader_id) if role.leader_id else "none known")
+        leader = naming.name(role.leader_id) if role.leader_id else "none known"
+        yield _row(host, "leader", leader, is_set=bool(role.leader_id))
     elif isinstance(role, Candidate | PreCandidate):
         what = Counted.VOTES if isinstance(role, Candidate) else Counted.PRE_VOTES
         voters = count_quorum(known_cluster(moment, host.id), host.server, what).agreed
-        yield _row(
-            host, "granted", naming.names(voters) if voters else NO_VALUE, f"{what.value}s from"
-        )
-        yield _row(host, "refused", naming.names(role.refused) if role.refused else NO_VALUE)
+        granted = naming.names(voters) if voters else NO_VALUE
+        refused = naming.names(role.refused) if role.refused else NO_VALUE
+        yield _row(host, "granted", granted, f"{what.value}s from", is_set=bool(voters))
+        yield _row(host, "refused", refused, is_set=bool(role.refused))
     elif not role.next_index and not role.match_index and "next_index" in host.unknown:
         yield paper_row(SelectionRow("next_index", UNKNOWN))
         yield paper_row(SelectionRow("match_index", UNKNOWN))

@@ -64,6 +64,7 @@ class ShelfLook(msgspec.Struct, frozen=True, gc=False):
 
     title: Literal["memory", "disk"]
     values: ShelfValues
+    term: int
     size: int
     unsaved: ShelfValues = ShelfValues()
     is_empty: bool = False

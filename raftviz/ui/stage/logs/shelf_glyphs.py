@@ -32,8 +32,8 @@ def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
     line = upper.moved(0, upper.h)
     if look.is_empty:
         yield typeface.in_box("empty", line, size, theme.muted, align=-1)
-    if typeface.width(f"{term} · {vote}", size) > line.w:
-        term = short_terms(term.replace("term ", "t"))
+    if term and typeface.width(f"{term} · {vote}", size) > line.w:
+        term = short_terms(f"t{look.term}")
     words = typeface.in_box(
         " · ".join(filter(None, (term, vote))), line, size, theme.text, align=-1
     )

@@ -32,7 +32,9 @@ def shelf_pieces(
     """Yield the pieces of a card with memory and disk. ``share`` is the progress of its write."""
     size, is_crashed = grid.shape.small, row.head.is_crashed
     head, shelf = grid.head(0)._replace(y=0), grid.disk_shelf
-    yield Piece(ShelfLook("disk", disk.values, size, indent=head.x - shelf.x, head=head.w), shelf)
+    term = disk.stored.current_term
+    look = ShelfLook("disk", disk.values, term, size, indent=head.x - shelf.x, head=head.w)
+    yield Piece(look, shelf)
     yield from _memory(row, disk, grid, head)
     tiles = shelf.grown(0, -2)
     shape, body = replace(grid.shape, high=tiles.h), row.body
@@ -59,7 +61,8 @@ def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[
         title = head._replace(y=-high - 1, h=high - 1, w=head.w + 3 * size * bool(name.label))
         values = ShelfValues() if is_crashed else disk.in_memory
         yield Piece(HeadLook(name, size), title)
-        yield Piece(ShelfLook("memory", values, size, disk.unsaved, is_crashed), head)
+        look = ShelfLook("memory", values, disk.term_in_memory, size, disk.unsaved, is_crashed)
+        yield Piece(look, head)
         line = title._replace(x=title.x + title.w + 4)
     else:
         name = replace(name, vote="memory empty") if is_crashed else row.head

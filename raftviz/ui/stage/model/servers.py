@@ -59,7 +59,7 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
         """The label, the role or the status, and the term, such as “leader, term 2”."""
         if not self.is_seen:
             return ", ".join(filter(None, (self.label, "state unknown")))
-        role = self.role if self.has_role and self.word in {"", "paused"} else ""
+        role = self.role if self.has_role and self.word in {"", Status.PAUSED.value} else ""
         term = f"term {self.term_text}" if self.term_text else ""
         return ", ".join(filter(None, (self.label, role, self.word, term)))
 

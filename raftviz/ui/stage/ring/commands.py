@@ -20,6 +20,10 @@ def _moment(context: AppContext) -> Moment:
     return context.controller.session.moment
 
 
+_MESSAGE = "Message"
+"""The group of the commands for a selected message."""
+
+
 def action_command(
     kind: type[acts.Action],
     names: tuple[str, str, str],
@@ -46,7 +50,7 @@ def action_command(
         if offer := find(context):
             take_or_choose(offer, context.controller.take, context.window)
 
-    @requires(hint or f"Select a {'message' if group == 'Message' else 'server'} first.")
+    @requires(hint or f"Select a {'message' if group == _MESSAGE else 'server'} first.")
     def can(context: AppContext) -> bool:
         offer = find(context)
         return offer is not None and not offer.obstacle
@@ -203,12 +207,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
         acts=(acts.SetRequests,), formerly=("Steady requests", "Regular requests"),
     ),
     action_command(
-        acts.Wake, ("ask-again", "Ask again…", "Message"), "",
+        acts.Wake, ("ask-again", "Ask again…", _MESSAGE), "",
         "Let the selected client repeat its request to the leader. In a lesson, you choose the server.",
         hint="Select a client first.",
     ),
     action_command(
-        acts.Wake, ("wake", "Send the client's command now", "Message"), "J",
+        acts.Wake, ("wake", "Send the client's command now", _MESSAGE), "J",
         "Let the selected client send its next command now. If the client is waiting for a "
         "response, it repeats its last command instead.",
         hint="Select a client first.",
@@ -329,49 +333,49 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
 
 MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
-        "next-message", "Select the next message", "Message", ("M",),
+        "next-message", "Select the next message", _MESSAGE, ("M",),
         "Select the next message in flight, in the order in which the messages were sent.",
         lambda c: c.controller.select_next_message(),
     ),
     WindowCommand(
-        "last-message", "Select the previous message", "Message", ("Shift+M",),
+        "last-message", "Select the previous message", _MESSAGE, ("Shift+M",),
         "Select the previous message in flight, in the order in which the messages were sent.",
         lambda c: c.controller.select_next_message(-1),
     ),
     action_command(
-        acts.Drop, ("drop", "Drop", "Message"), "D Delete",
+        acts.Drop, ("drop", "Drop", _MESSAGE), "D Delete",
         "Remove the selected message, so that it never arrives.",
     ),
     action_command(
-        acts.Cut, ("cut-link", "Cut this link", "Message"), "",
+        acts.Cut, ("cut-link", "Cut this link", _MESSAGE), "",
         "Cut the selected link, or the link of the selected message. All messages between its two "
         "servers are then lost.",
         hint="Select a link, or a message between two servers, first.",
     ),
     action_command(
-        acts.Restore, ("restore-link", "Restore this link", "Message"), "",
+        acts.Restore, ("restore-link", "Restore this link", _MESSAGE), "",
         "Let messages pass the selected link again, in both directions.",
         hint="Select a cut link first.",
     ),
     action_command(
-        acts.Duplicate, ("duplicate", "Duplicate", "Message"), "U",
+        acts.Duplicate, ("duplicate", "Duplicate", _MESSAGE), "U",
         "Make the selected message arrive twice.",
     ),
     action_command(
-        acts.Hold, ("hold", "Hold or release", "Message"), "G",
+        acts.Hold, ("hold", "Hold or release", _MESSAGE), "G",
         "Stop the selected message on its way to the receiver. If the message is already stopped, "
         "let it continue.",
     ),
     action_command(
-        acts.Delay, ("delay", "Delay", "Message"), "B",
+        acts.Delay, ("delay", "Delay", _MESSAGE), "B",
         "Delay the selected message by 30 ms.",
     ),
     action_command(
-        acts.Deliver, ("deliver", "Deliver now", "Message"), "V",
+        acts.Deliver, ("deliver", "Deliver now", _MESSAGE), "V",
         "Make the selected message arrive immediately.",
     ),
     action_command(
-        acts.SendBatch, ("send-batch", "Send the batch", "Message"), "Shift+G",
+        acts.SendBatch, ("send-batch", "Send the batch", _MESSAGE), "Shift+G",
         "Make the selected leader send the collected commands to its followers now, instead of "
         "waiting for more commands.",
         hint="Select a leader first.",

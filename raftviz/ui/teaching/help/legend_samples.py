@@ -150,7 +150,7 @@ SAMPLES: dict[str, Sample] = {
     "cell:fold": (Piece(FoldLook(12), _TILE),),
     "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1", "known"), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
-    "shelf": (Piece(ShelfLook("disk", ShelfValues("term 2"), 12, indent=8, head=80), _CARD),),
+    "shelf": (Piece(ShelfLook("disk", ShelfValues("term 2"), 2, 12, indent=8, head=80), _CARD),),
     "shelf:write": (Piece(SavingLook(0.6, 2, 12), _TILE),),
     "shelf:queue": (Piece(QueueLook("✓ #1 ×2", 2, 12), _TILE.grown(20, -10)),),
     "line:waits": (Piece(TextLook("needs 1 more", 12, "text", bold=True), _TILE.grown(30, 0)),),

@@ -108,8 +108,8 @@ def violated_properties(summaries: Sequence[Summary], moment: Moment) -> dict[Pr
     titles: dict[Property, str] = {}
     for checked in () if hides_violations(moment) else PROPERTIES:
         if any(checked.name in summary.violations for summary in summaries):
-            is_named = moment.property_name(checked.title) == checked.title
-            titles[checked] = checked.title if is_named else f"Guarantee {len(titles) + 1}"
+            numbered = f"Guarantee {len(titles) + 1}"
+            titles[checked] = checked.title if moment.names_properties else numbered
     return titles
 
 

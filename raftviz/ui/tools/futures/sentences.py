@@ -134,8 +134,7 @@ def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, st
     if measure is None and len(losses) == len(summaries):
         measure = "lose the leader", losses
     verb, shares = measure or _long_waits(histograms_of(summaries))
-    sides = list(zip(_side_names(first, second), shares, strict=True))
-    (side, a), (other, b) = sides[::-1] if sides[0][0] == "without it" else sides
+    (side, a), (other, b) = _named_sides(first, second, shares)
     count = f"{b.count:,}" if a.total == b.total else b.words
     words = f"{side[0].upper()}{side[1:]}, {a.words} runs {verb}; {other}, {count}."
     if first.session is second.session and not any(_own_actions(first, second)):
@@ -176,8 +175,11 @@ def _own_actions(first: Origin, second: Origin) -> list[list[tuple[int, object]]
     ]
 
 
-def _side_names(first: Origin, second: Origin) -> list[str]:
-    """Name two branches by an option such as PreVote if nothing else differs, or else by their names."""
+def _named_sides(first: Origin, second: Origin, shares: Sequence[Share]) -> list[tuple[str, Share]]:
+    """Name two branches by an option such as PreVote if nothing else differs, or else by their names.
+
+    The branch with the option comes first.
+    """
     if first.session is second.session:
         ours, theirs = _own_actions(first, second)
         different = [
@@ -189,8 +191,9 @@ def _side_names(first: Origin, second: Origin) -> list[str]:
             switches = [SetOption(option.value, on) for on in (True, False)]
             is_on = [_is_on(origin.moment, option.value) for origin in (first, second)]
             if is_on[0] != is_on[1] and all(action in switches for action in different):
-                return [f"with {option.title}" if on else "without it" for on in is_on]
-    return [f"in “{origin.title}”" for origin in (first, second)]
+                with_option, without = shares if is_on[0] else shares[::-1]
+                return [(f"with {option.title}", with_option), ("without it", without)]
+    return [(f"in “{first.title}”", shares[0]), (f"in “{second.title}”", shares[1])]
 
 
 def _is_on(moment: Moment, option: str) -> bool:

@@ -97,7 +97,7 @@ class TestOnSlides:
         show = present_slide(person, "A second candidate")
         stop = show.stop
         click(person, "what-if")
-        choose(person.window, ANOTHER_RULE, SUPPOSITIONS[LONGEST_LOG].capitalize())
+        choose(person.window, f"{ANOTHER_RULE}…", SUPPOSITIONS[LONGEST_LOG].capitalize())
         assert what_if_question(LONGEST_LOG) in projected(person)
         person.wait(25, frames=100)
         assert stored_verdict([LONGEST_LOG]).reason in person.window.controller.caption

@@ -86,7 +86,9 @@ class TestTyping:
         self.play, window = Mock(), QWidget()
         offers = [WhatIfOffer("Result", self.play)]
         self.find = Mock(return_value=offers * 2)
-        card = ChoiceCard([WhatIfOffer("Group…", offers.copy)], Mock(find=self.find), window)
+        card = ChoiceCard(
+            [WhatIfOffer("Group", offers.copy, is_group=True)], Mock(find=self.find), window
+        )
         for timer in card.findChildren(QTimer):
             timer.setInterval(3_600_000)  # Only ``pause`` lets time pass.
         window.show()
@@ -159,7 +161,7 @@ class TestOnSlides:
         QApplication.processEvents()
         before = person.window.stage.size()
         opened(person)
-        choose(person.window, ANOTHER_RULE)
+        choose(person.window, f"{ANOTHER_RULE}…")
         QApplication.processEvents()
         assert person.window.stage.size() == before
 
@@ -187,7 +189,7 @@ class TestOnSlides:
     def test_backspace_returns_to_the_previous_list(self, person: Person) -> None:
         present_slide(person, "A second candidate")
         QTest.keyClicks(card := opened(person), "2\b")
-        assert card.offers["2"].title == ANOTHER_RULE
+        assert card.offers["2"].name == ANOTHER_RULE
 
     @pytest.mark.long
     def test_a_found_action_begins_a_what_if(self, person: Person, tmp_path: Path) -> None:

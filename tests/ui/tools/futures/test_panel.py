@@ -11,7 +11,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment, Recording
-from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, UNNAMED_PROPERTY, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.tools.futures.question import FollowedEntry
@@ -270,7 +270,7 @@ def test_each_violated_property_has_a_row_while_its_name_is_hidden(shared_window
 
 def test_the_answer_hides_the_same_names_as_the_rows(shared_window, monkeypatch) -> None:
     _, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
-    monkeypatch.setattr(Moment, "property_name", lambda *_: UNNAMED_PROPERTY)
+    monkeypatch.setattr(Moment, "names_properties", False)
     simulate(view)
     title = next(iter(bars(view, SectionKind.VIOLATIONS)))
     assert title in view.results.answer.text()

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from raftviz.core.explain.findings.member_changes import SOME_CHANGE, change_at, changes_in_log
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.raft.server import Leader, role_name
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
@@ -133,7 +133,7 @@ def log_tiles(
     """Return the tiles at the end of a server's lane, by their indexes."""
     host, secrecy, tiles = moment.state.hosts[lane], moment.secrecy, {}
     members = changes_in_log(moment, host)
-    has_memory = host.is_up or host.status_word == "paused"
+    has_memory = host.status is not CRASHED
     for entry in (entry for index in columns for entry in shown_log(host).slice(index, index)):
         commit: Commitment = "known" if entry.index <= host.server.commit_index else "open"
         look = TileLook(

@@ -178,7 +178,7 @@ class MessageIndex:
         if words.entries and isinstance(sender, Host):
             label = f"{COPY} {entry_label(words.entries[-1], sender.server.log, self._end)}"
             label = COPY if words.entries[1:] else label
-        elif isinstance(message, raft.AppendEntriesResponse) and words.label.startswith("#"):
+        elif words.names_stored_index:
             label = STORED
         elif words.is_routine and serves_read(message, sender, flight.target):
             label = STILL_LEADER

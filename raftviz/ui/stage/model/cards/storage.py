@@ -46,6 +46,7 @@ class DiskShelf(msgspec.Struct, frozen=True, gc=False):
     stored: Persistent
     values: ShelfValues
     in_memory: ShelfValues
+    term_in_memory: int
     unsaved: ShelfValues
     """Those values in memory that a crash would lose."""
     writes: tuple[Persistent, ...]
@@ -90,6 +91,7 @@ def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
         stored,
         values,
         in_memory,
+        server.current_term,
         unsaved,
         tuple(write.persistent for write in writes),
         (_start_of(moment, host.id, writes[0]), writes[0].done_us) if is_running else (0, 0),

@@ -79,7 +79,8 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
     if "votes" not in state.details or not is_candidate(host):
         return
     server = host.server
-    noun = "pre-vote" if isinstance(server.role, PreCandidate) else "vote"
+    is_pre_vote = isinstance(server.role, PreCandidate)
+    noun = "pre-vote" if is_pre_vote else "vote"
     if "votes" in host.unknown:
         yield NotePart(f"{noun}s unknown")
         return
@@ -91,7 +92,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         return
     named = short = counted(len(count.agreed), noun)
     # With another rule, the candidate stores only a number.
-    if count.agreed and (cluster.rules.add_vote is RULES.add_vote or noun != "vote"):
+    if count.agreed and (cluster.rules.add_vote is RULES.add_vote or is_pre_vote):
         nouns = f"{noun}s" if len(count.agreed) > 1 else noun
         named = f"{nouns} from {_names(state, count.agreed)}"
         if count.agreed == (host.id,):

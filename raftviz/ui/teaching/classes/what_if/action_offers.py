@@ -28,7 +28,7 @@ def action_offers(detours: Detours, secrecy: Secrecy) -> list[WhatIfOffer]:
 
     servers = [(_role(moment, at, secrecy), PickedServer(at)) for at in moment.state.hosts]
     return [
-        WhatIfOffer(f"{name}…", partial(choices, thing))
+        WhatIfOffer(name, partial(choices, thing), is_group=True)
         for name, thing in ((CLUSTER, None), *servers)
     ]
 

@@ -26,7 +26,7 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.slide_rules import USUAL_CHANGES, likely_changes
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
-ANOTHER_RULE, ALL_RULES = "Another rule…", "All rules…"
+ANOTHER_RULE, ALL_RULES = "Another rule", "All rules"
 
 _LABEL = "Rule"
 _OPENING = "Here is another cluster, whose servers follow this rule."
@@ -44,12 +44,14 @@ _SECRECY = of_slide(USUAL_DETAILS, DetailChange(hidden=frozenset({"indexes"})))
 
 def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
     """Return the question that leads to the changed rules."""
-    return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show), label=_LABEL)
+    return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show), label=_LABEL, is_group=True)
 
 
 def usual_rules(detours: Detours) -> WhatIfOffer:
     """Return the group of the changes about which a class can ask at any slide."""
-    return WhatIfOffer(ANOTHER_RULE, partial(_offers, detours, USUAL_CHANGES), label=_LABEL)
+    return WhatIfOffer(
+        ANOTHER_RULE, partial(_offers, detours, USUAL_CHANGES), label=_LABEL, is_group=True
+    )
 
 
 def has_stage(show: SlideShow) -> bool:
@@ -62,12 +64,15 @@ def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
     """Return the changes that fit the slide, and a choice that leads to all changes by topic."""
     topics = [
         WhatIfOffer(
-            f"{section.title}…", partial(_offers, show.detours, _changes_in(section)), label=_LABEL
+            section.title,
+            partial(_offers, show.detours, _changes_in(section)),
+            label=_LABEL,
+            is_group=True,
         )
         for section in SECTIONS
     ]
     likely = likely_changes(show.shown) if show.shown else []
-    return [*_offers(show.detours, likely), WhatIfOffer(ALL_RULES, lambda: topics)]
+    return [*_offers(show.detours, likely), WhatIfOffer(ALL_RULES, lambda: topics, is_group=True)]
 
 
 def _changes_in(section: ClauseSection) -> list[str]:

@@ -120,7 +120,7 @@ class ChoiceCard(QFrame):
     def _list(self, offers: Sequence[WhatIfOffer], heading: str) -> None:
         self.offers = dict(zip(_DIGITS, offers, strict=False))
         if rest := offers[len(_DIGITS) :]:
-            self.offers["0"] = WhatIfOffer("More…", lambda: rest)
+            self.offers["0"] = WhatIfOffer("More", lambda: rest, is_group=True)
         for button in self.buttons:
             button.hide()
             button.deleteLater()

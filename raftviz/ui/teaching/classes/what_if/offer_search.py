@@ -70,4 +70,4 @@ def _flattened(offers: Sequence[WhatIfOffer]) -> Iterator[WhatIfOffer]:
             inner = offer.name if offer.label is None else offer.label
             waiting.extend((choice, inner) for choice in offer.choose() or ())
         else:
-            yield attrs.evolve(offer, title=f"{label}: {offer.title}") if label else offer
+            yield attrs.evolve(offer, name=f"{label}: {offer.name}") if label else offer

@@ -26,7 +26,7 @@ def other_answer(show: SlideShow) -> WhatIfOffer | None:
     ]
     title = TRY_ANSWER if asked.is_open else OTHER_ANSWER
     if len(offers) > 1:
-        return WhatIfOffer(f"{title}…", lambda: offers)
+        return WhatIfOffer(title, lambda: offers, is_group=True)
     only = offers[0].choose if offers else partial(_try_answer, show, asked, asked.correct)
     return WhatIfOffer(title, only, is_possible=bool(offers) or not asked.is_open)
 

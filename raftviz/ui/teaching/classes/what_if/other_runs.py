@@ -40,7 +40,7 @@ _MOST_KINDS = 6
 
 def lost_message(context: AppContext, show: SlideShow) -> WhatIfOffer:
     """Offer the nearest message of each kind, and then all others."""
-    return WhatIfOffer("Lost message…", partial(_message_offers, context, show))
+    return WhatIfOffer("Lost message", partial(_message_offers, context, show), is_group=True)
 
 
 def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
@@ -52,7 +52,7 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
         )
         for servers, word in enumerate(SIZES, 1)
     ]
-    return WhatIfOffer("Cluster size…", lambda: sizes)
+    return WhatIfOffer("Cluster size", lambda: sizes, is_group=True)
 
 
 def shows_sliders(show: SlideShow) -> bool:
@@ -102,12 +102,12 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer]:
     if not (nearest or others):
         return [WhatIfOffer(NO_MESSAGE, lambda: None, is_possible=False)]
     others.sort(key=lambda offer: offer.title)
-    more = [WhatIfOffer("Another…", lambda: others, label="Lost message")] if others else []
-    return [*nearest.values(), *more]
+    more = WhatIfOffer("Another", lambda: others, label="Lost message", is_group=True)
+    return [*nearest.values(), more] if others else [*nearest.values()]
 
 
 def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) -> None:
-    needed: tuple[Detail, ...] = ("heartbeats",) if sent.kind.startswith("Heartbeat") else ()
+    needed: tuple[Detail, ...] = ("heartbeats",) if sent.is_about_heartbeat else ()
     is_flying = sent.flight.id in now.state.flights
     detour = detour_from(now if is_flying else sent.on_its_way(), _secrecy(context, show, *needed))
     show.detours.show(detour, f"What if {sent.words} is lost?")
@@ -123,7 +123,7 @@ def prepared_stories(context: AppContext, show: SlideShow) -> WhatIfOffer:
         WhatIfOffer(incident.title, partial(_play_incident, context, show, incident))
         for incident in INCIDENTS
     ]
-    return WhatIfOffer("A story…", lambda: stories, label="Story")
+    return WhatIfOffer("A story", lambda: stories, label="Story", is_group=True)
 
 
 def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> None:
