@@ -33,7 +33,8 @@ class Breach:
     event that contradicts the checked event, or -1. ``index`` is the log index that the violation
     is about, or 0. ``key`` distinguishes several violations by the same servers. ``assumption`` is
     the broken assumption that explains the violation, if the check has found one. ``lost`` is as in
-    ``Violation``.
+    ``Violation``. Two servers can each violate a property with the other, so each violation has a
+    ``violator``. If it is 0, it is the server or client of the checked event.
     """
 
     explanation: Text
@@ -43,6 +44,7 @@ class Breach:
     key: Hashable = 0
     assumption: BrokenAssumption | None = None
     lost: tuple[Entry, ...] = ()
+    violator: int = 0
 
 
 Check = Callable[["CheckContext"], Breach | None]

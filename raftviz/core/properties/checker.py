@@ -132,14 +132,15 @@ class Checker:
         record: Record,
         broken: Breach,
     ) -> None:
-        """Store a violation. If the same violation was stored earlier, do nothing.
+        """Store a violation. If the same violation of the same server was stored earlier, do nothing.
 
         While students search for a bug, only the properties in Figure 3 and wrong responses are reported.
         The other properties would reveal the cause.
         """
         if self.history.is_bug_hunt and raft_property not in (*FIGURE_3, LINEARIZABILITY):
             return
-        key = ("broken", raft_property.name, broken.servers, broken.index, broken.key)
+        violator = broken.violator or record.part
+        key = ("broken", raft_property.name, violator, broken.servers, broken.index, broken.key)
         if facts.first(key, None, 0, number) is None:
             violation = Violation(
                 raft_property,

@@ -118,6 +118,7 @@ def stays_acknowledged(context: CheckContext) -> Breach | None:
         frozenset({told.server, known.server, context.new.id}),
         told.event,
         told.value,
+        violator=told.server,
     )
 
 

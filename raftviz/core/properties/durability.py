@@ -305,6 +305,7 @@ def _progress_breach(
         frozenset({leader.id, follower}),
         context.last_change(other, "disk.durable" if other == follower else "server"),
         match,
+        violator=leader.id,
     )
 
 

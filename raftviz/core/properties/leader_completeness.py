@@ -98,4 +98,5 @@ def _breach(context: CheckContext, leader: Server, missing: Sequence[Fact], earl
         earlier,
         entry.index,
         lost=tuple([commit.value[1] for commit in missing]),
+        violator=leader.id,
     )
