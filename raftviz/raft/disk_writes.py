@@ -21,8 +21,8 @@ def note_durable(cluster: Cluster, server: Server, done: Persisted) -> Transitio
     role = server.role
     if isinstance(role, Candidate) and done.term == server.current_term:
         # In a cluster with one server, the candidate's own vote is a majority.
-        if cluster.rules.wins_at_once(role.granted, cluster.configuration_of(server)):
-            won = narration.won_without_new_vote(cluster, server, role.granted)
+        if cluster.rules.wins_at_once(role.tally, cluster.configuration_of(server)):
+            won = narration.won_without_new_vote(cluster, server, role)
             return become_leader(cluster, server, won)
         return Transition(server, because)
     if (

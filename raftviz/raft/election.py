@@ -84,7 +84,7 @@ def _vote_requests(
     """Return the vote requests of a candidate to all servers that have not responded yet."""
     role = server.role
     assert isinstance(role, Candidate)
-    answered = (role.granted | role.refused) - {server.id}
+    answered = (role.tally | role.refused) - {server.id}
     others = cluster.rules.vote_request_recipients(voters_to_ask(cluster, server), answered)
     if not others:
         return ()
@@ -144,17 +144,18 @@ def count_vote(
     configuration = cluster.configuration_of(server)
     if not response.vote_granted:
         role = attrs.evolve(role, refused=role.refused | {voter})
-        has_quorum = cluster.rechecks and cluster.rules.quorum(role.granted, configuration)
-        if cluster.rules.has_won(role, has_quorum, configuration):
-            won = narration.won_without_new_vote(cluster, server, role.granted)
+        has_quorum = cluster.rechecks and cluster.rules.quorum(role.tally, configuration)
+        if cluster.rules.has_won(Candidate(role.tally, role.refused), has_quorum, configuration):
+            won = narration.won_without_new_vote(cluster, server, role)
             return become_leader(cluster, server, won)
         server = server.with_role(role)
         because = explain(why.NOTE_REFUSAL, server.id, other=voter, term=server.current_term)
         return Transition(server, because, _vote_requests(cluster, server))
-    granted = cluster.rules.add_vote(role.granted, voter, configuration)
-    counted = attrs.evolve(role, granted=granted)
+    tally = cluster.rules.add_vote(role.tally, voter, configuration)
+    counted = role.with_tally(tally, voter)
     server = server.with_role(counted)
-    if cluster.rules.has_won(counted, cluster.rules.quorum(granted, configuration), configuration):
+    has_quorum = cluster.rules.quorum(tally, configuration)
+    if cluster.rules.has_won(Candidate(tally, role.refused), has_quorum, configuration):
         because = narration.vote_counted(why.WIN_ELECTION, cluster, server, role, voter, response)
         return become_leader(cluster, server, because)
     because = narration.vote_counted(why.COUNT_VOTE, cluster, server, role, voter, response)

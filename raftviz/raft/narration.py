@@ -9,6 +9,8 @@ The most frequent explanations are cached, so that events share them.
 
 from functools import lru_cache
 
+from msgspec.structs import replace
+
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.reasons import START_AFTER_PRE_VOTES, TAKE_OVER
@@ -86,27 +88,34 @@ def vote_counted(
 ) -> Because:
     """Explain which votes a candidate has now. ``before`` is its role before it counted this vote."""
     assert isinstance(server.role, Candidate)
-    granted, configuration = server.role.granted, cluster.configuration_of(server)
+    role, configuration = server.role, cluster.configuration_of(server)
     is_old = response.term < server.current_term
-    wins_too_early = reason is why.WIN_ELECTION and not is_quorum(granted, configuration)
+    wins_too_early = reason is why.WIN_ELECTION and not is_quorum(role.tally, configuration)
     needed = "" if has_written_quorum(cluster) else majority_text(configuration)
-    return explain(
+    (because,) = explain(
         reason,
         server.id,
-        exception=is_old or granted != before.granted | {voter} or wins_too_early,
+        exception=is_old or role.tally != before.tally | {voter} or wins_too_early,
         other=voter,
         term=server.current_term,
-        granted=configuration.voters_among(granted),
+        granted=configuration.voters_among(role.granted),
         majority=int(needed) if needed.isdecimal() else needed,
         **({"their_term": response.term} if is_old else {}),
     )
+    if reason is why.COUNT_VOTE and voter in before.tally - before.granted and not is_old:
+        because = because.with_wording("plain")  # It only looks like a repeated vote.
+    padding = tuple([pair for pair in role.padding if configuration.has_vote(pair[0])])
+    return (replace(because, padding=padding),)
 
 
-def won_without_new_vote(cluster: Cluster, server: Server, granted: frozenset[int]) -> Because:
+def won_without_new_vote(cluster: Cluster, server: Server, role: Candidate) -> Because:
     """Explain that the votes which a candidate already has make it the leader."""
-    is_early = not is_quorum(granted, cluster.configuration_of(server))
-    term = server.current_term
-    return explain(why.WIN_ELECTION, server.id, exception=is_early, term=term, granted=granted)
+    is_early = not is_quorum(role.tally, cluster.configuration_of(server))
+    term, granted = server.current_term, role.granted
+    (because,) = explain(
+        why.WIN_ELECTION, server.id, exception=is_early, term=term, granted=granted
+    )
+    return (replace(because, padding=role.padding),)
 
 
 # Followers

@@ -65,13 +65,15 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
     """The reason for an event, with the values that belong to the event, such as the servers and the term.
 
     ``naming`` has the names of the servers in the run that contains the event. A ``wording`` chooses a form
-    without changing the values, and thus the checksum of the run.
+    without changing the values, and thus the checksum of the run. If a reason names votes, ``padding`` is as
+    in ``Candidate``.
     """
 
     reason: Reason
     values: Mapping[str, object]
     naming: Naming = STANDARD_NAMING
     wording: SentenceForm | None = None
+    padding: tuple[tuple[int, int], ...] = ()
 
     @property
     def form(self) -> SentenceForm:
@@ -92,11 +94,11 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
 
     def marked(self, form: Literal["exception", "alone", "fact"]) -> "Explanation":
         """Choose a form by adding it to the values."""
-        return Explanation(self.reason, {**self.values, form: 1}, self.naming)
+        return Explanation(self.reason, {**self.values, form: 1}, self.naming, None, self.padding)
 
     def with_wording(self, wording: SentenceForm | None) -> "Explanation":
         """Choose a form, whatever the values say. With None, the values decide."""
-        return Explanation(self.reason, self.values, self.naming, wording)
+        return Explanation(self.reason, self.values, self.naming, wording, self.padding)
 
     def __eq__(self, other: object) -> bool:
         """Compare the reasons and the values. ``naming`` and ``wording`` change only the words."""

@@ -4,6 +4,7 @@ The simulated host stores whether a server has crashed or is paused: see ``raftv
 """
 
 from collections.abc import Mapping
+from itertools import chain, repeat
 
 import attrs
 import msgspec
@@ -86,10 +87,28 @@ class Candidate:
 
     The servers in ``granted`` have voted for the candidate. The servers in ``refused`` have
     rejected its vote request.
+
+    A wrong rule can count a repeated vote as that of a server which has not voted. For each such vote,
+    ``padding`` has this server and the real voter. In Raft, it is always empty.
     """
 
     granted: frozenset[int]
     refused: frozenset[int] = frozenset()
+    padding: tuple[tuple[int, int], ...] = ()
+
+    @property
+    def tally(self) -> frozenset[int]:
+        """The servers that the rules count. To name the voters, use ``granted``."""
+        return self.granted.union(dict(self.padding)) if self.padding else self.granted
+
+    def with_tally(self, tally: frozenset[int], voter: int) -> "Candidate":
+        """Return the role after a rule has handled the vote of ``voter``, and has returned ``tally``."""
+        granted = tally & (self.granted | {voter})
+        if len(granted) == len(tally):
+            return Candidate(tally, self.refused)
+        voters = chain((real for _, real in self.padding), repeat(voter))
+        padding = zip(sorted(tally - granted), voters, strict=False)
+        return Candidate(granted, self.refused, tuple(padding))
 
 
 @attrs.frozen

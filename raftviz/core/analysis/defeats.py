@@ -79,7 +79,7 @@ def possible_voters(moment: Moment, candidate: Server, asked: set[int] | None = 
         if source == candidate.id and isinstance(message, RequestVoteRequest)
     }
     willing = (voter for voter in reached if _may_grant(moment, hosts[voter], candidate))
-    return {*candidate.role.granted, *votes_in_flight(moment, candidate), *willing}
+    return {*candidate.role.tally, *votes_in_flight(moment, candidate), *willing}
 
 
 def may_win_term(moment: Moment, server: Server, asked: set[int] | None = None) -> bool:

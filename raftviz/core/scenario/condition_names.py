@@ -48,7 +48,7 @@ def _count_role(role: type) -> Evaluate:
 def votes_of(_: StateView, host: Host | None) -> int:
     """Return the number of votes of a candidate, or 0 for any other server."""
     role = host.server.role if host else None
-    return len(role.granted) if isinstance(role, Candidate) else 0
+    return len(role.tally) if isinstance(role, Candidate) else 0
 
 
 def _following(scene: StateView) -> int:

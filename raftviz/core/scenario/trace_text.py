@@ -114,7 +114,8 @@ def server_text(server: Server, naming: Naming = STANDARD_NAMING) -> str:
         text += f" snapshot={server.log.snapshot_index}:{server.log.snapshot_term}"
     text += _members(server.log.configuration, naming)
     if isinstance(role, PreCandidate | Candidate):
-        text += " votes=" + ",".join(name(voter) for voter in sorted(role.granted))
+        tally = role.tally if isinstance(role, Candidate) else role.granted
+        text += " votes=" + ",".join(name(voter) for voter in sorted(tally))
     elif isinstance(role, Leader):
         text += " match=" + ",".join(f"{name(s)}:{m}" for s, m in sorted(role.match_index.items()))
     return text
@@ -147,11 +148,14 @@ def record_lines(
 def _reason_text(because: Explanation) -> str:
     """Return the id and the values of a reason.
 
-    Sentences are left out, because their wording can change.
+    Sentences are left out, because their wording can change. The votes are those that the rules count.
     """
+    known = because.values
+    if because.padding and isinstance(granted := known["granted"], frozenset):
+        known = {**known, "granted": granted.union(dict(because.padding))}
     values = (
         f" {key}={','.join(map(str, sorted(value))) if isinstance(value, Collection) else value}"
-        for key, value in because.values.items()
+        for key, value in known.items()
         if not isinstance(value, str)
     )
     return f"{because.reason.id}{''.join(values)}"

@@ -5,6 +5,7 @@ A count never reveals a hidden bug, and never runs a user's function. In both ca
 """
 
 from collections.abc import Callable
+from itertools import filterfalse
 
 import attrs
 from msgspec.structs import replace
@@ -18,8 +19,10 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.reads import note_round
 from raftviz.raft.extensions.reasons import ANSWER_READS, APPEND_CONFIGURATION, COUNT_PRE_VOTE
 from raftviz.raft.messages import AppendEntriesResponse
-from raftviz.raft.reasons import COUNT_VOTE, HOLD_COMMIT, LEADER_COMMITS, WIN_ELECTION
+from raftviz.raft.reasons import COUNT_VOTE, HOLD_COMMIT, LEADER_COMMITS, WIN_ELECTION, Explanation
+from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.raft.variants import rules_with
 
 _NEEDED_FOR_COPIES = frozenset({"log", "match_index", "commit_index", "current_term"})
 """The fields without which a recording does not show what a leader has counted."""
@@ -75,7 +78,8 @@ def counts_at(moment: Moment, host: Host) -> dict[Counted, QuorumCount]:
             cluster = known_cluster(moment, host.id)
             counts.append(count_quorum(cluster, server, Counted.READ, role.tasks.reads[0].round))
         if leader := waiting_leader(moment, host):
-            counts.append(_next_commit(known_cluster(moment, host.id), leader))
+            count = _next_commit(known_cluster(moment, host.id), leader)
+            counts.append(with_real_copies(moment, leader, count))
     return _by_kind(moment, counts)
 
 
@@ -102,7 +106,8 @@ def event_counts(moment: Moment, record: Record) -> dict[Counted, QuorumCount]:
         agreed = named if isinstance(named, frozenset) else None
         if agreed and what is not Counted.COPIES:
             agreed |= {server.id}  # The reason omits the candidate's own vote if it does not count.
-        counts.append(count_quorum(cluster, server, what, number, agreed=agreed))
+        count = count_quorum(cluster, server, what, number, agreed=agreed, padding=because.padding)
+        counts.append(with_real_copies(moment, server, count, because))
     if record.has(ANSWER_READS) and isinstance(old.role, Leader):
         if (
             record.because[0].reason is APPEND_CONFIGURATION
@@ -110,6 +115,36 @@ def event_counts(moment: Moment, record: Record) -> dict[Counted, QuorumCount]:
             old = old.with_log(after.server.log)
         counts.append(_answered_read(cluster, old, record))
     return _by_kind(moment, counts)
+
+
+def with_real_copies(
+    moment: Moment, leader: Server, count: QuorumCount, because: Explanation | None = None
+) -> QuorumCount:
+    """Remove the followers that a wrong rule has counted, although they have not stored the entry.
+
+    A recording does not contain the rules, so there only the reason ``because`` can show such a mistake.
+    """
+    if count.what is not Counted.COPIES:
+        return count
+    if moment.history.is_recording:
+        is_doubted = because is not None and because.wording == "corrected"
+    else:
+        rules = rules_with(moment.network.variants_of(leader.id))
+        is_doubted = rules.match_index_after_success is not RULES.match_index_after_success
+        is_doubted |= "match_index_after_success" in moment.history.own_rules
+    if not is_doubted:
+        return count
+    index, term = count.number, leader.log.term_at(count.number)
+
+    def has_copy(server: int) -> bool:
+        log = moment.history.host_at(moment.branch, server, moment.count).server.log
+        return index <= log.snapshot_index or log.term_at(index) == term
+
+    miscounted = tuple(filterfalse(has_copy, count.agreed))
+    if not miscounted:
+        return count
+    groups = (attrs.evolve(it, agreed=tuple(filter(has_copy, it.agreed))) for it in count.groups)
+    return attrs.evolve(count, groups=tuple(groups), is_plain=False, miscounted=miscounted)
 
 
 def waiting_leader(moment: Moment, host: Host) -> Server | None:

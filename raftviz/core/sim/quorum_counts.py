@@ -46,16 +46,25 @@ _Accepts = Callable[[frozenset[int], Configuration], bool]
 
 @attrs.frozen
 class VoterGroup:
-    """The ``voters`` that count, and those that have ``agreed``. If no number is enough, ``needed`` is None."""
+    """The ``voters`` that count, and those that have ``agreed``. If no number is enough, ``needed`` is None.
+
+    ``repeated`` has a voter for each time that a wrong rule has counted its vote again.
+    """
 
     voters: tuple[int, ...]
     agreed: tuple[int, ...]
     needed: int | None
+    repeated: tuple[int, ...] = ()
+
+    @property
+    def counted(self) -> tuple[int, ...]:
+        """The sender of each counted response, such as S1, S2 and S2."""
+        return tuple(sorted(self.agreed + self.repeated))
 
     @property
     def missing(self) -> int | None:
         """How many more voters must agree."""
-        return None if self.needed is None else max(0, self.needed - len(self.agreed))
+        return None if self.needed is None else max(0, self.needed - len(self.counted))
 
 
 @attrs.frozen
@@ -68,6 +77,7 @@ class QuorumCount:
     - ``is_plain``: whether the rule holds exactly when each group has its needed number. This is false for an
       entry of an earlier term, and for a rule that also reads something else, such as refusals.
     - ``is_changed``: whether one of the deciding rules is not Raft's.
+    - ``miscounted``: the followers that a wrong rule has counted without a copy. They have not ``agreed``.
     """
 
     what: Counted
@@ -77,6 +87,7 @@ class QuorumCount:
     uncounted: tuple[int, ...]
     is_plain: bool
     is_changed: bool
+    miscounted: tuple[int, ...] = ()
 
     @property
     def voters(self) -> tuple[int, ...]:
@@ -87,6 +98,12 @@ class QuorumCount:
     def agreed(self) -> tuple[int, ...]:
         """The voters of any group that have agreed."""
         return tuple(sorted({voter for group in self.groups for voter in group.agreed}))
+
+    @property
+    def counted(self) -> tuple[int, ...]:
+        """The voters that have agreed, each as often as it was counted."""
+        repeated = max((group.repeated for group in self.groups), key=len)
+        return tuple(sorted(self.agreed + repeated))
 
     @property
     def missing(self) -> tuple[int | None, ...]:
@@ -122,17 +139,20 @@ def count_quorum(
     *,
     agreed: Collection[int] | None = None,
     members: Configuration | None = None,
+    padding: tuple[tuple[int, int], ...] = (),
 ) -> QuorumCount:
     """Count as ``server`` does, by the rules of ``cluster``.
 
     For copies, ``number`` is the index of the entry, or 0 for the next entry that the server would append as a
     leader. For a read, it is the round of heartbeats. ``agreed`` replaces the responses that the server knows of,
-    and ``members`` replaces the latest configuration in its log.
+    and ``members`` replaces the latest configuration in its log. ``padding`` belongs to ``agreed``, as in ``Candidate``.
     """
     rules, members = cluster.rules, members or cluster.configuration_of(server)
     refused: frozenset[int] = frozenset()
     if agreed is None:
         agreed, refused = known_responses(server, what, number)
+        if what is Counted.VOTES and isinstance(server.role, Candidate):
+            padding = server.role.padding
     uncounted = tuple(sorted(other for other in agreed if not members.has_vote(other)))
     is_changed = _is_changed(rules, what)
     is_old = what is Counted.COPIES and number and server.log.term_at(number) != server.current_term
@@ -156,7 +176,8 @@ def count_quorum(
             needed = _needed(answers, len(present))
             is_plain &= answers == sorted(answers) and all(other == answers for other in others)
         is_plain &= needed is not None
-        groups.append(VoterGroup(voters, present, needed))
+        repeated = tuple([real for other, real in padding if other in voters])
+        groups.append(VoterGroup(voters, present, needed, repeated))
     if is_changed and members.outgoing:  # A changed rule need not judge each group on its own.
         is_reached = all(group.missing == 0 for group in groups)
         is_plain &= questions[0](frozenset(agreed), members) == is_reached

@@ -24,7 +24,7 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
     term = max(host.server.current_term for host in hosts)
     current = [host.server for host in hosts if host.server.current_term == term and host.is_up]
     votes = {
-        server.id: server.role.granted for server in current if isinstance(server.role, Candidate)
+        server.id: server.role.tally for server in current if isinstance(server.role, Candidate)
     }
     if (
         len(votes) <= 1
@@ -61,7 +61,7 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
     if asked and not any(host.is_up for host in hosts if host.id in asked):
         return {}
     return {
-        host.id: len(counts_at(moment, host)[Counted.VOTES].agreed)
+        host.id: len(counts_at(moment, host)[Counted.VOTES].counted)
         for host in hosts
         if host.id in votes
     }

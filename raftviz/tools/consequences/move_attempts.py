@@ -58,7 +58,7 @@ def later_attempts(world: World, me: int) -> Iterator[Attempt]:
         role, term = host.server.role, host.server.current_term
         if host.is_up and isinstance(role, Candidate):
             willing = _willing_voters(world, host, term)
-            if voters := _narrow_majority(world, host, willing, me, role.granted):
+            if voters := _narrow_majority(world, host, willing, me, role.tally):
                 yield partial(_with_restarts, acts.ReachVoters(host.id, voters))
         if not is_leading(host) and has_quorum(world, host, _voters_in_reach(world, host)):
             yield partial(_elect, host.id, me)
@@ -155,7 +155,7 @@ def _has_half_of_votes(world: World, decision: OpenDecision) -> bool:
     role, flight = decision.server.role, decision.flight
     if not isinstance(role, Candidate) or not isinstance(flight.message, RequestVoteResponse):
         return False
-    votes = role.granted | ({flight.source} if flight.message.vote_granted else set())
+    votes = role.tally | ({flight.source} if flight.message.vote_granted else set())
     return 2 * len(votes) == len(world.cluster.configuration_of(decision.server).voters)
 
 

@@ -23,6 +23,7 @@ WITHOUT_FIELD = {
     "heard_us",
     "round",
     "open_requests",
+    "padding",
 }
 """The attributes that belong to another field, or that no user sees."""
 

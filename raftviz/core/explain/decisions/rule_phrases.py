@@ -198,9 +198,11 @@ class RulePhrases:
         self, result: frozenset[int], granted: frozenset[int], voter: int, members: Configuration
     ) -> StepPhrase:
         name = self.naming.name(voter)
-        if result == granted:
+        role = self.server.role
+        is_known = voter in (role.granted if isinstance(role, Candidate) else granted)
+        if result == granted and (is_known or voter not in granted):
             return StepPhrase(f"has already counted {name}")
-        return StepPhrase(f"counts the vote of {name}{' again' if voter in granted else ''}")
+        return StepPhrase(f"counts the vote of {name}{' again' if is_known else ''}")
 
     def quorum(self, result: bool, voters: Collection[int], members: Configuration) -> StepPhrase:
         return StepPhrase(self._share(self.votes, voters, members), result)

@@ -32,6 +32,7 @@ from raftviz.core.sim.moment_counts import (
     hides_rules,
     known_cluster,
     waiting_leader,
+    with_real_copies,
 )
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.units import NEVER
@@ -132,7 +133,7 @@ def copies_roll_call(
 
     def exchanges(follower: int) -> list[Exchange]:
         confirmed = exchange_at(past, past.acknowledged_at(leader, follower, index))
-        if confirmed and follower in count.agreed:
+        if confirmed and follower in count.agreed + count.miscounted:
             return [confirmed]
         return [followed(each) for each in _copies(past, leader, follower, index)]
 
@@ -263,6 +264,7 @@ def _count(
 ) -> QuorumCount:
     moment = past.moment
     count = count_quorum(known_cluster(moment, server.id), server, what, number, agreed=agreed)
+    count = with_real_copies(moment, server, count)
     is_secret = hides_rules(moment) or has_own_rule(moment, what)
     return attrs.evolve(count, is_plain=False) if is_secret else count
 
@@ -294,8 +296,10 @@ def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCoun
     record = past.record(end)
     if what is Counted.VOTES and record.has(WIN_ELECTION):
         return event_counts(past.moment, record)[what]
-    granted = set(server.role.granted if isinstance(server.role, Candidate | PreCandidate) else ())
-    if isinstance(record.event, Delivered) and what is Counted.PRE_VOTES:
+    if what is Counted.VOTES:
+        return _count(past, server, what)
+    granted = set(server.role.granted if isinstance(server.role, PreCandidate) else ())
+    if isinstance(record.event, Delivered):
         response = record.event.flight
         if isinstance(response.message, raft.PreVoteResponse) and response.message.vote_granted:
             granted.add(response.source)
@@ -313,9 +317,9 @@ def _counted(
     """Return a roll call with a line for each voter. ``exchanges(voter)`` lists a voter's exchanges, latest first."""
     lines: list[RollLine] = []
     for voter in count.voters:
-        is_counted = voter in count.agreed
+        is_counted = voter in count.agreed + count.miscounted
         is_missed = any(voter in group.voters and group.missing != 0 for group in count.groups)
-        decides = is_counted if count.is_reached else is_missed and not is_counted
+        decides = is_counted if count.is_reached else is_missed and voter not in count.agreed
         if voter == asker:
             lines.append(words.own_line(past, topic, asker, is_counted=is_counted, count=count))
             continue

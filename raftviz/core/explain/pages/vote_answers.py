@@ -23,7 +23,8 @@ from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import APPOINTED
 from raftviz.core.sim.host import Status
-from raftviz.core.sim.quorum_counts import Counted
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import RequestVoteRequest, term_of
@@ -60,7 +61,7 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     fact = tell(
         past, template, event, me=me, voters=naming.mentions(others), needed=count.needed_text
     )
-    stale = _stale_vote(then, me, term)
+    stale = _stale_vote(then, me, term) or _repeated_votes(then, me, count)
     because = record.find(why.WIN_ELECTION)
     is_odd = stale or count.is_changed or (because and because.values.get("exception"))
     failed, began = failed_before(past, term), first_timeout(then, me)
@@ -89,6 +90,15 @@ def _stale_vote(past: RunPast, me: int, term: int) -> RollSummary:
             template = "the <vote> of {other} was from the earlier <term> {old}"
             return tell(past, template, event, other=values["other"], old=values["their_term"])
     return UNSAID
+
+
+def _repeated_votes(past: RunPast, me: int, count: QuorumCount) -> RollSummary:
+    """Name the voters whose votes a bug has let a candidate count again."""
+    voters = {voter for group in count.groups for voter in group.repeated}
+    if not voters or hides_rules(past.moment):
+        return UNSAID
+    template = "{me} counted a <vote> of {voters} more than once"
+    return tell(past, template, me=me, voters=past.moment.naming.mentions(voters))
 
 
 def _deposed(past: RunPast, me: int, term: int) -> RollSummary:

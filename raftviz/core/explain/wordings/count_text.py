@@ -93,7 +93,7 @@ def voters_words(change: Change, moment: Moment) -> Phrase:
         return NOTHING_SAID
     if exact_votes(change, moment) is None:
         possible = needing("roles", counted(len(count.voters), "vote"))
-        return say("It counted {count} of {votes}.", count=len(count.agreed), votes=possible)
+        return say("It counted {count} of {votes}.", count=len(count.counted), votes=possible)
     template = "It got {votes}."
     if concludes(moment) and count.is_reached:
         if count.needs_majority:

@@ -209,7 +209,7 @@ class _Arrival:
     def _lead(self, response: RequestVoteResponse, role: Candidate) -> OpenDecision:
         if response.term < self._term:
             return self._yes_or_no(d.LEAD, NO, d.STALE_VOTE, self._stale("response", response.term))
-        granted = role.granted | ({self._flight.source} if response.vote_granted else set())
+        granted = role.tally | ({self._flight.source} if response.vote_granted else set())
         count = count_quorum(self._cluster, self._me, Counted.VOTES, agreed=granted)
         clause = say(
             "{you} had the <votes> of {voters} in <term> {term}, and a majority is {needed}",

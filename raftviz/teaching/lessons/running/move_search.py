@@ -260,7 +260,7 @@ def _position(trial: StepTrial) -> tuple[object, ...]:
             (
                 (host.status, len(host.disk.writes)),
                 (server.current_term, server.voted_for),
-                role.granted if isinstance(role, Candidate) else type(role),
+                role.tally if isinstance(role, Candidate) else type(role),
                 (server.log.last_index, server.log.last_term, server.commit_index),
             )
         )

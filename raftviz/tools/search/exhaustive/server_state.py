@@ -105,7 +105,7 @@ def after_input(cluster: Cluster, state: SearchedServer, event: Input) -> InputO
     ):
         # The algorithm does not use the list of servers that refused their votes. With this list, the
         # search would have to explore more states.
-        server = server.with_role(Candidate(role.granted))
+        server = server.with_role(Candidate(role.tally))
     after = SearchedServer(server, durable, _told(cluster, state, durable, sent))
     return InputOutcome(state, after, sent, reasons)
 
@@ -174,7 +174,7 @@ def _renamed_role(role: Role, names: Names) -> Role:
     if isinstance(role, Follower):
         return Follower(names[role.leader_id], role.incoming)
     if isinstance(role, Candidate):
-        return Candidate(frozenset(names[s] for s in role.granted))
+        return Candidate(frozenset(names[s] for s in role.tally))
     # This search never enables PreVote, so there are no pre-candidates.
     assert isinstance(role, Leader)
     return Leader(
@@ -230,7 +230,7 @@ def shape_of(state: SearchedServer) -> tuple[object, ...]:
         )
         shown = (*others, role.match_index[me], role.batched)
     elif isinstance(role, Candidate):
-        shown = (len(role.granted),)
+        shown = (len(role.tally),)
     if shown:
         state = attrs.evolve(state, server=state.server.with_role(Follower()))
     # All other servers get the same number.
@@ -242,7 +242,7 @@ def _role_key(role: Role) -> tuple[object, ...]:
     if isinstance(role, Follower):
         return (role.leader_id,)
     if isinstance(role, Candidate):
-        return ("candidate", role.granted)
+        return ("candidate", role.tally)
     # This search never enables PreVote, so there are no pre-candidates.
     assert isinstance(role, Leader)
     return (
@@ -298,7 +298,7 @@ def _is_vote_without_effect(
         return True
     if not message.vote_granted:
         return rules.vote_request_recipients is RULES.vote_request_recipients
-    return source in role.granted and rules.add_vote is RULES.add_vote
+    return source in role.tally and rules.add_vote is RULES.add_vote
 
 
 def _is_append_without_effect(

@@ -205,7 +205,7 @@ class Board:
 
     def _exact_shape(self, state: int) -> int:
         server, disk = self._states[state].server, self._states[state].durable
-        votes = len(server.role.granted) if isinstance(server.role, Candidate) else 0
+        votes = len(server.role.tally) if isinstance(server.role, Candidate) else 0
         vote = bool(server.voted_for), server.voted_for == server.id
         saved = disk.current_term, bool(disk.voted_for), disk.log.last_index
         return self._shapes.id_of((self.rough_shapes[state], votes, vote, saved))

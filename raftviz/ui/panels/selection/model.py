@@ -26,7 +26,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status, shown_log
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.members import cluster_at, members_known_to, role_in_cluster
-from raftviz.core.sim.moment_counts import known_cluster
+from raftviz.core.sim.moment_counts import hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
 from raftviz.core.sim.units import NEVER, in_ms
@@ -540,7 +540,8 @@ def _role_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         yield _row(host, "leader", leader, is_set=bool(role.leader_id))
     elif isinstance(role, Candidate | PreCandidate):
         what = Counted.VOTES if isinstance(role, Candidate) else Counted.PRE_VOTES
-        voters = count_quorum(known_cluster(moment, host.id), host.server, what).agreed
+        count = count_quorum(known_cluster(moment, host.id), host.server, what)
+        voters = count.agreed if hides_rules(moment) else count.counted
         granted = naming.names(voters) if voters else NO_VALUE
         refused = naming.names(role.refused) if role.refused else NO_VALUE
         yield _row(host, "granted", granted, f"{what.value}s from", is_set=bool(voters))

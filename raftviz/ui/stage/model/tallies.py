@@ -13,7 +13,6 @@ from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.details import Detail
-from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import counts_at, event_counts, has_own_rule, known_cluster
@@ -22,7 +21,7 @@ from raftviz.core.sim.secrecy.viewpoint import has_confirmed
 from raftviz.raft.extensions.reasons import ANSWER_READS, COUNT_PRE_VOTE
 from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Follower, Leader
+from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.system.plurals import counted
 
 MOST_NAMED = 7
@@ -190,31 +189,25 @@ def _is_verdict(moment: Moment, server: int) -> bool:
 
 def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     hides_need = moment.secrecy.hides_conclusions and not _is_verdict(moment, host.id)
-    others = [server for server in count.agreed if server != host.id]
+    responses = [(at, nth + 1) for at in count.agreed for nth in range(count.counted.count(at))]
+    own = [response for response in responses if response[0] == host.id]
+    others = [response for response in responses if response[0] != host.id]
     if len(others) > 1 and len(count.voters) <= MOST_NAMED:
         others.sort(key=partial(_age_of_response, moment, host.id, count, end), reverse=True)
     arriving = _arriving_copies(moment, count)
-    senders = {host.id: host.id} | {at: _sender(moment, host.id, count, end, at) for at in others}
     index = count.number if count.what is Counted.COPIES else 0
     label = _CONFIRMED if hides_need and count.what is Counted.READ else label_of(count)
     tally = Tally(host.id, label, (), hides_need, index, not count.is_plain)
     rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
-        names = tuple([moment.naming.name(senders[at]) for at in senders if at in group.agreed])
+        senders = [at for at, nth in (*own, *others) if nth <= group.counted.count(at)]
+        names = tuple(map(moment.naming.name, senders))
         if hides_need:
             names += tuple([moment.naming.name(at) for at in arriving if at in group.voters])
             rows.append(TallyRow(title, names, 0))
         else:
             rows.append(TallyRow(title, names[: group.needed], group.missing or 0))
     return tally._replace(rows=tuple(rows))
-
-
-def _sender(moment: Moment, server: int, count: QuorumCount, end: int, voter: int) -> int:
-    """Return whose response was counted for a voter. A bug stores a repeated vote under another name."""
-    if count.is_plain or not moment.count:
-        return voter
-    event = moment.branch[end - _age_of_response(moment, server, count, end, voter)].event
-    return event.flight.source if isinstance(event, Delivered) else voter
 
 
 def _arriving_copies(moment: Moment, count: QuorumCount) -> list[int]:
@@ -230,15 +223,23 @@ def _arriving_copies(moment: Moment, count: QuorumCount) -> list[int]:
     ]
 
 
-def _age_of_response(moment: Moment, server: int, count: QuorumCount, end: int, voter: int) -> int:
-    """Return for how many events before ``end`` a server has known that a voter agrees."""
+def _age_of_response(
+    moment: Moment, server: int, count: QuorumCount, end: int, response: tuple[int, int]
+) -> int:
+    """Return for how many events before ``end`` a server has counted a response.
+
+    ``response`` is a voter and a number. With a bug, (3, 2) is the second counted response of S3.
+    """
+    voter, nth = response
     host_at = partial(moment.history.host_at, moment.branch, server)
     term = host_at(end).server.current_term
 
     def is_unknown(age: int) -> bool:
         earlier = host_at(end - age).server
         agreed, _ = known_responses(earlier, count.what, count.number)
-        return earlier.current_term != term or voter not in agreed
+        padding = earlier.role.padding if isinstance(earlier.role, Candidate) else ()
+        senders = [*agreed, *(real for _, real in padding)]
+        return earlier.current_term != term or senders.count(voter) < nth
 
     most = 1
     while most < end and not is_unknown(most):

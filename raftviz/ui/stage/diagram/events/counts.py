@@ -108,12 +108,12 @@ def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: boo
     """Return how many servers have agreed, or an empty text. Those without a lane are named."""
     if count is None or not shows_count(count.what, scope.end):
         return ""
-    words = counted(len(count.groups[-1].agreed), count.what.value)
+    words = counted(len(count.groups[-1].counted), count.what.value)
     if count.members.outgoing:
-        old, new = (len(group.agreed) for group in count.groups)
+        old, new = (len(group.counted) for group in count.groups)
         words = f"{old} old + {counted(new, f'new {count.what.value}')}"
     elif len(count.voters) != len(scope.end.servers):
-        agreed, voters = len(count.groups[-1].agreed), len(count.voters)
+        agreed, voters = len(count.groups[-1].counted), len(count.voters)
         words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
     unseen = [*filter(scope.filter.excludes, count.agreed)]
     return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
@@ -124,7 +124,9 @@ def _counted_names(count: QuorumCount | None, scope: DiagramScope) -> str:
     number = count_words(count, scope)
     if count is None or not number:
         return number
-    *old, names = (", ".join(map(scope.end.naming.name, it.agreed)) for it in count.groups)
+    if count.counted != count.agreed and hides_rules(scope.end):
+        return number  # A repeated name would reveal the bug.
+    *old, names = (", ".join(map(scope.end.naming.name, it.counted)) for it in count.groups)
     if not all((*old, names)) or len("".join((*old, names))) > _LONGEST_NAMES:
         return number
     if old:

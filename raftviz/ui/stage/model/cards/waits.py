@@ -90,7 +90,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         if not state.moment.secrecy.hides_conclusions:
             yield _need(count, noun)
         return
-    named = short = counted(len(count.agreed), noun)
+    named = short = counted(len(count.counted), noun)
     # With another rule, the candidate stores only a number.
     if count.agreed and (cluster.rules.add_vote is RULES.add_vote or is_pre_vote):
         nouns = f"{noun}s" if len(count.agreed) > 1 else noun
