@@ -35,6 +35,12 @@ ACTIONS = (
 )  # fmt: skip
 """A leader is replaced, and loses its entry."""
 
+LATE_REQUEST = (
+    "timeout S1; hold AppendEntries S1 -> S3", "request x=1 to S1", "request x=2 to S1",
+    "release AppendEntries S1 -> S3",
+)  # fmt: skip
+"""A follower receives a request with an old commit index."""
+
 MOVES = (
     "elect S1 with S2 S3 S4; request x=1 to S1; copy S1 -> S2 S3 S4; request x=2 to S1; copy S1 -> S2; "
     "elect S3 with S2 S4 S5; request x=3 to S3; copy S3 -> S1 S2 S4; crash S4; restart S4; compact S3; "
@@ -43,11 +49,11 @@ MOVES = (
 )
 
 
-def scripted_steps(bug="", options="disk=0ms"):
+def scripted_steps(bug="", options="disk=0ms", script=ACTIONS):
     session = led("", options)
     if bug:
         session.dispatch(EnableVariant(bug))
-    for actions in ACTIONS:
+    for actions in script:
         for action in actions.split(";"):
             first = session.count
             yield play(session, action), first
@@ -65,6 +71,15 @@ def scripted_moves(bug=""):
             play(session, move)
         if (played := last_move(session.moment)).first >= first:
             yield played
+
+
+ONLY_WITH_BUGS = {
+    "kept vote": lambda: scripted_steps("vote_never_reset"),
+    "lost vote": lambda: scripted_steps("vote_reset_in_term"),
+    "did not save": lambda: scripted_steps("vote_never_saved"),
+    "commit index": lambda: scripted_steps("commit_index_decreases", script=LATE_REQUEST),
+}
+"""For each kind of claim that correct Raft never causes, the steps of a run that causes it."""
 
 
 def ended_moves(session):
@@ -150,8 +165,15 @@ def move_faults(moves):
 def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
     seen = set()
     assert not [fault for seed in seeds for fault in wave_faults(random_steps(seed), seen)]
-    only_with_bugs = {"kept vote", "lost vote", "commit index"}
-    assert seen == {*oracle.PREDICATES, "saved", "still saving"} - only_with_bugs
+    assert seen == {*oracle.PREDICATES, "saved", "still saving"} - ONLY_WITH_BUGS.keys()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ONLY_WITH_BUGS)
+def test_the_oracle_recognizes_the_claims_that_only_a_bug_causes(kind):
+    seen = set()
+    assert not [*wave_faults(ONLY_WITH_BUGS[kind](), seen)]
+    assert kind in seen
 
 
 @pytest.mark.slow

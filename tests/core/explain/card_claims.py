@@ -33,13 +33,19 @@ CLAIMS = {
 }
 
 
-def false_notes(session):
-    """Yield the number of events, the server and the text of each note that is not so."""
+def notes(session):
+    """Yield the moment, the server and the text of each line in the notes of a run."""
     for moment in moments(session.history):
         for row in logs_table(stage_state(moment), subject_of(moment)).rows:
-            me = moment.state.hosts[row.server].server
             for line in row.note.lines if row.note else ():
-                for pattern, is_true in CLAIMS.items():
-                    found = re.search(pattern, line)
-                    if found and not is_true(moment, me, *map(int, re.findall(r"\d+", found[0]))):
-                        yield moment.count, row.server, line
+                yield moment, row.server, line
+
+
+def false_notes(session):
+    """Yield the number of events, the server and the text of each note that is not so."""
+    for moment, server, line in notes(session):
+        me = moment.state.hosts[server].server
+        for pattern, is_true in CLAIMS.items():
+            found = re.search(pattern, line)
+            if found and not is_true(moment, me, *map(int, re.findall(r"\d+", found[0]))):
+                yield moment.count, server, line

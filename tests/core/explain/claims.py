@@ -142,14 +142,14 @@ COMMITS = "leader_commit_index", "replicated_index"
 
 CLAIMS = {
     # Elections
-    r"(?:because the|The) log of S\d was less up|its log is behind|my log (?:is|was) newer": lambda e: (
+    r"(?:because the|The) log of S\d was less up|my log (?:is|was) newer": lambda e: (
         e.is_behind and e.follows(*LOGS)
     ),
     r"because the log of S\d was at least|was up-to-date": lambda e: (
         not e.is_behind and e.follows(*LOGS)
     ),
     r"although the log of S\d was less": lambda e: e.is_behind,
-    r"its log is less up-to-date than|but ends in a higher term": lambda e: e.follows(*LOGS),
+    r"its log is less up-to-date than": lambda e: e.follows(*LOGS),
     r"^. \w+ (?:for )?S\d / last term|^✗ \w+ S\d / by the changed rule / last term": lambda e: (
         e.reads("lastLogTerm")
     ),
@@ -159,7 +159,7 @@ CLAIMS = {
     r"had not voted for another server in term (\d+)": lambda e, term: (
         sum(voted == term for voted, _ in e.votes_of(e.me.id)) == 1
     ),
-    r"had already voted (?:for \w+ )?in term|only one vote per term|^S\d had voted for \w+ in term|/ voted (?:S\d|for itself) in term|had already voted in this term": lambda e: (
+    r"had already voted (?:for \w+ )?in term|only one vote per term|/ voted (?:S\d|for itself) in term": lambda e: (
         e.follows("vote_in_term")
     ),
     rf"(?:with|got|has) the votes? of {NAMES}": lambda e, names: all(
@@ -168,8 +168,8 @@ CLAIMS = {
     r"are a majority, so|If no candidate gets a majority|If a majority answers|only if .* majority|because a majority (?:of the servers )?would": lambda e: (
         e.follows(*WINS)
     ),
-    r"needs \d+ votes? to win|so far; S\d needs": lambda e: e.follows(),
-    r"^S(\d) voted for S(\d) in term (\d+) \(": lambda e, voter, whom, term: (
+    r"needs \d+ votes? to win|so far, and needs": lambda e: e.follows(),
+    r"^S(\d) voted for S(\d) in term (\d+)\.": lambda e, voter, whom, term: (
         (term, whom) in e.votes_of(voter)
     ),
     r"only a group with a majority": lambda e: e.follows(*COMMITS),
@@ -186,7 +186,6 @@ CLAIMS = {
     r"A majority stores": lambda e: e.is_majority(e.holders(e.value("index"))),
     r"from the earlier term (\d+)": lambda e, term: term < e.me.current_term,
     r"counts copies only for": lambda e: e.follows("leader_commit_index"),
-    r"now stored on (\d+)": lambda e, count: len(e.holders(e.value("index"))) >= count,
     r"S\d ha[sd] committed (?:all entries up to )?entry (\d+)": lambda e, index: (
         e.sender.commit_index >= index
     ),
@@ -224,9 +223,7 @@ CLAIMS = {
     ),
     r"execute its command only once": lambda e: e.follows("execute"),
     r"lease as the leader was still valid": lambda e: e.follows("lease_is_valid"),
-    r"had to apply all entries|has applied all committed": lambda e: e.follows(
-        "read_index", "read_is_ready"
-    ),
+    r"has applied all committed": lambda e: e.follows("read_index", "read_is_ready"),
     r"is confirmed as the leader": lambda e: e.follows("confirmed_round"),
     r"as soon as it has applied": lambda e: e.follows("read_is_ready"),
     r"This was fast enough": lambda e: e.follows("has_caught_up"),

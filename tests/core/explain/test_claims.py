@@ -12,8 +12,11 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim import world
 from raftviz.raft import reasons as why
 from raftviz.tools.search.verdict.stored import _stored_verdicts
-from tests.core.explain.card_claims import false_notes
-from tests.core.explain.claims import false_claims, texts
+from tests.core.explain import card_claims
+from tests.core.explain.card_claims import false_notes, notes
+from tests.core.explain.claims import CLAIMS, false_claims, texts
+from tests.core.reason_words.told_runs import RUNS, play
+from tests.unmatched_patterns import unmatched
 
 STORIES = {
     f"{' + '.join(changes)} {number}": (changes, answer.story.scenario)
@@ -21,6 +24,18 @@ STORIES = {
     for number, answer in enumerate(verdict.answers)
     if answer.story
 }
+
+CORRECT_RUNS = {
+    **{name: RUNS[name] for name in ("read index", "lease read", "transfer", "no leader")},
+    "late rejection": (
+        "",
+        (
+            "server S1 term=1 log=1; timeout S1; run 45ms; hold AppendEntriesResponse S2 -> S1; "
+            "run 150ms; release AppendEntriesResponse S2 -> S1; run 30ms"
+        ),
+    ),
+}
+"""Runs without a bug, for the claims that no stored story makes."""
 
 named_and_secret = pytest.mark.parametrize("is_secret", [False, True], ids=["named", "secret"])
 
@@ -38,6 +53,32 @@ def played(changes, text, is_secret):
 def test_the_claims_in_a_stored_story_are_true(story, is_secret):
     session = played(*STORIES[story], is_secret)
     assert not [*false_claims(session), *false_notes(session)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("run", CORRECT_RUNS)
+def test_the_claims_in_a_correct_run_are_true(run):
+    session = play(*CORRECT_RUNS[run])
+    assert not [*false_claims(session), *false_notes(session)]
+
+
+def checked_sessions():
+    """Yield the runs of the two tests above."""
+    for story in STORIES.values():
+        yield from (played(*story, is_secret) for is_secret in (False, True))
+    yield from (play(*run) for run in CORRECT_RUNS.values())
+
+
+@pytest.mark.long
+def test_each_pattern_of_a_claim_matches_a_checked_text():
+    checked = (str(text) for session in checked_sessions() for *_, text in texts(session))
+    assert unmatched(CLAIMS, checked) == []
+
+
+@pytest.mark.long
+def test_each_pattern_of_a_note_matches_a_checked_note():
+    checked = (line for session in checked_sessions() for *_, line in notes(session))
+    assert unmatched(card_claims.CLAIMS, checked) == []
 
 
 def on_whiteboard(change, moves, is_secret=False):

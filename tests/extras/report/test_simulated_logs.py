@@ -6,19 +6,32 @@ from collections import Counter
 import pytest
 
 from raftviz.extras.report.cluster_log import CLOCKS_BY_TERMS
+from raftviz.extras.report.sentences.cause_sentences import NO_LEADER_YET
 from tests.extras.report.simulated_logs.campaign import logs_of, report_about, trials
+from tests.extras.report.simulated_logs.claims import CLAIMS
 from tests.extras.report.simulated_logs.oracle import Oracle
 from tests.extras.report.simulated_logs.random_run import RandomRun
+from tests.unmatched_patterns import unmatched
 
 
 @pytest.fixture(scope="module")
 def all_trials():
-    return [trial for seed in range(6) for trial in trials(seed)]
+    with_lost_data, with_a_slow_write = trials(8, [0]), trials(28, [0])
+    usual = (trial for seed in range(6) for trial in trials(seed))
+    return [*usual, *with_lost_data, *with_a_slow_write]
 
 
 @pytest.mark.long
 def test_no_statement_is_false(all_trials):
     assert {trial.name: trial.falsehoods for trial in all_trials if trial.falsehoods} == {}
+
+
+@pytest.mark.slow
+def test_each_expression_of_a_claim_matches_a_checked_statement(all_trials):
+    reports = [trial.report for trial in all_trials if trial.report]
+    texts = [statement["text"] for report in reports for statement in report["statements"]]
+    # The simulated servers start in term 1, so a true report never has the sentence about a first election.
+    assert unmatched(CLAIMS, [*texts, NO_LEADER_YET]) == []
 
 
 @pytest.mark.slow

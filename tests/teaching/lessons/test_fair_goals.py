@@ -77,7 +77,6 @@ def test_a_dropped_request_can_be_part_of_a_second_without_a_leader():
         return played(lesson_with("leaderless"), 1, moves).current.is_done
 
     assert any(map(wins, (1, 3, 4, 5)))
-    assert "lost requests do not" not in prose(lesson_with("leaderless"))[-1]
 
 
 def test_the_split_votes_leave_the_numbers_to_the_student():

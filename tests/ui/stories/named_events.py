@@ -32,6 +32,8 @@ _WORDS = {
     r"starts no election": "no election",
     r"(marks?|learns? that) .* committed|commit up to": "commit",
 }
+VERBS = [*_SYMBOLS, *_FORMS, *_WORDS]
+"""The patterns of all verbs whose events must be drawn."""
 
 
 def _lanes(text):

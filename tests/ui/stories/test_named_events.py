@@ -8,8 +8,9 @@ from tests.course import shipped_lessons
 from tests.ui.stage.diagram.picture import picture_of
 from tests.ui.stage.diagram.reader import DiagramReader
 from tests.ui.stage.diagram.sheets import WHOLE_WIDTH, sheet_of, unhidden
-from tests.ui.stories.named_events import SentenceColumn
+from tests.ui.stories.named_events import VERBS, SentenceColumn
 from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verdicts
+from tests.unmatched_patterns import unmatched
 
 
 @pytest.fixture(scope="module", params=["verdicts", "lessons"])
@@ -40,6 +41,12 @@ def test_each_event_that_a_sentence_names_is_drawn(stories, width):
     assert len(claims) > 3 * len(stories)
     missing = [f"{name}: {event}" for name, event, is_drawn in claims if not is_drawn]
     assert not missing, "\n".join([f"{len(missing)} of {len(claims)} events are missing", *missing])
+
+
+@pytest.mark.long
+def test_each_pattern_of_a_verb_matches_a_sentence_of_a_story():
+    stories = [*stories_of_verdicts(), *stories_of_lessons(shipped_lessons())]
+    assert unmatched(VERBS, (str(text) for _, story in stories for text in story.run.texts)) == []
 
 
 @pytest.mark.long

@@ -11,9 +11,10 @@ from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
-_NAMED_FAULT = re.compile(
+NAMED_FAULT = re.compile(
     r"[Yy]our (crash|pause|cut|partition|drop|hold|delay)e?s?(?: of S\d| S\d . S\d)? (?:at|from) ([\d,]+)"
 )
+TALLY = re.compile(r"(\d+) of the (\d+) needed")
 
 
 class RecordOracle:
@@ -73,12 +74,12 @@ class RecordOracle:
         text = " ".join(str(sentence.text) for sentence in answer.sentences)
         listed = [at for at in {*answer.blamed, subject_event} if at >= 0 and self.act(at)]
         times = [(self.act(at).word, self.records[at].time_us / 1000) for at in listed]
-        for word, number in _NAMED_FAULT.findall(text):
+        for word, number in NAMED_FAULT.findall(text):
             named_ms = int(number.replace(",", ""))
             if not any(word == done and abs(named_ms - at_ms) <= 1 for done, at_ms in times):
                 yield f"the {word} at {number} ms is not among the blamed actions"
         count = answer.roll_call and answer.roll_call.count
-        for has, needs in re.findall(r"(\d+) of the (\d+) needed", text) if count else ():
+        for has, needs in TALLY.findall(text) if count else ():
             if (int(has), int(needs)) not in [(len(it.agreed), it.needed) for it in count.groups]:
                 yield f"the tally is not {has} of {needs}"
 

@@ -17,9 +17,10 @@ from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import message_name
 from raftviz.raft.sentences import say
-from tests.core.explain.pages.record_oracle import RecordOracle
+from tests.core.explain.pages.record_oracle import NAMED_FAULT, TALLY, RecordOracle
 from tests.core.explain.pages.scripted_pasts import last_action, past_of
 from tests.core.sim.worlds import a_world, do, run
+from tests.unmatched_patterns import unmatched
 
 BUGS = (
     "many_votes", "no_log_check", "half_of_votes_wins", "responses_are_votes", "commit_any_term",
@@ -191,6 +192,18 @@ def test_the_oracle_rejects_a_fault_that_is_only_near(script, roll_call_of, near
         page, blamed=(action,), roll_call=attrs.evolve(page.roll_call, lines=lines)
     )
     assert f"event {action} has stopped no message of the page" in oracle.faults_of(wrong)
+
+
+@pytest.mark.slow
+def test_each_pattern_of_the_oracle_matches_a_checked_sentence():
+    sentences = (
+        str(sentence.text)
+        for kind in KINDS
+        for past in pasts(kind, 1)
+        for question in all_questions(past.index, past.moment)
+        for sentence in answer_for(past.index, past.moment, question.subject, None).sentences
+    )
+    assert unmatched([NAMED_FAULT.pattern, TALLY.pattern], sentences) == []
 
 
 def test_the_oracle_rejects_a_wrong_fate_and_a_wrong_tally():

@@ -5,7 +5,6 @@ if a server without a log file has lost its data. raftviz refuses 4 % of the cas
 """
 
 import json
-import re
 import sys
 from collections import Counter, defaultdict
 from pathlib import Path
@@ -13,7 +12,6 @@ from pathlib import Path
 import click
 
 from tests.extras.report.simulated_logs.campaign import DAMAGED_PER_RUN, trials
-from tests.extras.report.simulated_logs.claims import CLAIMS
 
 
 def _share(counts, what):
@@ -36,20 +34,13 @@ def _save(trial, folder):
 def main(runs, seed, keep):
     """Print each kind of false statement, and how much of the truth the reports find."""
     totals, failures = defaultdict(Counter), defaultdict(dict)
-    unused = set(CLAIMS)
     for run_seed in range(seed, seed - (-runs // DAMAGED_PER_RUN)):
         for trial in trials(run_seed):
             totals["clean" if trial.is_clean else "damaged"].update(
                 trial.counts, false=bool(trial.falsehoods)
             )
-            texts = " ".join(
-                statement["text"] for statement in (trial.report or {}).get("statements", ())
-            )
-            unused = {expression for expression in unused if not re.search(expression, texts)}
             for falsehood in trial.falsehoods:
                 failures[falsehood.kind].setdefault(trial.name, (trial, falsehood))
-    for expression in sorted(unused):
-        click.echo(f"No sentence matched this expression of claims.py: {expression}")
     for kind, examples in sorted(failures.items()):
         trial, falsehood = min(examples.values(), key=lambda pair: len(pair[0].logs.lines))
         damages = ", ".join([trial.logs.layout, *sorted(trial.logs.damages)])

@@ -1,10 +1,8 @@
-"""Check what the sentences of a report claim. Most of this is also in its data, but the causes are not.
-
-The command of the campaign names each expression that matches no sentence, because its wording has changed.
-"""
+"""Check what the sentences of a report claim. Most of this is also in its data, but the causes are not."""
 
 import re
 
+from raftviz.extras.report.sentences.cause_sentences import NO_LEADER_YET
 from tests.extras.report.simulated_logs.truth import Span
 
 _NAME = r"[\w.:\[\]/-]*[\w\]]"
@@ -56,7 +54,7 @@ CLAIMS = {
     rf"term (?P<term>\d+) with the votes of (?P<names>{_NAMES})": _voted,
     r"No server won the election of term (?P<term>\d+)": _had_no_winner,
     r"term (?P<term>\d+) had no winner": _had_no_winner,
-    r"There was no leader yet": _had_no_leader_yet,
+    re.escape(NO_LEADER_YET): _had_no_leader_yet,
     rf"(?P<names>{_NAME}) (?:had )?crashed or was killed": _had("crashed"),
     rf"such requests, so (?P<names>{_NAMES}) led": _led,
     rf"(?P<names>{_NAME}) (?:was|began to) shut down": _had("stopped"),

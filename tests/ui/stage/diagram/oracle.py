@@ -299,6 +299,10 @@ def _counted(mark, branch):
     return counted
 
 
+NAMED_MAJORITY = r"(wins|commits)[^:]*: (S\d+(, S\d+)*)"
+COUNTED_MAJORITY = r": (\d+) (votes|copies)$"
+
+
 def _check_majority(mark, diagram):
     if mark.kind.name not in ("WIN", "COMMIT") or diagram.scope.filter.servers:
         return
@@ -309,12 +313,12 @@ def _check_majority(mark, diagram):
         counted,
     )
     is_known = not end.variants and (counted or not end.history.is_recording)
-    if is_known and (said := re.search(r"(wins|commits)[^:]*: (S\d+(, S\d+)*)", mark.words)):
+    if is_known and (said := re.search(NAMED_MAJORITY, mark.words)):
         voters = {*map(int, re.findall(r"\d+", said[2]))} - {mark.lane}
         assert voters == counted.keys() or (" of " in mark.words and voters < counted.keys()), mark
         drawn = {(at if at >= diagram.since else -1, lane) for at, lane in mark.counted}
         assert drawn >= {(counted[it] if counted[it] >= diagram.since else -1, it) for it in voters}
-    if counted and not end.variants and (said := re.search(r": (\d+) (votes|copies)$", mark.words)):
+    if counted and not end.variants and (said := re.search(COUNTED_MAJORITY, mark.words)):
         assert int(said[1]) - len(counted) in (0, 1), (mark, counted)
 
 

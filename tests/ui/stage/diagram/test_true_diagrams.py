@@ -86,6 +86,21 @@ def test_diagrams_of_two_runs_are_true_and_legible(number, bug):
         oracle.check_sheet(sheet_of(*compared(*story_scopes(bug)), **SIZES[number % len(SIZES)]))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("size", "pattern"),
+    [(3, oracle.NAMED_MAJORITY), (21, oracle.COUNTED_MAJORITY)],
+    ids=["names", "number"],
+)
+def test_the_oracle_recognizes_the_majority_of_a_win_and_of_a_commit(size, pattern):
+    others = " ".join(f"S{server}" for server in range(2, size + 1))
+    moves = f"elect S1 with {others}; request x=A to S1; copy S1 -> {others}"
+    diagram = sheet_of(scope_of(board(moves, str(size))), width=2500).panels[0].places.diagram
+    oracle.check_diagram(diagram)
+    kinds = {mark.kind.name for mark in diagram.marks if re.search(pattern, mark.words)}
+    assert kinds == {"WIN", "COMMIT"}
+
+
 def check_secret(scope, open_sheet, name):
     """Check a sheet that is made with a secret, and one that has the secret only at present."""
     secrecy, pattern = SECRETS[name]
