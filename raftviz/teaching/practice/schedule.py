@@ -5,7 +5,7 @@ stored progress does not depend on its version, and a wrong system clock cannot 
 ``fsrs`` counts only whole periods of 24 hours, so it gets the local calendar day of each answer.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from enum import Enum
 from itertools import groupby, takewhile
@@ -14,11 +14,14 @@ from time import localtime
 import attrs
 from fsrs import Card, Rating, Scheduler
 
+from raftviz.core.sim.decisions import decision as d
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.practice.diagnosis import possible_rules
 from raftviz.teaching.puzzles.kinds import PUZZLES
+from raftviz.teaching.rounds.round import recipe_of
 from raftviz.teaching.rounds.topics import TOPICS
 
 DAY_S = 24 * 60 * 60
@@ -31,6 +34,9 @@ _MASTERED_DAYS, _MASTERED_ANSWERS = 7, 3
 
 _UNPROVEN_INTERVAL = timedelta(days=3)
 """While a student may still follow a wrong rule, the topic returns after this time, so it is not mastered."""
+
+_INTRODUCTIONS = {d.VOTE: "one-vote", d.LEAD: "majority"}
+"""The decisions that also occur in the rounds of an earlier rule, each with the rule that introduces it."""
 
 
 class Mastery(Enum):
@@ -60,10 +66,8 @@ class RuleStanding:
 
 def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
     """Return the current student's standing in each rule, in the order of the course."""
-    lessons, reviews = (
-        {summary.name: summary.ids for summary in shipped_summaries()},
-        store.reviews.all(),
-    )
+    lessons = {summary.name: summary.ids for summary in shipped_summaries()}
+    reviews = [*_without_later_topics(store.reviews.all(), [*lessons.values()])]
     found = {}
     for topic in TOPICS.values():
         own = [lessons[name] for name in topic.place.lessons]
@@ -72,6 +76,20 @@ def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
         is_finished = any(store.standing(ids).steps >= {*ids.steps} for ids in own)
         found[topic.id] = _standing(topic.id, about, now_s, has_finished_lesson=is_finished)
     return found
+
+
+def _without_later_topics(
+    reviews: Iterable[Review], course: Sequence[LessonIds]
+) -> Iterator[Review]:
+    """Yield the reviews. A mistake about a rule of a later lesson counts for the rules of its own lesson.
+
+    For example, each granted vote is about “up-to-date”, also in the lesson that introduces votes.
+    """
+    order = {name: at for at, ids in enumerate(course) for name in (ids.name, *ids.former_names)}
+    for review in reviews:
+        topic, at = TOPICS.get(review.topic), order.get(review.lesson)
+        is_early = topic and at is not None and at < order[topic.place.lessons[0]]
+        yield review._replace(topic="") if is_early else review
 
 
 def topics_to_practice(rules: Sequence[RuleStanding]) -> list[str]:
@@ -89,6 +107,20 @@ def puzzles_to_practice(rules: Sequence[RuleStanding]) -> list[str]:
     """Return the kinds of puzzles whose lessons the student has finished."""
     taught = {rule.topic for rule in rules if rule.has_finished_lesson}
     return [id_ for id_, kind in PUZZLES.items() if kind.topic in taught]
+
+
+def is_round_taught(rules: Sequence[RuleStanding], topic: str, number: int) -> bool:
+    """Return False if a round asks for a decision that the course introduces only after the round's rule.
+
+    For example, some rounds about terms ask for a vote. They wait for the lesson about elections.
+    """
+    introduction = (
+        _INTRODUCTIONS.get(recipe_of(topic, number).decision) if topic in TOPICS else None
+    )
+    order = [*TOPICS]
+    if introduction is None or order.index(introduction) <= order.index(topic):
+        return True
+    return introduction in topics_to_practice(rules)
 
 
 def _is_taught(rule: RuleStanding) -> bool:

@@ -16,12 +16,18 @@ _LONGEST_ROUND_S = 90
 class Sitting:
     """Takes ``topics`` in turn, and repeats a topic after a mistake.
 
-    ``seen`` counts the student's earlier answers by topic. ``clock`` is a monotonic clock in seconds.
+    ``seen`` has the number of the student's latest round of each topic. ``clock`` is a monotonic clock in seconds.
+    ``is_taught`` takes the topic and the number of a round. If it returns False, the round is omitted.
     """
 
     def __init__(
-        self, topics: Sequence[str], seen: Mapping[str, int], clock: Callable[[], float]
+        self,
+        topics: Sequence[str],
+        seen: Mapping[str, int],
+        clock: Callable[[], float],
+        is_taught: Callable[[str, int], bool] = lambda _topic, _number: True,
     ) -> None:
+        self._is_taught = is_taught
         self._turns, self._numbers, self._clock = cycle(topics), Counter(seen), clock
         self.is_mixed = len(topics) > 1
         """Whether the student must find out which rule a round is about."""
@@ -36,6 +42,8 @@ class Sitting:
         topic = self._repeats.popleft() if self._repeats else next(self._turns)
         self._planned = topic
         self._numbers[topic] += 1
+        while not self._is_taught(topic, self._numbers[topic]):
+            self._numbers[topic] += 1
         return topic, self._numbers[topic]
 
     def note_answer(self, topic: str, *, is_right: bool) -> None:

@@ -2,22 +2,27 @@
 
 import sqlite3
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 
 import attrs
 import pytest
 
+from raftviz.core.sim.decisions import decision as d
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.practice import schedule
 from raftviz.teaching.practice.schedule import (
     DAY_S,
     Mastery,
+    is_round_taught,
     puzzles_to_practice,
     standings,
     topics_to_practice,
 )
+from raftviz.teaching.practice.sitting import Sitting
+from raftviz.teaching.rounds.round import recipe_of
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from tests.teaching.lessons.sample_lessons import complete_steps, shipped_ids
@@ -63,6 +68,37 @@ def test_without_a_finished_lesson_a_sitting_has_all_rules() -> None:
 def test_a_mistake_in_a_lesson_comes_first(store: ProgressStore) -> None:
     store.reviews.add(Review("", False, START_S, "who-may-lead"))
     assert sitting_topics(store)[0] == "up-to-date"
+
+
+@pytest.mark.parametrize("topic", [*TOPICS][1:])
+def test_a_mistake_in_a_lesson_makes_no_rule_of_a_later_lesson_due(store, topic: str) -> None:
+    store.reviews.add(Review(topic, False, START_S, LESSON))
+    assert {*sitting_topics(store)} == {"terms", "step-down"}
+
+
+def test_a_mistake_about_a_later_rule_counts_for_the_rules_of_its_lesson(store) -> None:
+    store.reviews.add(Review("up-to-date", False, START_S, "a-leader-falls"))
+    assert sitting_topics(store)[:2] == ["one-vote", "majority"]
+
+
+def test_a_mistake_about_an_earlier_rule_counts_for_this_rule(store: ProgressStore) -> None:
+    store.reviews.add(Review("one-vote", False, START_S, "who-may-lead"))
+    assert sitting_topics(store)[0] == "one-vote"
+
+
+def decisions_about_terms(store: ProgressStore) -> set[str]:
+    is_taught = partial(is_round_taught, [*standings(store, START_S).values()])
+    sitting = Sitting(["terms"], {}, lambda: 0, is_taught)
+    return {recipe_of(*sitting.plan_round()).decision for _ in range(20)}
+
+
+def test_rounds_about_terms_have_no_election_before_its_lesson(store: ProgressStore) -> None:
+    assert decisions_about_terms(store) == {d.ACCEPT}
+
+
+def test_rounds_about_terms_have_elections_after_their_lesson(store: ProgressStore) -> None:
+    complete_steps(store, "a-leader-falls", 99)
+    assert decisions_about_terms(store) == {d.ACCEPT, d.VOTE, d.LEAD}
 
 
 def test_a_rule_is_mastered_only_on_a_later_day(store: ProgressStore) -> None:

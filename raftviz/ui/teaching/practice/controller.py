@@ -17,6 +17,7 @@ from raftviz.teaching.practice.diagnosis import SuspectedRule, review_of
 from raftviz.teaching.practice.puzzle_results import moves_note, results_in, used_moves
 from raftviz.teaching.practice.schedule import (
     RuleStanding,
+    is_round_taught,
     puzzles_to_practice,
     standings,
     topics_to_practice,
@@ -83,7 +84,10 @@ class PracticeController(QObject):
         seen = Counter(review.topic for review in reviews if not review.lesson)
         if not topic and (puzzles := puzzles_to_practice(rules)):
             topics.insert(_ROUNDS_BEFORE_PUZZLE, min(puzzles, key=seen.__getitem__))
-        self.sitting = Sitting(topics, seen, self._context.controller.clock)
+        for review in reviews:  # Earlier sittings can have omitted rounds.
+            seen[review.topic] = max(seen[review.topic], review.number)
+        is_taught = partial(is_round_taught, rules)
+        self.sitting = Sitting(topics, seen, self._context.controller.clock, is_taught)
         self._student = self._recorder.store.student
         self._unanswered, self._example, self._is_waiting = None, "", True
         self._draw_next()
