@@ -184,8 +184,9 @@ def check(
     }
     findings = {source: _Findings(wrong[source], pictures.get(source, [])) for source in sources}
     if not step:
+        folders = [*dict.fromkeys(source.parent for source in sources if isinstance(source, Path))]
         for source, lesson in sound.items():
-            findings[source].warnings = _warnings(lesson, pointed.get(source, []))
+            findings[source].warnings = _warnings(lesson, pointed.get(source, []), folders)
             findings[source].notes = find_fragile_answers(lesson)
         for source in sources:
             if isinstance(source, Path) and catalog.is_plan(source) and not wrong[source]:
@@ -304,9 +305,11 @@ def _save_pictures(
     return pictures
 
 
-def _warnings(lesson: Lesson, of_pointers: list[LessonFault]) -> list[LessonFault]:
+def _warnings(
+    lesson: Lesson, of_pointers: list[LessonFault], folders: list[Path]
+) -> list[LessonFault]:
     pointers = (fault for fault in of_pointers if isinstance(fault, PointerWarning))
-    found = [*pointers, *find_warnings(lesson), *find_long_steps(lesson)]
+    found = [*pointers, *find_warnings(lesson, folders), *find_long_steps(lesson)]
     return sorted(found, key=lambda fault: fault.line)
 
 

@@ -13,7 +13,7 @@ from raftviz.teaching.classes.slide_pictures import SlidePicture
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.authoring.link_checks import check_links
+from raftviz.teaching.lessons.authoring.link_checks import check_links, link_warnings
 from raftviz.teaching.lessons.authoring.slider_checks import check_sliders
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonSource, UnreadableLessonError
@@ -73,10 +73,16 @@ def _question_mistakes(slide: Slide, servers: int) -> list[LessonFault]:
 
 
 def picture_warnings(path: Path) -> Iterator[LessonFault]:
-    """Yield a warning for each picture or link that its slide does not show. The plan must have no errors."""
+    """Yield a warning for each picture or link that its slide does not show, or whose step has been removed.
+
+    The plan must have no errors.
+    """
     for slide in read_plan(read_plan_bytes(path)).slides:
         yield from _unreadable_pictures([slide], path.parent)
         yield from (LessonFault(warning.line, warning.message) for warning in slide.warnings)
+        # The slide's own link shows a removed step from the archives.
+        in_note = (link for link in slide.links if link != f"lesson:{slide.lesson}")
+        yield from link_warnings(dict.fromkeys(in_note, slide.line), [path.parent])
 
 
 def _unreadable_pictures(slides: Iterable[Slide], folder: Path | None) -> Iterator[LessonFault]:

@@ -1,7 +1,8 @@
 """Warn teachers about lessons that are hard to follow, for example because their texts are long."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from raftviz.teaching.lessons.authoring.decision_checks import (
     decision_warning,
@@ -13,6 +14,7 @@ from raftviz.teaching.lessons.authoring.lesson_length import (
     estimated_minutes,
     words_of,
 )
+from raftviz.teaching.lessons.authoring.link_checks import link_warnings
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.deciding_event import late_stop
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -28,12 +30,17 @@ RECOMMENDED_WORDS = 60
 _MOST_STEPS, _MOST_MINUTES = 12, 15
 
 
-def find_warnings(lesson: Lesson) -> list[LessonFault]:
-    """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
+def find_warnings(lesson: Lesson, folders: Sequence[Path] = ()) -> list[LessonFault]:
+    """Return the warnings for a lesson, sorted by line. The lesson must have no errors.
+
+    ``folders`` contain the teacher's other lessons, to which links can lead.
+    """
     later = LaterWords(lesson)
     found = [*_step_warnings(lesson), *_reveal_warnings(lesson, later)]
     found += (LessonFault(line, message) for line, message in lesson.markup_warnings)
     found += *later.in_texts(), *later.in_pictures()
+    links = {target: line for (kind, target), line in lesson.links.items() if kind == "link"}
+    found += link_warnings(links, folders)
     if not lesson.is_challenge:
         found += _size_warnings(lesson)
     return sorted(found, key=lambda fault: fault.line)

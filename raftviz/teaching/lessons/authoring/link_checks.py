@@ -1,6 +1,8 @@
 """Find links and pictures whose targets do not exist."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
 
 from raftviz.core.reference.glossary import entry_of
 from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
@@ -9,6 +11,8 @@ from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.markup.markdown import is_safe_link, is_web_link
 from raftviz.teaching.lessons.markup.pointer_marks import is_pointer
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -47,6 +51,26 @@ def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> It
         if not found and thing not in known[scheme]:
             hint = "" if scheme == "server" else did_you_mean(thing, known[scheme])
             yield LessonFault(line, f"the target of the link “{target}” does not exist{hint}")
+
+
+def link_warnings(links: Mapping[str, int], folders: Sequence[Path]) -> Iterator[LessonFault]:
+    """Yield a warning for each link to a step that another step has replaced.
+
+    ``links`` is as in ``check_links``. The linked lessons come with raftviz, or are in ``folders``.
+    """
+    for target, line in links.items():
+        scheme, _, thing = target.partition(":")
+        linked, _, step = thing.partition("#")
+        if scheme != "lesson" or not step:
+            continue
+        with suppress(LessonNotFoundError, ScriptError, OSError):
+            lesson = LessonText.read(find_lesson(linked, folders, step)).parse()
+            if found := lesson.replacement_of(step):
+                message = (
+                    f"the step of the link “{target}” has been removed, so the link opens the step "
+                    f"“{found.title}”; if this step fits, write “lesson:{lesson.name}#{found.id}”"
+                )
+                yield LessonFault(line, message)
 
 
 def check_pictures(lesson: Lesson) -> Iterator[LessonFault]:

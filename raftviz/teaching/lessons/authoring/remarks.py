@@ -17,7 +17,7 @@ def remarks_on(path: Path) -> Remarks:
     """Check a lesson's file. Only a lesson without errors gets warnings."""
     errors = check_file(path, catalog.names_of(catalog.all_lessons([path.parent])))
     lesson = None if errors else catalog.read_listed_file(path).lesson
-    return errors, find_warnings(lesson) if lesson else []
+    return errors, find_warnings(lesson, [path.parent]) if lesson else []
 
 
 def send_remarks(connection: Connection, path: Path) -> None:

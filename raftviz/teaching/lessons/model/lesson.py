@@ -297,6 +297,11 @@ class Lesson:
         former = {id_: step.id for step in self.steps for id_ in step.former_ids}
         return LessonIds(self.name, self.former_names, steps, questions, former)
 
+    def replacement_of(self, step: str) -> LessonStep | None:
+        """Return the step that replaces the removed step with this id. A step with the same title is no replacement."""
+        found = next((known for known in self.steps if step in known.former_ids), None)
+        return found if found and id_from(found.title) != step else None
+
     def step_fault(self, step: str) -> str:
         """If a link names a step that the lesson lacks, return an error message. Otherwise, return an empty text."""
         if not step or self.ids.step_index(step) is not None:

@@ -128,3 +128,11 @@ def test_in_a_lesson_with_a_seed_the_student_acts_later_in_each_run() -> None:
 )
 def test_a_task_must_name_more_than_a_key(task: str, warnings: int) -> None:
     assert len(lines(GOOD + CRASH.replace("Crash the leader.", task))) == warnings
+
+
+@pytest.mark.parametrize(("linked", "count"), [("removed", 1), ("own", 0), ("the-title", 0)])
+def test_a_link_to_a_removed_step_gets_a_warning(tmp_path, linked: str, count: int) -> None:
+    other = HEAD + "# The title {#own #removed #the-title}\n\nA text.\n"
+    (tmp_path / "other.md").write_text(other, encoding="utf-8")
+    linking = lesson(step(1, f"See [this step](lesson:other#{linked})."), HEAD)
+    assert len(find_warnings(linking, [tmp_path])) == count
