@@ -25,6 +25,7 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.files import stored_meaning
 
@@ -123,8 +124,9 @@ class TestProgress:
             del answers["who-can-win-after-three-copies"]
             expected = expected | {"answers": answers}
         if (student, lesson) == ("Eve", "changing-members"):
-            # The lesson has another question before her step, and answers it for her.
-            expected = expected | {"answers": {"who-wins-while-s5-joins": [12, True]}}
+            # A step that lay ahead of her comes before her step today, so she continues there.
+            assert left_step(store, text).following == 1
+            expected = None
         assert stored_meaning.resumed_work(store, text) == expected
 
 

@@ -25,6 +25,7 @@ from raftviz.ui.teaching.exams import pages
 from tests.course import shipped_lessons
 from tests.files import stored_meaning
 from tests.teaching.homework.page_items import page_items
+from tests.teaching.lessons.progress.skipped_work import keeps_first_step
 from tests.ui.teaching.share.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -113,7 +114,7 @@ class TestProgress:
         store, finished = progress(work, "Ben"), stored("progress")["Ada"]["finished"]
         begun = {*finished} & stored("progress")["Ben"]["answers"].keys()
         lessons = (found.lesson.ids for found in shipped_lessons())
-        assert {ids.name for ids in lessons if store.first_unfinished_step(ids)} >= begun
+        assert {ids.name for ids in lessons if keeps_first_step(store, ids)} >= begun
 
     @in_the_window
     def test_the_first_answers_stay(self, work, student):

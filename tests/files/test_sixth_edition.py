@@ -24,6 +24,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.course import shipped_lessons
 from tests.files import stored_meaning
 from tests.teaching.homework.page_items import page_items
+from tests.teaching.lessons.progress.skipped_work import keeps_first_step
 from tests.ui.teaching.share.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -99,7 +100,7 @@ class TestProgress:
 
     def test_a_half_done_lesson_continues_after_its_first_step(self, work):
         store, lessons = progress(work, "Ben"), (found.lesson.ids for found in shipped_lessons())
-        begun = {ids.name for ids in lessons if store.first_unfinished_step(ids)}
+        begun = {ids.name for ids in lessons if keeps_first_step(store, ids)}
         assert begun >= {*stored("progress")["Ada"]["finished"]}
 
     @with_progress

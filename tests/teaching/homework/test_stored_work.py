@@ -17,6 +17,7 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.course import shipped_lessons
+from tests.teaching.lessons.progress.skipped_work import keeps_first_step
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import lesson
 
@@ -94,7 +95,7 @@ def test_the_export_keeps_its_scores(archive, tmp_path):
 @each_course
 def test_a_half_done_lesson_continues_after_its_first_step(archive, tmp_path):
     store = store_in(archive, tmp_path, "Ben")
-    assert all(store.first_unfinished_step(found.lesson.ids) for found in shipped_lessons()[:18])
+    assert all(keeps_first_step(store, found.lesson.ids) for found in shipped_lessons()[:18])
 
 
 @pytest.mark.parametrize(

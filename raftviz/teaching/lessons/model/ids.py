@@ -29,6 +29,15 @@ class LessonIds:
         step = self.former_steps.get(step, step)
         return self.steps.index(step) if step in self.steps else None
 
+    def steps_ahead(self, step: str, former_order: Sequence[str]) -> list[int]:
+        """Return the indexes of the steps that lay ahead of a student who was at ``step`` before an update.
+
+        ``former_order`` has the step ids of the edition that the student began.
+        """
+        passed = [*takewhile(lambda id_: id_ != step, former_order)]
+        later = {self.step_index(id_) for id_ in former_order[len(passed) :]}
+        return [at for at, id_ in enumerate(self.steps) if at in later and id_ not in passed]
+
     def steps_passed_over(self, step: str, former_order: Sequence[str]) -> tuple[str, ...]:
         """Return the steps that a student skips by resuming at ``step`` after an update.
 

@@ -2,10 +2,10 @@
 
 The moves have a meaning only for the former text. So this module replays them there, and repeats them step by
 step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
-If the moves do not fit, the student still continues at the same step, or after it if it was finished.
+If the moves do not fit, the student still continues at the same step, or after it if its work was done.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 
 import attrs
@@ -13,7 +13,7 @@ import attrs
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
-from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.evidence import LessonMove, step_ids
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of
 from raftviz.teaching.lessons.parsing.step_contents import replayed_contents
@@ -36,7 +36,7 @@ class LeftStep:
     has_work: bool
     """False if the student has only opened the lesson."""
     following: int | None = None
-    """If the student has finished the step in another edition, the index of the step to continue with."""
+    """The index of the step to continue with, if the student has finished the step or must do others first."""
     passed_over: tuple[str, ...] = ()
     """The ids of the steps that an update has inserted before this step. They count as finished."""
 
@@ -79,24 +79,49 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
         if lesson.candidates:
             return LeftStep(None, draw, place.has_work)
         return LeftStep(number, draw, place.has_work, None, lesson.ids.steps[: number or 0])
-    following = _following_step(former, place, lesson)
+    following = following_step(lesson, former.ids.steps, place.step, _finished_steps(former, place))
     passed_over = lesson.ids.steps_passed_over(place.step, former.ids.steps)
     return LeftStep(number, draw, place.has_work, following, passed_over)
 
 
-def _following_step(former: Lesson, place: LessonPlace, lesson: Lesson) -> int | None:
-    """Return ``LeftStep.following``. Only a replay can tell, because the student may be repeating the lesson."""
-    number, run = lesson.ids.step_index(place.step), None
-    with suppress(*REPLAY_ERRORS):
-        run = resumed_run(former, place)
-    if number is None or run is None or not run.current.is_done:
+def following_step(
+    lesson: Lesson, former_order: Sequence[str], step: str, finished: Collection[LessonStep]
+) -> int | None:
+    """Return ``LeftStep.following`` for a student who has left another edition at the id ``step``.
+
+    ``former_order`` has the step ids of that edition, and ``finished`` the steps that need no repetition.
+    """
+    ids = lesson.ids
+    if (left := ids.step_index(step)) is None:
         return None
-    own = (step for step in run.steps.values() if step.is_done and not step.is_skipped)
-    finished = {lesson.ids.step_index(step.step.id) for step in own}
+    # A removed step can lead far ahead, and a later step can have moved to the front.
+    ahead = (at for at in ids.steps_ahead(step, former_order) if lesson.steps[at].has_work)
+    number = min(left, next(ahead, left))
+    steps = {ids.step_index(done.id) for done in finished}
+    work = {id_ for done in finished for id_ in step_ids(done)}
     # A step without work is finished as soon as it opens, so the student may not have read it yet.
-    while number in finished and lesson.steps[number].has_work and number + 1 < len(lesson.steps):
+    # A step that has replaced a finished step can have other questions and tasks.
+    while (
+        number in steps
+        and lesson.steps[number].has_work
+        and work.issuperset(step_ids(lesson.steps[number]))
+        and number + 1 < len(lesson.steps)
+    ):
         number += 1
-    return number
+    return number if finished or number != left else None
+
+
+def _finished_steps(former: Lesson, place: LessonPlace) -> list[LessonStep]:
+    """Return the steps that the student has finished in the run, or none if the shown step is half done.
+
+    Only a replay can tell, because the student may be repeating the lesson.
+    """
+    with suppress(*REPLAY_ERRORS):
+        if (run := resumed_run(former, place)) and run.current.is_done:
+            return [
+                step.step for step in run.steps.values() if step.is_done and not step.is_skipped
+            ]
+    return []
 
 
 def _stored_place(store: ProgressStore, text: LessonText) -> tuple[str, LessonPlace | None]:
@@ -138,6 +163,8 @@ def _carried(former: LessonRun, way: LessonMove, lesson: Lesson) -> LessonPlace 
         return None
     if not _is_unchanged(former.lesson, left, lesson, last):
         return None
+    if following_step(lesson, former.lesson.ids.steps, left.step.id, ()) is not None:
+        return None  # The student would skip a step that has moved to the front.
     run = LessonRun(lesson)
     while run.number < last:
         _pass_step(former, run)

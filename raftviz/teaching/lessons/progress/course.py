@@ -113,7 +113,7 @@ def course_item(
 ) -> CourseItem:
     """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
     progress = store.standing(ids)
-    step = next((at for at, id_ in enumerate(ids.steps) if id_ not in progress.steps), 0)
+    step = store.first_unfinished_step(ids) if progress.steps else 0
     if shown := store.shown_steps(ids):
         with suppress(ValueError, OSError, ScriptError):
             left = ids.step_index(shown.get(edition_of(data())) or next(iter(shown.values())))

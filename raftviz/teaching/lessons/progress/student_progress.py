@@ -241,8 +241,13 @@ class ProgressStore:
         return steps if is_finished else done
 
     def first_unfinished_step(self, lesson: LessonIds) -> int:
-        """Return the index of the first step that the student has not finished, or 0."""
-        done = self.standing(lesson).steps
+        """Return the index of the first step that the student has not finished, or 0.
+
+        A step that has only inherited the progress of a removed step is new to the student, so it is returned, too.
+        """
+        done = self._done(lesson, self.student)
+        if done < {*lesson.steps}:
+            done &= self._stored_steps(lesson, self.student)
         return next((at for at, step in enumerate(lesson.steps) if step not in done), 0)
 
     def places(self, lesson: str) -> dict[str, LessonPlace]:

@@ -52,6 +52,7 @@ if TYPE_CHECKING:
 
 STEP_BEGINS_AGAIN = "This lesson has changed since you left it, so this step begins again."
 PLACE_IS_GONE = "This lesson has changed, so you cannot continue exactly where you left it."
+LINKED_STEP_IS_GONE = "The link names a step that this lesson no longer has. This step replaces it."
 
 
 class LessonController(QObject):
@@ -295,9 +296,8 @@ class LessonController(QObject):
         lesson = text.parse()
         ids, at = lesson.ids.steps, lesson.ids.step_index(step)
         notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
-        if left and at in (None, left.number):
-            for passed in left.passed_over:
-                self.progress.store.step_done(lesson.name, passed)
+        if lesson.replacement_of(step):
+            notices.append(LINKED_STEP_IS_GONE)
         if not self.active.resume(text, ids if at is None else [ids[at]]):
             first = self._first_step(lesson, left) if at is None else at
             self.active.start(text)
@@ -307,13 +307,17 @@ class LessonController(QObject):
             if left and left.has_work and at in (None, left.number):
                 begins_again = first == left.number and first != left.following
                 notices.append(STEP_BEGINS_AGAIN if begins_again else PLACE_IS_GONE)
+        if left and at in (None, left.number) and self.run:
+            for passed in left.passed_over:
+                if passed in ids[: self.run.number]:
+                    self.progress.store.step_done(lesson.name, passed)
         if notices:
             self.active.show_notice(" ".join(notices))
 
     def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
         """Return the index of the step at which the student continues if the moves are lost."""
         if left and left.number is not None:
-            return left.following or left.number
+            return left.number if left.following is None else left.following
         if left and lesson.candidates:  # The finished steps can be about another bug.
             return 0
         return self.progress.first_unfinished_step(lesson)

@@ -13,6 +13,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.cards.recap_card import SKIPPED
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.control.controller import (
+    LINKED_STEP_IS_GONE,
     PLACE_IS_GONE,
     STEP_BEGINS_AGAIN,
     LessonController,
@@ -168,6 +169,20 @@ class TestChangedLesson:
     def test_a_removed_step_gets_a_notice(self, in_step_2, path) -> None:
         path.write_text(HEAD + CRASH + "# Other\n\nA text.\n", encoding="utf-8")
         assert (reopen(in_step_2).number, shown_notice(in_step_2)) == (1, PLACE_IS_GONE)
+
+    def test_a_step_that_replaces_a_finished_step_is_not_skipped(self, lessons, path) -> None:
+        crash_leader(lessons)
+        heir = f"# Heir {{#heir #{lessons.run.current.step.id}}}\n\nA text.\n\n"
+        question = "```{predict} Really?\n- [x] Yes\n- [ ] No\n```\n"
+        path.write_text(HEAD + heir + question + PREDICTION, encoding="utf-8")
+        assert reopen(lessons).number == 0
+
+    @pytest.mark.parametrize(("step", "notice"), [("removed", LINKED_STEP_IS_GONE), ("own", "")])
+    def test_a_link_to_a_removed_step_gets_a_notice(self, lessons, path, step, notice) -> None:
+        other = path.with_name("other.md")
+        other.write_text(TEXT + "# Other {#own #removed}\n\nA text.\n", encoding="utf-8")
+        lessons.resume(str(other), step)
+        assert (lessons.run.number, shown_notice(lessons)) == (2, notice)
 
 
 class TestClosingScreen:

@@ -9,10 +9,13 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.parsing.editions import archived_edition
 from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from tests.course import shipped_lessons
+from tests.teaching.lessons.progress.skipped_work import skipped_work
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -76,6 +79,24 @@ def test_the_course_shows_it_as_finished(lessons, tmp_path, release, student, le
     assert course_item(store, LESSONS[lesson], "A title", 10).state.startswith(
         ("Finished", "Your best")
     )
+
+
+@pytest.mark.parametrize(("release", "student", "lesson"), PLACES)
+def test_it_skips_no_work_that_lay_ahead(lessons, tmp_path, release, student, lesson) -> None:
+    store = lessons.progress.store = stored_progress(release, tmp_path, student)
+    name = store.name_of_places(LESSONS[lesson])
+    edition, place = next(iter(store.places(name).items()), ("", None))
+    rows = store.file.execute("SELECT id FROM step WHERE student = ?", student)
+    finished = {id_ for (id_,) in rows}
+    assert lessons.resume(lesson)
+    today, opened = lessons.run.lesson, lessons.run.number
+    if place is None:
+        assert finished >= {*today.ids.steps[:opened]}
+        return
+    data = place.text.encode() or archived_edition(name, edition)
+    former = LessonText(Path(f"{name}.md"), data, place.draw).parse()
+    done = [step for step in former.steps if step.id in finished]
+    assert not skipped_work(today, opened, former, former.ids.steps.index(place.step), done)
 
 
 def test_each_release_with_places_is_tested() -> None:
