@@ -326,7 +326,7 @@ class _LessonReader:
                     yield SliderBlock(block.line, block.study)
         self._forget_ideas(())
 
-    def _prose(self, begin: int, end: int, *, is_code: bool) -> Prose:
+    def _prose(self, begin: int, end: int, *, is_code: bool) -> TextBlock:
         """Return the text between these indexes of lines, without the teacher's private lines."""
         shown = (self.lines[at] for at in range(begin, end) if at not in self.private_lines)
         text = "\n".join(shown)
