@@ -204,6 +204,9 @@ def _is_true_value(words, record):
         f"#{log.last_index} has term {log.last_term}",
         *(f"session {it.command.session}" for it in [*log][-1:] if it.command),
         f"compacted up to #{log.snapshot_index}",
+        f"commit index falls to {server.commit_index}"
+        if server.commit_index < record.before.server.commit_index
+        else "commit index does not fall",
         f"applied up to #{server.last_applied}",
         ("does not save", "begins to save", f"saves in {started} parts")[min(started, 2)],
         *(["saves first" if writes[-1].messages else "sends first"] if started else []),
