@@ -41,6 +41,14 @@ def grades(book: Gradebook) -> dict[str, Any]:
     }
 
 
+def question_counts(book: Gradebook) -> list[Any]:
+    """Return each question's item, its numbers of answers and correct answers, and the count of each mistake."""
+    return sorted(
+        [row.item_title, row.asked, row.correct, [answer.count for answer in row.wrong_answers]]
+        for row in book.questions
+    )
+
+
 def idea_stops(slide: Slide, folder: Path) -> list[Any]:
     """Return each wrong idea of a slide's last question, with the positions and the author's sentences."""
     prepared, found = _with_all_stops(slide, folder), []

@@ -1,0 +1,41 @@
+"""Finds the files that earlier releases have written, and the results that they have computed. Never change either.
+
+The release 0ecc9d418 has written edition 12 in ``homework-12``, and 617546f48 edition 13 in ``homework-13``.
+To test a further edition, store files with the same names, and add its number to ``EDITIONS``.
+"""
+
+import json
+import shutil
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+EDITIONS = (12, 13)
+
+
+def _folder(edition: int) -> Path:
+    return Path(__file__).parent / f"homework-{edition}"
+
+
+@cache
+def stored(edition: int, name: str) -> Any:
+    """Return the results in one of the JSON files."""
+    return json.loads((_folder(edition) / f"{name}.json").read_text(encoding="utf-8"))
+
+
+def unpacked(edition: int, name: str, folders: pytest.TempPathFactory) -> Path:
+    """Return a folder with the files of an archive. All tests share it, so no test may store work there."""
+    folder = folders.getbasetemp() / f"edition-{edition}-{name}"
+    if not folder.exists():
+        shutil.unpack_archive(_folder(edition) / f"{name}.zip", folder)
+    return folder
+
+
+def with_keys(name: str, *keys: str, editions: tuple[int, ...] = EDITIONS) -> pytest.MarkDecorator:
+    """Run a test for each ``edition`` and each entry of a JSON file. ``keys`` names a parameter for each level."""
+    rows = [((edition,), stored(edition, name)) for edition in editions]
+    for _ in keys:
+        rows = [((*path, key), value[key]) for path, value in rows for key in value]
+    return pytest.mark.parametrize(("edition", *keys), [path for path, _ in rows])

@@ -1,0 +1,58 @@
+"""A teacher's class plans keep their slides, stops and polls if lessons lose steps and the included classes change.
+
+The window has written the plans ``my-…`` as copies of the included classes, after the teacher has moved and renamed
+slides, reworded and removed stops, and chosen to show wrong decisions. It has also copied the PDF of the second class.
+
+For edition 12, a teacher has also typed two plans. ``links`` only links the steps 4.5, 5.5 and 15.12. ``linked-stops``
+rewords and removes stops of these steps with ``{stops} current``, both in slides of one step and in slides of a whole
+lesson. From this plan, “Save as…” has written ``saved-stops``, which contains its lessons.
+"""
+
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from raftviz.teaching.classes.class_plan import Slide, read_plan
+from tests.files import stored_meaning
+from tests.files.stored_editions import stored, unpacked, with_keys
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+@pytest.fixture
+def work(edition: int, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return unpacked(edition, "plans", tmp_path_factory)
+
+
+@cache
+def slides(work: Path, plan: str) -> dict[str, Slide]:
+    data = (work / f"{plan}.plan.md").read_bytes()
+    return {slide.title: slide for slide in read_plan(data).slides}
+
+
+@with_keys("outlines", "plan")
+def test_a_plan_keeps_its_slides(edition, work, plan):
+    outline = [
+        [slide.minutes, title, slide.lesson or slide.picture]
+        for title, slide in slides(work, plan).items()
+    ]
+    assert outline == stored(edition, "outlines")[plan]
+
+
+@with_keys("slides", "plan", "title")
+def test_a_slide_keeps_its_stops(edition, work, plan, title):
+    stops = stored_meaning.slide_stops(slides(work, plan)[title], work)
+    assert stops == stored(edition, "slides")[plan][title]
+
+
+@with_keys("polls", "plan", "title")
+def test_a_slide_keeps_its_polls(edition, work, plan, title):
+    polls = stored_meaning.slide_polls(slides(work, plan)[title], work)
+    assert polls == stored(edition, "polls")[plan][title]
+
+
+@with_keys("wrong-answers", "plan", "title")
+def test_a_wrong_decision_keeps_its_stops(edition, work, plan, title):
+    stops = stored_meaning.wrong_answer_stops(slides(work, plan)[title], work)
+    assert stops == stored(edition, "wrong-answers")[plan][title]

@@ -1,0 +1,83 @@
+"""The links of the kind ``text:`` in a teacher's lessons outline what they mean, even if the picture is redrawn.
+
+The lessons in ``own-lessons.zip`` are copies of all lessons of an edition that have such links. A copy has no other
+links, and most copies end with their last such link. In their own release, ``raftviz lessons check`` reports neither
+an error nor a warning for them.
+
+``links.json`` lists the links of each step. ``outlined.json`` adds the pictures in which a student sees the link, and
+the owners of what it outlines there. If a symbol replaces the quoted words, the link must outline this symbol.
+"""
+
+import json
+from collections.abc import Iterator
+from itertools import takewhile
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from raftviz.cli.commands import main
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.pointers import read_pointer
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.screenshot import dispose, still_window
+from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
+from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, WindowStudent
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
+from tests.files.stored_editions import stored, unpacked, with_keys
+from tests.files.stored_outlines import outlined_owners
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+@pytest.fixture
+def work(edition: int, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return unpacked(edition, "own-lessons", tmp_path_factory)
+
+
+@pytest.fixture(scope="module")
+def window(qapp):
+    """A window of the size that ``raftviz lessons check`` uses."""
+    window = still_window(Session.of_settings(Settings()), LIGHT, (1280, 720))
+    window.setProperty("shared", True)
+    window.setUpdatesEnabled(False)
+    yield window
+    dispose(window)
+
+
+def checked_pictures(window, text: LessonText, step: str) -> Iterator[RestingPicture]:
+    """Show the pictures on the direct way through a step, and assert that their visible links hold."""
+    check, number = PointerCheck(window, text), text.parse().ids.step_index(step) + 1
+    pictures = WindowStudent(window).resting_pictures(text, number)
+    for picture in takewhile(lambda picture: picture.is_direct, pictures):
+        assert [*check.faults_at(picture)] == []
+        yield picture
+
+
+@with_keys("links", "name", "step", editions=(12,))
+def test_each_link_finds_its_place_while_its_words_are_shown(edition, work, window, name, step):
+    text, found = LessonText.read(work / f"{name}.md"), set()
+    servers, links = text.parse().servers, stored(edition, "links")[name][step]
+    pointers = {link: read_pointer(link, servers) for link in links}
+    for _ in checked_pictures(window, text, step):
+        found.update(link for link in pointers if pointed_places(pointers[link], window.stage))
+    assert found == {*pointers}
+
+
+@with_keys("outlined", "name", "step", editions=(13,))
+def test_each_link_outlines_things_of_the_same_owners(edition, work, window, name, step):
+    text, expected = LessonText.read(work / f"{name}.md"), stored(edition, "outlined")[name][step]
+    servers, found = text.parse().servers, {link: {} for link in expected}
+    for picture in checked_pictures(window, text, step):
+        for link in (link for link in expected if picture.name in expected[link]):
+            found[link][picture.name] = outlined_owners(read_pointer(link, servers), window.stage)
+    assert found == expected
+
+
+@with_keys("outlined", "name", editions=(13,))
+def test_a_lesson_passes_its_check_without_a_warning(qapp, work, name):
+    result = CliRunner().invoke(main, ["lessons", "check", str(work / f"{name}.md"), "--json"])
+    (findings,) = json.loads(result.stdout)
+    assert (result.exit_code, findings["faults"], findings["warnings"]) == (0, [], [])

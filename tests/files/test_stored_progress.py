@@ -1,0 +1,129 @@
+"""Stored progress keeps its meaning if lessons change or lose steps.
+
+A ``WindowStudent`` has played the lessons in the main window, with some wrong answers. Dan has finished all of them.
+A finished lesson has no place, so no place is at the end of a last step, or in a last step without work.
+
+Edition 12 has the lessons 1, 4, 5, 7, 8, 11, 12, 15 and 16. Eve, Fay, Gus, Hal and Ida have left the steps 4.5, 4.6,
+5.1, 5.3, 5.5, 5.6, 5.9, 7.2, 7.8, 7.10, 8.8, 12.7, 15.5, 15.10, 15.12 and 16.5 unfinished. Jan, Kim, Lea and Max have
+left at the end of these steps, and of the steps 1.5 and 11.8.
+
+Edition 13 has every step of the lessons 7, 13, 14, 16 and 17. Eve has left the first step of each lesson unfinished,
+Fay the second, and so on until Ned. Oda has left at the end of the first step, Pia of the second, and so on until Wes.
+"""
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.progress.carried_places import left_step
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.files import stored_meaning, stored_results
+from tests.files.stored_editions import EDITIONS, stored, unpacked, with_keys
+from tests.ui.user import SharedWindow
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+with_editions = pytest.mark.parametrize("edition", EDITIONS)
+with_progress = pytest.mark.parametrize(
+    ("edition", "student"),
+    [(edition, student) for edition in EDITIONS for student in ("Dan", *stored(edition, "places"))],
+)
+with_places = with_keys("places", "student", "lesson")
+
+
+@pytest.fixture
+def work(edition: int, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return unpacked(edition, "work", tmp_path_factory)
+
+
+@pytest.fixture(scope="module")
+def lessons(qapp):
+    shared = SharedWindow()
+    yield shared.open(Session.of_settings(Settings())).window.lessons
+    shared.close()
+
+
+def progress(work: Path, student: str = "") -> ProgressStore:
+    return ProgressStore(work / "progress.sqlite", student)
+
+
+def installed(lesson: str) -> LessonText:
+    return LessonText.read(find_lesson(lesson))
+
+
+@with_editions
+def test_the_export_keeps_its_scores(edition, work):
+    assert stored_meaning.scores(progress(work)) == stored(edition, "progress")["scores"]
+
+
+@with_editions
+def test_the_class_report_keeps_its_numbers(edition, work):
+    report = stored_results.report(progress(work), stored(edition, "places")["Jan"])
+    assert report == stored(edition, "progress")["report"]
+
+
+@with_editions
+def test_finished_lessons_stay_finished(edition, work):
+    finished = stored_meaning.finished_lessons(progress(work, "Dan"))
+    assert finished == stored(edition, "progress")["Dan"]["finished"]
+
+
+@with_progress
+def test_the_first_answers_stay(edition, work, student):
+    answers = stored_meaning.first_answers(progress(work, student))
+    assert answers == stored(edition, "progress")[student]["answers"]
+
+
+@with_progress
+def test_mistakes_still_return_in_practice(edition, work, student):
+    assert (
+        stored_meaning.reviews(progress(work, student))
+        == stored(edition, "progress")[student]["reviews"]
+    )
+
+
+@with_places
+def test_the_same_steps_are_finished(edition, work, student, lesson):
+    ids = installed(lesson).parse().ids
+    finished = progress(work, student).standing(ids).steps
+    expected = stored(edition, "progress")[student]["steps"][lesson]
+    assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
+
+
+@with_places
+def test_a_place_opens_at_the_step_to_which_its_id_leads(
+    edition, work, tmp_path, lessons, student, lesson
+):
+    shutil.copy(work / "progress.sqlite", tmp_path)
+    text = installed(lesson)
+    lessons.progress.store = progress(tmp_path, student)
+    left = left_step(lessons.progress.store, text)
+    assert left.number is not None
+    assert left.number == text.parse().ids.step_index(
+        stored(edition, "places")[student][lesson]["step"]
+    )
+    assert lessons.resume(lesson)
+    opened = lessons.run.number
+    lessons.close()
+    assert opened in (left.number, left.following)
+
+
+@pytest.mark.parametrize(("edition", "student"), [(12, "Fay"), (12, "Kim")])
+def test_a_step_with_another_cluster_keeps_no_moves(work, student):
+    """Step 5.3 has another run, to which the stored moves do not apply."""
+    text = installed("election-timeouts")
+    assert text.parse().steps[left_step(progress(work, student), text).number].id == "a-late-vote"
+    assert stored_meaning.resumed_work(progress(work, student), text) is None
+
+
+@with_places
+def test_a_place_keeps_its_moves_as_long_as_its_step_exists(edition, work, student, lesson):
+    text, expected = installed(lesson), stored(edition, "places")[student][lesson]
+    resumed = stored_meaning.resumed_work(progress(work, student), text)
+    assert resumed == (expected if expected["step"] in text.parse().ids.steps else None)
