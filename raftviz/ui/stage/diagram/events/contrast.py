@@ -122,10 +122,9 @@ def _facts(number: int, run: Moment, keys: list[str]) -> Iterator[tuple[object, 
         if command := entries[0].command:
             yield ("session", log.last_index), f"session {command.session}"
     yield "snapshot", f"compacted up to #{log.snapshot_index}"
-    if server.commit_index < before.server.commit_index:
-        yield "commit", f"commit index falls to {server.commit_index}"
-    else:
-        yield "commit", "commit index does not fall"
+    has_fallen = server.commit_index < before.server.commit_index
+    change = f"falls to {server.commit_index}" if has_fallen else "does not fall"
+    yield "commit", f"commit index {change}"
     yield "applied", f"applied up to #{server.last_applied}"
     for key in keys:
         value = server.replica.values.get(key, "empty")
