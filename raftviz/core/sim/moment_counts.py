@@ -22,7 +22,6 @@ from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import COUNT_VOTE, HOLD_COMMIT, LEADER_COMMITS, WIN_ELECTION, Explanation
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
-from raftviz.raft.variants import rules_with
 
 _NEEDED_FOR_COPIES = frozenset({"log", "match_index", "commit_index", "current_term"})
 """The fields without which a recording does not show what a leader has counted."""
@@ -129,7 +128,7 @@ def with_real_copies(
     if moment.history.is_recording:
         is_doubted = because is not None and because.wording == "corrected"
     else:
-        rules = rules_with(moment.network.variants_of(leader.id))
+        rules = with_rules(moment.history.cluster, moment.network.variants_of(leader.id), {}).rules
         is_doubted = rules.match_index_after_success is not RULES.match_index_after_success
         is_doubted |= "match_index_after_success" in moment.history.own_rules
     if not is_doubted:
