@@ -27,9 +27,15 @@ def captions(script, cluster="3 disk=0ms", hidden=()):
     )
 
 
-@pytest.mark.parametrize("bug", ["vote_never_saved", "vote_not_persisted"])
-def test_a_vote_that_a_crash_would_lose_is_not_saved(bug):
-    assert "They did not save their votes." in captions(f"variant {bug}; timeout S1; run 20ms")
+def test_a_vote_that_a_crash_would_lose_is_not_saved():
+    told = captions("variant vote_never_saved; timeout S1; run 20ms")
+    assert "They did not save their votes." in told
+
+
+@pytest.mark.parametrize("voter", ["S2", "S3"])
+def test_each_vote_that_is_sent_too_early_has_its_own_caption(voter):
+    told = captions("variant vote_not_persisted; timeout S1; run 20ms")
+    assert f"{voter} voted for S1 in term 1. It did not save its vote." in told
 
 
 def test_a_leader_counts_a_confirmation_and_does_not_know_what_is_saved():
