@@ -1,6 +1,6 @@
 """Draws a log entry as a tile. A text that does not fit gets the size of the term, and is then shortened."""
 
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Literal
 
 import msgspec
@@ -11,6 +11,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.system.text_rules import for_display
+from raftviz.ui.base.theme.cluster_symbols import padlock
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded, segment
 from raftviz.ui.base.theme.short_terms import short_terms
@@ -48,7 +49,7 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     shorter: tuple[str, ...] = ()
     """The texts that replace the text of a change of the members if the tile is too narrow."""
     is_sample: bool = False
-    """Whether the tile stands in the key. It is drawn for two terms, so that only its fill has a meaning."""
+    """Whether the tile stands in the key. It is gray, so that it names no term."""
 
 
 def tile_text(entry: Entry) -> str:
@@ -106,9 +107,7 @@ def fill_and_ink(term: int, commit: Commitment, theme: Theme) -> tuple[str, str]
 def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw an entry in the colors of its term. It is hatched while it is not on disk."""
     if look.is_sample:
-        first = box.grown(0, -box.h / 7)._replace(w=box.w / 2)
-        for term, place in enumerate((first, first.moved(first.w, 0)), 1):
-            yield from tile(place, replace(look, term=term, is_sample=False), theme, typeface)
+        yield from _sample(box.grown(-0.5, -0.5), look, theme)
         return
     colors, (fill, ink) = theme.term(look.term), fill_and_ink(look.term, look.commit, theme)
     line, width = colors.line, theme.stroke
@@ -130,6 +129,37 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
         ends = inner.grown(-2, -2)
         yield Figure(segment(ends.at(0, 1), ends.at(1, 0)), Stroke(theme.muted, theme.stroke))
     yield from _content(box.grown(-0.5, -1), look, typeface, ink)
+
+
+def _sample(box: Box, look: TileLook, theme: Theme) -> Drawing:
+    contour, is_known = rounded(box, corner_of(box)), look.commit == "known"
+    fill = blend(theme.surface, theme.muted, {"known": 1, "open": 0.2, "hidden": 0}[look.commit])
+    yield Figure(contour, Stroke(theme.muted, theme.stroke * (1 + (look.commit == "hidden"))), fill)
+    if look.is_in_memory:
+        yield Figure(contour, fill=theme.faint, has_stripes=True)
+    if is_known:
+        yield from padlock(box.at(0.5, 0.5), 0.58 * box.h, theme.surface)
+
+
+def tile_line(
+    text: str,
+    line: Box,
+    size: int,
+    ink: str,
+    typeface: Typeface,
+    *,
+    has_padlock: bool,
+    bold: bool = False,
+) -> Drawing:
+    """Write a line of a tile, and perhaps a padlock after it. In a narrow tile, only the text has room."""
+    wide, height = typeface.width(text, size, bold=bold), 0.72 * size
+    room = (1.15 if text else 0.85) * height
+    if not has_padlock or wide + room + 3 > line.w:
+        yield typeface.in_box(text, line, size, ink, bold=bold)
+        return
+    yield typeface.in_box(text, line.moved(-room / 2, 0), size, ink, bold=bold)
+    x, y = line.at(0.5, 0.5)
+    yield from padlock((x + (wide + room) / 2 - 0.42 * height, y + 0.04 * size), height, ink)
 
 
 def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
@@ -154,7 +184,8 @@ def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
 
 
 def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing:
-    size, small = look.sizes
+    (size, small), is_known = look.sizes, look.commit == "known"
+    write = partial(tile_line, ink=ink, typeface=typeface)
     term, text = _upper_text(room, look, typeface), NO_OP if look.is_no_op else look.text
     beside = typeface.width(term, small) + 4 if term and room.h < 2.2 * small else 0
     for shorter in look.shorter:
@@ -169,21 +200,25 @@ def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing
     if not (is_own_word or look.is_previous):  # Only a user's command can be shortened.
         needed = min(needed, (3 if beside else 2.2) * small) if term else 0
     if not text or room.w - beside < needed:
-        yield typeface.in_box(term, room, small, ink)
+        yield from write(term, room, small, has_padlock=is_known)
         return
     if beside:
         yield typeface.in_box(term, room.grown(-2, 0), small, ink, align=-1)
-        yield typeface.in_box(text, room._replace(x=room.x + beside, w=room.w - beside), small, ink)
+        rest = room._replace(x=room.x + beside, w=room.w - beside)
+        yield from write(text, rest, small, has_padlock=is_known)
         return
     if look.is_previous and term:
         term, text = text, term
     spacing = min(1.35, max(1.1, 0.8 * room.h / (size + small)))
     above, below = spacing * small * bool(term), spacing * size
     top = room.y + (room.h - above - below) / 2
-    yield typeface.in_box(term, room._replace(y=top, h=above), small, ink)
+    yield from write(
+        term, room._replace(y=top, h=above), small, has_padlock=is_known and bool(term)
+    )
     if typeface.width(text, size, bold=True) > room.w - 4:
         size = min(size, small)
     is_bold = (
         not (is_own_word or look.is_skipped) and typeface.width(text, size, bold=True) <= room.w - 2
     )
-    yield typeface.in_box(text, room._replace(y=top + above, h=below), size, ink, bold=is_bold)
+    line = room._replace(y=top + above, h=below)
+    yield from write(text, line, size, has_padlock=is_known and not term, bold=is_bold)

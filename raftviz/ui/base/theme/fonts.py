@@ -6,6 +6,8 @@ usual font has 9 points on Windows, and 13 points with almost the same height on
 
 from PySide6.QtGui import QFont, QFontDatabase, QGuiApplication
 
+from raftviz.ui.base.theme.sizes import DETAIL_PX
+
 CODE_POINTS = 8.5
 """The normal text size of source code, for ``mono_font``."""
 
@@ -50,3 +52,8 @@ def changed_font(font: QFont, scale: float = 1.0, *, bold: bool | None = None) -
     else:
         changed.setPixelSize(max(1, round(font.pixelSize() * scale)))
     return changed
+
+
+def sized_font(pixels: float, *, bold: bool | None = None) -> QFont:
+    """Return the application's font in one of the sizes in ``sizes.py``. It grows with the user's text size."""
+    return changed_font(QGuiApplication.font(), pixels / DETAIL_PX, bold=bold)

@@ -75,7 +75,7 @@ class TermColor:
     """The colors of a Raft term: ``fill`` (pale), ``solid`` (strong) and ``line`` (for lines).
 
     Text on a ``fill`` area has the color ``on_fill``, and text on a ``solid`` area ``on_solid``.
-    ``line`` is also readable as text on the theme's ``surface``.
+    ``line`` is also readable as text on the theme's ``surface`` and on a card.
     """
 
     fill: str
@@ -94,8 +94,12 @@ class Theme:
     window: str
     surface: str
     raised: str
+    """The tint of cards and buttons."""
+    floor: str
+    """The tint of the area on which the ring stands."""
     edge: str
-    ring: str
+    grid: str
+    """The faint lines of charts."""
     link: str
     text: str
     muted: str
@@ -107,6 +111,13 @@ class Theme:
     broken_soft: str
     good: str
     timer: str
+    gold: str
+    gold_edge: str
+    ticket: str
+    ticket_edge: str
+    on_ticket: str
+    figure: str
+    """The color of a client's figure."""
     terms: tuple[TermColor, ...]
     stroke: float = 1.0
     """The factor for the width of all lines. 1 is the normal width."""
@@ -122,7 +133,7 @@ class Theme:
     def side(self, number: int) -> str:
         """Return the tint of a side of a partition. The first side has the number 1."""
         color = _SIDE_COLORS[(number - 1) % len(_SIDE_COLORS)]
-        tint = blend(self.surface, color, 0.16 if self.dark else 0.1)
+        tint = blend(self.surface, color, 0.16 if self.dark else 0.125)
         # Of all texts on a card, a red one has the least contrast.
         return _readable(tint, self.broken, "#000000" if self.dark else "#FFFFFF", 4.5)
 
@@ -178,22 +189,29 @@ def _readable(color: str, ground: str, towards: str, ratio: float) -> str:
 
 
 _COLORS = {
-    "window": ("#F4F6F8", "#12161C", "#000000", "#E9EDF1"),
-    "surface": ("#FFFFFF", "#1B2128", "#000000", "#FFFFFF"),
-    "raised": ("#F4F6F9", "#141920", "#141414", "#EEF1F5"),
-    "edge": ("#DDE2E8", "#2C343E", "#C8C8C8", "#9AA4B0"),
-    "ring": ("#EBEFF2", "#232A33", "#2A2A2A", "#DCE2E8"),
-    "link": ("#D5DBE1", "#39434F", "#9A9A9A", "#9DA7B3"),
+    "window": ("#FFFEFC", "#171C23", "#000000", "#FFFFFF"),
+    "surface": ("#FFFEFC", "#171C23", "#000000", "#FFFFFF"),
+    "raised": ("#F5F2EC", "#222933", "#141414", "#F1EEE7"),
+    "floor": ("#F6F3ED", "#1F262F", "#141414", "#F4F1EB"),
+    "edge": ("#E4DFD5", "#313A46", "#C8C8C8", "#A39D91"),
+    "grid": ("#EFEBE3", "#262E38", "#2A2A2A", "#E3DED4"),
+    "link": ("#DAD4C8", "#39434F", "#9A9A9A", "#A8A295"),
     "text": ("#1A2230", "#E8ECF1", "#FFFFFF", "#000000"),
-    "muted": ("#5D6775", "#A0A9B5", "#E0E0E0", "#333B46"),
+    "muted": ("#585F6B", "#A0A9B5", "#E0E0E0", "#333B46"),
     "faint": ("#8C95A1", "#76808D", "#B4B4B4", "#5C6572"),
     "accent": ("#0B6BCB", "#58A6FF", "#7CC4FF", "#0064B8"),
     "on_accent": ("#FFFFFF", "#0B1420", "#000000", "#FFFFFF"),
     "accent_soft": ("#E4EFFB", "#1C2E44", "#10304A", "#CFE3FA"),
-    "broken": ("#C62828", "#F55138", "#FF6242", "#A31212"),
+    "broken": ("#C62828", "#FF6249", "#FF6242", "#A31212"),
     "broken_soft": ("#FBE9E9", "#3A2023", "#4A1512", "#F8D7D7"),
     "good": ("#1A7A32", "#56C96A", "#7BE58C", "#0B5A20"),
     "timer": ("#7C8AA0", "#8A96A8", "#D0D0D0", "#4A5668"),
+    "gold": ("#FFC933", "#FFC933", "#FFD54D", "#FFC933"),
+    "gold_edge": ("#7A5200", "#7A5200", "#000000", "#5C3D00"),
+    "ticket": ("#FFEFB0", "#F2DE92", "#FFEFB0", "#FFEFB0"),
+    "ticket_edge": ("#A67F10", "#C79A1E", "#FFD54D", "#7A5200"),
+    "on_ticket": ("#4A3500", "#3A2900", "#000000", "#2E2100"),
+    "figure": ("#66748C", "#93A1B8", "#E0E0E0", "#4A5668"),
 }
 """The colors of the themes *light*, *dark*, *contrast* and *projector*, in this order."""
 
@@ -204,11 +222,14 @@ def _theme(at: int, name: str, *, dark: bool = False, edge: float = 4.5, **sizes
     ``edge`` is the minimum contrast of a term's lines. ``sizes`` contains other fields of the theme.
     """
     colors: dict[str, Any] = {part: row[at] for part, row in _COLORS.items()}
+    ink = "#FFFFFF" if dark else "#000000"
     terms = [
         TermColor(
             fill=fill,
             solid=solid,
-            line=_readable(line, colors["surface"], "#FFFFFF" if dark else "#000000", edge),
+            line=_readable(
+                _readable(line, colors["surface"], ink, edge), colors["raised"], ink, 4.5
+            ),
             on_fill=colors["text"],
             on_solid="#FFFFFF",
         )

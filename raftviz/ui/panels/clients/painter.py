@@ -95,7 +95,7 @@ def paint_chart(
             painter.fillRect(future, QColor(style.theme.raised))
         with clipped(painter, QRectF(0, lanes.top - 12, scale.width, lanes.height + 12)):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.setPen(pen(style.theme.ring))
+            painter.setPen(pen(style.theme.grid))
             for row in range(len(seen.clients)):
                 painter.drawLine(QLineF(0, rows.y(row), scale.width, rows.y(row)))
             if rows.is_roomy:
@@ -135,7 +135,7 @@ def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bo
     elif bar.waits:
         line, ground = theme.muted, theme.surface
     else:
-        line, ground = theme.muted, theme.ring
+        line, ground = theme.muted, theme.grid
     colored(painter, None, ground).drawRoundedRect(box, 4, 4)
     if bar.waits:
         painter.setPen(pen(line, 1.3 * unit, 3.0, 2.0))
@@ -186,12 +186,12 @@ def _paint_words(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
 def _paint_crowd(painter: QPainter, crowd: Crowd, rows: Rows) -> None:
     style, theme, box = rows.style, rows.style.theme, rows.bar(crowd.row, crowd.x0, crowd.x1, 4.0)
     dots = QBrush(QColor(theme.muted), Qt.BrushStyle.Dense6Pattern)
-    for fill in (QBrush(QColor(theme.ring)), dots):
+    for fill in (QBrush(QColor(theme.grid)), dots):
         colored(painter, pen(theme.muted, 1.0), fill).drawRoundedRect(box, 4, 4)
     text = f"{counted(crowd.count, 'operation')} · zoom in to see single operations"
     width = QFontMetricsF(style.small).horizontalAdvance(text) + 12
     if width < box.width():
         label = QRectF(0, 0, width, box.height() - 2)
         label.moveCenter(QPointF(max(box.left(), 0) + width / 2 + 6, box.center().y()))
-        painter.fillRect(label, QColor(theme.ring))
+        painter.fillRect(label, QColor(theme.grid))
         write(painter, label, text, style.small, theme.text)

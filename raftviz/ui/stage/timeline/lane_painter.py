@@ -76,7 +76,7 @@ class _Chart:
         painter, theme, picture = self.painter, self.style.theme, self.picture
         lanes, wide = picture.lanes, picture.scale.width
         self.smooth(on=False)
-        painter.setPen(pen(theme.ring))
+        painter.setPen(pen(theme.grid))
         for tick in picture.ticks:
             x = round(picture.scale.x(tick.time_us))
             painter.drawLine(QLineF(x, lanes.top, x, lanes.bottom))

@@ -64,7 +64,7 @@ class FailoverChart(RunChart):
         for at, angle in [(x, 90) for x, _ in model.axis_ticks(graph)] + [
             (y, 0) for y in _PERCENTAGES
         ]:
-            self.box.addItem(pg.InfiniteLine(at, angle=angle, pen=pg.mkPen(theme.ring)))
+            self.box.addItem(pg.InfiniteLine(at, angle=angle, pen=pg.mkPen(theme.grid)))
         self.box.setRange(xRange=model.axis_range(graph), yRange=_HEIGHT_RANGE, padding=0)
         colors = {
             timeout_range: self.curve_color(at) for at, timeout_range in enumerate(graph.ranges)

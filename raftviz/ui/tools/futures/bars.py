@@ -83,7 +83,7 @@ class ShareBar(OptionButton):
 
     def _paint_track(self, painter: QPainter, track: QRectF, bar: GroupBar) -> None:
         theme, share, y = self.theme, bar.share, track.center().y()
-        colored(painter, None, theme.ring).drawRoundedRect(track, 3, 3)
+        colored(painter, None, theme.grid).drawRoundedRect(track, 3, 3)
         if share.count:
             filled = QRectF(track)
             filled.setWidth(max(2.0, track.width() * share.count / share.total))
