@@ -7,11 +7,14 @@ import attrs
 
 from raftviz.ui.base.theme.geometry import Box
 
-_LOGS_WIDTH = 620
+_LOGS_WIDTH = 600
 """The width in pixels of a card with seven entries and its state machine, at normal text size."""
 
-_LEAST_SHARE, _MOST_SHARE = 0.61, 0.66
+_LEAST_SHARE, _MOST_SHARE = 0.55, 0.64
 """The limits for the width of the logs, as fractions of the stage's width. The ring gives way first."""
+
+_GUTTER = 12
+"""The gap in pixels between the ring and the logs."""
 
 _NARROW = 600
 """A stage below this width in pixels has the logs below the ring, unless the stage is also low."""
@@ -22,7 +25,7 @@ _STACKED_SHARE = 0.55
 
 @attrs.frozen
 class StageLayout:
-    """The areas of the ring and of the logs, in whole pixels. Together, they fill the stage."""
+    """The areas of the ring and of the logs, in whole pixels, with a gutter between them."""
 
     ring: Box
     logs: Box
@@ -50,7 +53,7 @@ def stage_layout(
         return StageLayout(Box(0, 0, 0, 0), Box(0, 0, width, height))
     if width < min(_NARROW * text_scale, height):
         top = round(height * (1 - _STACKED_SHARE))
-        return StageLayout(Box(0, 0, width, top), Box(0, top, width, height - top))
+        return StageLayout(Box(0, 0, width, max(0, top - _GUTTER)), Box(0, top, width, height - top))
     logs = min(max(_LOGS_WIDTH * text_scale, _LEAST_SHARE * width), _MOST_SHARE * width)
     left = round(width - (logs if logs_share is None else logs_share * width))
-    return StageLayout(Box(0, 0, left, height), Box(left, 0, width - left, height))
+    return StageLayout(Box(0, 0, max(0, left - _GUTTER), height), Box(left, 0, width - left, height))
