@@ -7,7 +7,7 @@ from raftviz.core.offers.clients import write_offer
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.stage.logs.scene import key_symbols
+from raftviz.ui.stage.logs.key import key_symbols
 from raftviz.ui.stage.model.clients import client_state
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.ui.shell.lesson_layout import view_of

@@ -7,9 +7,9 @@ from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.stage.logs.grid import CardNeeds, LogGrid, LogsRoom
+from raftviz.ui.stage.logs.key import key_symbols
 from raftviz.ui.stage.logs.layout import FEW_SERVERS, content_width, grid_for, least_machine_width
 from raftviz.ui.stage.logs.pieces import BAND_LABEL
-from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
 

@@ -4,63 +4,30 @@ The picture consists of parts. Each part is a function and its arguments, so a p
 one need not be arranged again. Nothing moves: a tile is in its row exactly while its entry is in the log.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from functools import lru_cache
-from itertools import chain, product
 
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.stage.bug_badge import rules_mark
-from raftviz.ui.stage.logs.grid import MISHAP_ARROW, LogGrid
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import heading_parts
+from raftviz.ui.stage.logs.key import bug_badge, key_line, key_symbols
 from raftviz.ui.stage.logs.marks import subject_marks
 from raftviz.ui.stage.logs.pieces import (
-    BadgeLook,
     CardLook,
     HeadLook,
-    HeartbeatLook,
-    Look,
     MachineLook,
-    MishapsLook,
     Piece,
     PointerLook,
     ScenePart,
-    TextLook,
 )
-from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
+from raftviz.ui.stage.logs.row_pieces import beside_tiles, body_pieces
 from raftviz.ui.stage.logs.shelves import shelf_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
-from raftviz.ui.stage.model.cards.heads import HIDDEN, RowHead
+from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
-from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
-
-_KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
-_OPEN = replace(_KNOWN, commit="open")
-_HIDDEN = replace(_KNOWN, commit="hidden")
-_HIDDEN_THINGS = TextLook("", 12)
-
-_KEY_WORDS: dict[Look, tuple[str, ...]] = {
-    _KNOWN: ("this server knows that it is committed", "known as committed"),
-    _OPEN: ("it does not know", "not known"),
-    _HIDDEN: (HIDDEN.format("known commits"),),
-    HeartbeatLook(): ("heartbeat and response", "heartbeat"),
-    **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
-}
-
-_KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
-"""Groups of symbols, each symbol with its wordings."""
-
-_KeyLine = dict[Look, str]
-
-_SMALLEST_KEY_PX = 14
-
-_LONG_KEY = 54
-"""From this width on, in multiples of the text size, the arrow of the moves has its long explanation."""
-
-_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.6, HeartbeatLook: 0.7}
 
 
 class SceneRow(msgspec.Struct, frozen=True, gc=False):
@@ -115,7 +82,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     symbols = key_symbols(table, has_ring=room.has_ring, of_cards=room.has_key_of_cards)
     badge = None if room.has_ring else bug_badge(table, grid)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
-    return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
+    return LogsScene((*heading_parts(table, grid), ScenePart(key_line, key)), rows)
 
 
 def _in_memory(row: LogRow, saving: tuple[str, ...]) -> LogRow:
@@ -157,116 +124,3 @@ def _placed_log(part: ScenePart, y: float) -> tuple[Piece, ...]:
 def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
     """Move the signs of indexes to the end, so that the outline of their tile does not cover them."""
     return sorted(pieces, key=lambda piece: type(piece.look) is PointerLook)
-
-
-def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _KeyGroups:
-    """Return the groups of symbols that the key explains, the most important first."""
-    names = {name for row in table.rows for name, _ in row.pointers}
-    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
-    known = [row.body.known for row in table.rows if row.body.log.last_index]
-    is_mixed = of_cards and None in known and len({*known}) > 1
-    if known and None not in known:
-        groups.append((_KNOWN, _OPEN))
-    elif is_mixed:
-        groups += (_KNOWN, _OPEN), (_HIDDEN,)
-    elif known and table.hides_commits:
-        groups.append((_HIDDEN,))
-    words = _KEY_WORDS
-    things = ["disks"] if table.hides_disks else []
-    if known and (values := table.hidden_values):
-        things.append(values if values == MACHINE_TITLES["seats"] else "values")
-    if things:
-        groups.append((_HIDDEN_THINGS,))
-        wordings = HIDDEN.format(" and ".join(things)), HIDDEN.format(things[0])
-        words = {**words, _HIDDEN_THINGS: wordings}
-    has_heartbeats = has_ring and table.has_heartbeats and not of_cards
-    if has_heartbeats and table.has_commands and table.has_roles and not table.you:
-        groups.append((HeartbeatLook(),))
-    if is_mixed and any("commit_index" in row.body.unknown for row in table.rows):
-        words = {**words, _HIDDEN: ("commits are unknown",)}
-    if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
-        stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
-        words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
-    return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
-
-
-def bug_badge(table: LogsTable, grid: LogGrid) -> Piece | None:
-    """Return the badge below the cards. Without it, the commits of a bug would seem to be those of Raft."""
-    line, size = grid.footer, grid.shape.small
-    free = min(grid.right - line.x, line.w - text_width(table.faults, size, bold=True) - size)
-    mark = rules_mark(line._replace(w=max(free, line.w / 2)), size, table.bug_words)
-    return Piece(BadgeLook(mark.words, mark.size), mark.box) if mark else None
-
-
-def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) -> Iterator[Piece]:
-    """Yield the line below the cards. It explains as many groups of symbols as fit."""
-    size, line = grid.shape.small, grid.footer
-    if grid.room.needs:  # The key of a slide is smaller than its cards, so that it is complete.
-        shortest = sum(text_width(texts[-1], size) / size + 2 for _, texts in chain(*groups))
-        size = max(_SMALLEST_KEY_PX, int(min(0.85 * size, line.w / (shortest + 0.5))))
-    left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
-    if grid.room.has_mishaps:
-        arrow = line._replace(x=left, w=MISHAP_ARROW * size)
-        words = "lose or hold a message" if line.w >= _LONG_KEY * size else "lose or hold"
-        label = line._replace(x=left + arrow.w, w=text_width(words, size) + 2)
-        yield Piece(MishapsLook(is_button=False), arrow)
-        yield Piece(TextLook(words, size, align=-1), label)
-        left = label.x + label.w
-    if badge:
-        yield badge
-        left = line.x + badge.box.w + size
-        line = line._replace(x=left, w=line.x + line.w - left)
-    if faults and not grid.room.has_ring:
-        wide = min(text_width(faults, size, bold=True), line.w)
-        yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
-        left = line.x + wide
-    # Where a slide has room, its key reaches the wanted size, which is 24 pixels at 1920×1080.
-    can_grow = grid.room.needs and grid.room.has_key_of_cards
-    largest = min(grid.shape.small, grid.room.size) if can_grow else 0
-    room = line._replace(x=left, w=line.x + line.w - left)
-    size, lines = _key_lines(groups, room, size, largest)
-    for at, key in enumerate(lines):
-        high = room.h / len(lines)
-        yield from _key_pieces(key, room._replace(y=room.y + at * high, h=high), size)
-
-
-def _key_lines(
-    groups: _KeyGroups, room: Box, size: int, largest: int
-) -> tuple[int, list[_KeyLine]]:
-    """Return the text size and the lines of the legend.
-
-    If the whole legend fits, its text grows up to the size ``largest``, on two lines if necessary.
-    Its words are never shortened to allow a larger size.
-    """
-
-    def worded(part: _KeyGroups, wording: int) -> _KeyLine:
-        return {look: texts[wording] for look, texts in chain(*part)}
-
-    def fits(key: _KeyLine, size: int) -> bool:
-        return sum(_key_widths(key, size)) <= room.w
-
-    wording = 0 if fits(worded(groups, 0), size) else -1
-    for larger, count in product(range(largest, size - 1, -1), range(len(groups), 0, -1)):
-        lines = [worded(part, wording) for part in (groups[:count], groups[count:]) if part]
-        if len(lines) * larger <= room.h and all(fits(key, larger) for key in lines):
-            return larger, lines
-    for count, wording in product(range(len(groups), 0, -1), (0, -1)):
-        if fits(key := worded(groups[:count], wording), size):
-            return size, [key]
-    return size, []
-
-
-def _key_widths(key: _KeyLine, size: int) -> list[int]:
-    return [round(text_width(text, size) + 2 * size) for text in key.values()]
-
-
-def _key_pieces(key: _KeyLine, line: Box, size: int) -> Iterator[Piece]:
-    """Yield the symbols and words of one line of the legend, aligned to the right."""
-    widths = _key_widths(key, size)
-    x = line.x + line.w - sum(widths)
-    for (look, text), wide in zip(key.items(), widths, strict=True):
-        half = _KEY_HALF_WIDTHS.get(type(look), 0.36) * size
-        yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
-        box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
-        yield Piece(TextLook(text, size, align=-1), box)
-        x += wide

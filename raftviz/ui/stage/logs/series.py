@@ -11,11 +11,12 @@ from PySide6.QtGui import QPainter
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
+from raftviz.ui.stage.logs.key import bug_badge
 from raftviz.ui.stage.logs.layout import grid_for, still_rooms
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
-from raftviz.ui.stage.logs.scene import bug_badge, logs_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
 
 _MARGIN = 3

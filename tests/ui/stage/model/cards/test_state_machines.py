@@ -7,7 +7,7 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Phase, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
-from raftviz.ui.stage.logs.scene import key_symbols
+from raftviz.ui.stage.logs.key import key_symbols
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import a_world, do, run

@@ -13,6 +13,7 @@ from raftviz.teaching.lessons.model.need_words import needs_of_sentence
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.key import key_symbols
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import (
     HeadLook,
@@ -22,7 +23,7 @@ from raftviz.ui.stage.logs.pieces import (
     SavingLook,
     ShelfLook,
 )
-from raftviz.ui.stage.logs.scene import key_symbols, logs_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.shelves import queue_tokens
 from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.focus import focus_of
