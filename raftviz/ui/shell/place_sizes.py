@@ -14,7 +14,7 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-_COLUMN, _WIDE_COLUMN = (300, 0.236, 400), (340, 0.3, 560)
+_COLUMN, _WIDE_COLUMN = (276, 0.2, 370), (340, 0.3, 560)
 """The width of the side column at normal text size: with the selection on top, and otherwise.
 
 The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.

@@ -15,6 +15,7 @@ from raftviz.ui.base.session.arrangement import (
     Place,
     WindowMode,
 )
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.card import GAP, Card
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -76,6 +77,7 @@ class Places(QWidget):
         self._left = QWidget(self.across)
         self.beside_column = Splitter(Qt.Orientation.Vertical, self._left)
         self.column = Splitter(Qt.Orientation.Vertical, self.across)
+        self.column.setObjectName("side-column")
         self.column.setMinimumWidth(_LEAST_COLUMN_WIDTH)
         self._left_layout = column_layout(self._left, (self.beside_column, 1), margins=0)
         self._layout = column_layout(self, (self.across, 1), play_bar)
@@ -140,6 +142,7 @@ class Places(QWidget):
             card.show()
         self._left.setVisible(has_stage or has_comparison or wide is not None)
         self.column.setVisible(bool(column))
+        set_style_property(self.column, "beside", not self._left.isHidden())
         # The text of a lesson needs the whole height of the window.
         layout = self._left_layout if arrangement.situation.has_text else self._layout
         if layout.indexOf(self._play_bar) < 0:

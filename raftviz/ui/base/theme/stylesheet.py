@@ -61,12 +61,12 @@ QTabBar::tab:focus { border: 2px solid $accent; padding: 1px 8px; }
 QToolButton#close-card { color: $muted; background: transparent; border: 1px solid transparent;
     border-radius: 6px; padding: 1px 5px; }
 QToolButton#close-card:hover, QToolButton#close-card:focus { color: $text; border-color: $accent; }
-#toolbar QToolButton, #play-bar QToolButton[tool="true"] { background: $surface; padding: 5px 9px; }
+#toolbar QToolButton, #play-bar QToolButton[tool="true"] { padding: 5px 9px; }
 #toolbar QToolButton:focus, #play-bar QToolButton[tool="true"]:focus { padding: 4px 8px; }
 #toolbar QToolButton#type-request { padding-left: 0; padding-right: 0; }
 #toolbar QToolButton:pressed { background: $accent_soft; }
 #toolbar QToolButton#search { color: $muted; }
-QFrame#switch { background: $surface; border: 1px solid $edge; border-radius: 9px; }
+QFrame#switch { background: $raised; border: 1px solid $rim; border-radius: 9px; }
 #toolbar #switch QToolButton:!focus:!hover { border-color: transparent; }
 #toolbar #switch QToolButton[current="true"] { color: $accent; background: $accent_soft; }
 #play-bar QToolButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 3px; }
@@ -74,6 +74,8 @@ QFrame#switch { background: $surface; border: 1px solid $edge; border-radius: 9p
 #play-bar QToolButton[primary="true"] { border: 2px solid $accent; border-radius: 19px; padding: 0; }
 #play-bar QToolButton[primary="true"]:focus { border-color: $text; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
+QFrame[card="true"][frameless="true"] { border-color: transparent; }
+QSplitter#side-column[beside="true"] { border: none; border-left: 1px solid $edge; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
 QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; padding: 1px 8px;
     font-weight: 600; }
@@ -82,9 +84,8 @@ QToolButton[small="true"], QPushButton[small="true"] { padding: 3px 10px; }
 QToolButton[small="true"]:focus, QPushButton[small="true"]:focus { padding: 2px 9px; }
 QPushButton#move { color: $accent; border: 1px solid $accent; padding: 1px 8px; min-height: 0; }
 QPushButton#move:focus { border-width: 2px; padding: 0 7px; }
-QFrame#caption { background: transparent; border: none; border-top: 1px solid $edge; }
-QFrame#caption[plain="true"] { border-color: transparent; }
-QFrame#result-line { background: $window; border-radius: 8px; }
+QFrame#caption { background: transparent; border: none; }
+QFrame#result-line { background: $raised; border-radius: 8px; }
 QLabel[harm="true"] { color: $broken; }
 QFrame#caption:focus { border: 2px solid $accent; border-radius: 8px; }
 QLabel[asks="true"]:hover, QLabel[asks="true"]:focus { color: $accent;
@@ -100,7 +101,7 @@ QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius
     padding: 5px 12px; }
 QLabel#hint[ready="false"] { background: $surface; border-color: $faint; }
 QLabel#hint[ready="true"] { background: $accent; color: $on_accent; }
-QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $edge;
+QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $rim;
     border-radius: 8px; padding: 6px 12px; }
 QToolButton[compact="true"] { padding: 1px 10px; border-radius: 6px; }
 QToolButton[compact="true"]:focus { padding: 0 9px; }
@@ -241,13 +242,15 @@ QScrollBar::handle { background: $edge; border-radius: 3px; min-width: 24px; min
 QScrollBar::handle:hover { background: $faint; }
 QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
 """)
-"""The style sheet of the application. The names after ``$`` are colors of the theme."""
+"""The style sheet of the application. The names after ``$`` are colors of the theme, or of ``sheet_of``."""
 
 
 def sheet_of(theme: Theme) -> str:
     """Return the style sheet that gives the whole application the colors of this theme."""
     good_soft = blend(theme.surface, theme.good, 0.14)
-    return _SHEET.substitute(attrs.asdict(theme, recurse=False), good_soft=good_soft)
+    # A tint alone is too faint for a projector, and for users who need a high contrast.
+    rim = theme.edge if theme.stroke > 1 else "transparent"
+    return _SHEET.substitute(attrs.asdict(theme, recurse=False), good_soft=good_soft, rim=rim)
 
 
 def set_style_property(widget: QWidget, name: str, value: object) -> None:

@@ -1,4 +1,4 @@
-"""A *card*: a frame with rounded corners that shows one of its panels, below a title and tabs."""
+"""A *card*: a place of the window that shows one of its panels, below a title and tabs."""
 
 from collections.abc import Mapping
 
@@ -29,6 +29,7 @@ class Card(QFrame):
         """Create a card for these panels, which are given by id."""
         super().__init__(parent)
         self.setProperty("card", "true")
+        self.setProperty("frameless", "true")
         self.setProperty(ANNOUNCED, PanelId.LESSON in panels)
         self.setAccessibleName(title)
         self._panels = dict(panels)
@@ -73,7 +74,7 @@ class Card(QFrame):
         self.setTabOrder(self.tabs, button)
 
     def remove_frame(self) -> None:
-        """Show neither a frame nor a header, because the panel has its own cards and its own close button."""
+        """Show neither a margin nor a header, because the panel has its own cards and its own close button."""
         self.has_header = False
         self.setProperty("card", "false")
         self.column.setContentsMargins(0, 0, 0, 0)

@@ -136,10 +136,9 @@ class Caption(QFrame):
         self._why.hide()
 
     def set_on_slide(self, *, on_slide: bool) -> None:
-        """Set whether the caption has only its sentences, without the line above it, steps and “Why?”."""
+        """Set whether the caption has only its sentences, without steps and “Why?”."""
         if on_slide != self._is_on_slide:
             self._is_on_slide = on_slide
-            set_style_property(self, "plain", on_slide)
             self._name_section(self._section)
             self._say()
 

@@ -46,6 +46,7 @@ class PlayBar(QFrame):
         self._context, actions = context, context.actions
         self.setObjectName("play-bar")
         self.setProperty("card", "true")
+        self.setProperty("frameless", "true")
         self.buttons = {name: action_button(actions[id_]) for name, id_ in _PLAYBACK.items()}
         back, play, step = self.buttons.values()
         for button in (back, play, step):
