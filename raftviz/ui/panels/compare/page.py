@@ -24,11 +24,12 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.sim.events import Acted
 from raftviz.raft.sentences import joined
 from raftviz.ui.base.qt.announcements import announce
+from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.card import GAP
-from raftviz.ui.base.widgets.labels import PROSE_SCALE, ElidedLabel, text_label
+from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal, set_plain
 from raftviz.ui.panels.compare.diagrams import BranchDiagrams
@@ -70,7 +71,7 @@ class CompareView(QWidget):
         self._titles = dict(self._names)
         self.words = "", ""
         """The sentence about both runs, and the warning that they differ in several causes."""
-        self.sentence = text_label(scale=PROSE_SCALE, bold=True)
+        self.sentence = text_label(scale=CAPTION_PX / DETAIL_PX, bold=True)
         self.warning = text_label()
         self._causes_row = QWidget()
         self.causes = tool_button("List actions", tip="List what only one run has.")

@@ -28,9 +28,10 @@ def thumbnail_path(scenario: str) -> Path:
 
 def colored(svg: str, theme: Theme) -> str:
     """Replace the names of the colors by those of a theme."""
-    colors = {"text": theme.text, "surface": theme.surface, "broken": theme.broken}
+    colors = {name: getattr(theme, name) for name in ("text", "surface", "broken", "gold")}
     for term in range(len(theme.terms) + 1):
-        colors |= {f"fill{term}": theme.term(term).fill, f"line{term}": theme.term(term).line}
+        for part in ("fill", "solid", "line"):
+            colors[f"{part}{term}"] = getattr(theme.term(term), part)
     return Template(svg).substitute(colors)
 
 

@@ -12,18 +12,18 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.sim.history import Moment
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
+from raftviz.ui.base.theme.cluster_symbols import CROWN
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.lanes import lane_state, lanes_in_order
 from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram, EventMark
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.ring.glyphs import CROWN
 from raftviz.ui.teaching.home.thumbnail import HEIGHT, WIDTH, thumbnail_path
 
 _MARGIN = 6
 _BOLT = (0.2, -0.7), (-0.4, 0.12), (-0.04, 0.12), (-0.2, 0.7), (0.4, -0.12), (0.04, -0.12)
 _SYMBOLS = {
-    Kind.WIN: [(3.6 * x, 3.6 * y) for x, y in CROWN],
+    Kind.WIN: [(4.8 * x, 4.8 * y - 0.3) for x, y in CROWN],
     Kind.CRASH: [(6 * x, 6 * y) for x, y in _BOLT],
 }
 _SYMBOL_ROOM = 4
@@ -131,8 +131,10 @@ class ThumbnailDrawing:
         color = _color("line", state.term) if state.is_up else "$text"
         if mark.kind in _SYMBOLS:
             outline = [(x + dx, y + dy) for dx, dy in _SYMBOLS[mark.kind]]
-            yield _element("circle", cx=x, cy=y, r=6, fill=color)
-            yield _element("polygon", points=_points(outline), fill="$surface")
+            is_win = mark.kind is Kind.WIN
+            fill, ink = (_color("solid", state.term), "$gold") if is_win else (color, "$surface")
+            yield _element("circle", cx=x, cy=y, r=6, fill=fill, stroke=color)
+            yield _element("polygon", points=_points(outline), fill=ink)
         elif mark.kind is Kind.ELECTION:
             yield _element("circle", cx=x, cy=y, r=3.2, fill="$surface", stroke=color)
         elif mark.kind is Kind.VOTE:

@@ -27,7 +27,7 @@ def chain_drawing(layout: ChainLayout, theme: Theme) -> Drawing:
     entry = LaneSign("tile", chain.entry, chain.leaders[0].term)
     yield Figure(segment(discs[0].at(1, 0.5), discs[-1].at(0, 0.5)), round_stroke(theme.faint, 2))
     for leader, disc, tile in zip(chain.leaders, discs, layout.tiles, strict=True):
-        yield from symbols.crown(disc, leader.term, theme)
+        yield from symbols.leader(disc, leader.term, theme)
         if leader.has_entry:
             yield from symbols.sign_drawing(entry, tile, theme, sizes)
         else:

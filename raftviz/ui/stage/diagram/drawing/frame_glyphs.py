@@ -33,7 +33,8 @@ class FrameDrawing(PanelDrawing):
         if not box.h:
             return
         color = {"broken": theme.broken, "good": theme.good}.get(scope.heading.tone, theme.text)
-        yield Figure(rounded(box.grown(0, -1), 0.5 * font), fill=blend(theme.surface, color, 0.08))
+        tint = theme.raised if color == theme.text else blend(theme.surface, color, 0.08)
+        yield Figure(rounded(box.grown(0, -1), 0.6 * font), fill=tint)
         row = Box(
             2 * font if scope.heading.tone else font, box.y + 0.22 * font, box.w, LINE_HEIGHT * font
         )
@@ -57,8 +58,8 @@ class FrameDrawing(PanelDrawing):
         for section, (left, right) in self._columns().items():
             column = Box(left, ruler.y, right - left, ruler.h + area.h)
             if not section or section == marked:
-                fill = theme.accent_soft if section else blend(theme.surface, theme.muted, 0.07)
-                yield Figure(rounded(column, 3), fill=fill)
+                fill = theme.accent_soft if section else theme.floor
+                yield Figure(rounded(column, 0.6 * self._font), fill=fill)
             if section:
                 yield Figure(segment(column.at(0, 0), column.at(0, 1)), Stroke(theme.edge))
         if self._focus_x is not None:

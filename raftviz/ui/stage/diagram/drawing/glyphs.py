@@ -263,7 +263,7 @@ class _LaneDrawing(PanelDrawing):
         teeth = [(3 * (at % 2), box.y + _TOOTH * at) for at in range(int(box.h / _TOOTH) + 1)]
         left = [(box.x + depth, y) for depth, y in teeth]
         right = [(box.x + box.w - 3 + depth, y) for depth, y in reversed(teeth)]
-        yield Figure(polygon((*left, *right)), fill=blend(theme.surface, theme.muted, 0.1))
+        yield Figure(polygon((*left, *right)), fill=theme.floor)
         yield Figure(polylines(left, right), round_stroke(theme.faint, 1.0))
         # The lanes of an answer end in their present terms.
         is_told = self._scope.cited and events.stop == self.now.count and not self._sheet.is_narrow

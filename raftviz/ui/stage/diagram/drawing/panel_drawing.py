@@ -17,9 +17,18 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
 @cache
 def grayed(theme: Theme) -> Theme:
     """Return the gray theme for parts that both branches have. Harm stays red."""
-    fill, solid = (blend(theme.surface, theme.muted, part) for part in (0.08, 0.4))
+    fill, solid = (blend(theme.raised, theme.muted, part) for part in (0, 0.32))
     gray = TermColor(fill, solid, theme.muted, on_fill=theme.muted, on_solid=theme.text)
-    return attrs.evolve(theme, text=theme.muted, terms=(gray,) * len(theme.terms))
+    return attrs.evolve(
+        theme,
+        text=theme.muted,
+        terms=(gray,) * len(theme.terms),
+        gold=theme.text,
+        gold_edge=solid,
+        ticket=fill,
+        ticket_edge=theme.muted,
+        on_ticket=theme.muted,
+    )
 
 
 class PanelDrawing:

@@ -4,6 +4,7 @@ from msgspec.structs import replace
 
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.ui.base.theme import cluster_symbols
 from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, tile
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import (
@@ -19,7 +20,7 @@ from raftviz.ui.base.theme.primitives import (
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
-from raftviz.ui.stage.diagram.events.marks import WITH_SYMBOL
+from raftviz.ui.stage.diagram.events.marks import ELECTIONS, WITH_SYMBOL
 from raftviz.ui.stage.diagram.events.model import SHORTFALL, TILE_FORMS, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
 from raftviz.ui.stage.diagram.layout.sizes import NUMBER_WIDTH, DiagramSizes
@@ -35,7 +36,7 @@ _SIGNS: dict[Kind, tuple[tuple[Point, ...], ...]] = {
     Kind.STEP_DOWN: (((0, -0.5), (0, 0.5)), ((-0.4, 0.1), (0, 0.5), (0.4, 0.1))),
     Kind.PAUSE: (((-0.22, -0.4), (-0.22, 0.4)), ((0.22, -0.4), (0.22, 0.4))),
 }
-"""The lines inside the round symbols, in multiples of their radius."""
+"""The lines inside the outlined symbols, in multiples of their radius."""
 
 
 def pill(box: Box, text: str, fill: str, ink: str, sizes: DiagramSizes, line: str = "") -> Drawing:
@@ -55,11 +56,10 @@ def bolt(at: Point, radius: float, color: str) -> Figure:
     return Figure(polygon(_BOLT, radius, at), fill=color)
 
 
-def crown(box: Box, term: int, theme: Theme) -> Drawing:
-    """Draw the solid disc of a leader."""
-    colors = theme.term(term)
-    yield Figure(oval(box), round_stroke(colors.line, theme.stroke), colors.solid)
-    yield Figure(polygon(glyphs.CROWN, 0.3 * box.w, box.at(0.5, 0.5)), fill=colors.on_solid)
+def leader(box: Box, term: int, theme: Theme) -> Drawing:
+    """Draw the solid disc of a leader, with the crown inside it, where it covers no label."""
+    yield cluster_symbols.server_body(box.at(0.5, 0.5), box.w / 2, "leader", term, theme)
+    yield cluster_symbols.crown(box.at(0.5, 0.48), 0.4 * box.w, theme)
 
 
 def _bare_text(
@@ -92,8 +92,9 @@ def note_drawing(
     elif note.form == "reply":
         yield from pill(box, note.text, theme.surface, theme.text, sizes, colors.line)
     elif note.form == "ticket":
-        fill = theme.broken_soft if color else theme.raised
-        yield from pill(box, note.text, fill, color or theme.text, sizes, color or theme.muted)
+        ink = cluster_symbols.ticket_ink(theme, is_broken=bool(color))
+        yield cluster_symbols.ticket(box, theme, is_broken=bool(color))
+        yield sizes.typeface.in_box(note.text, box, sizes.font, ink, bold=True)
     elif note.form in ("request", "values"):
         line = theme.accent if note.form == "values" else theme.muted
         yield Figure(rounded(box, 2), round_stroke(line, 1.0), theme.surface)
@@ -115,7 +116,7 @@ def sign_drawing(
     elif sign.form == "yes":
         yield from pill(box, sign.shown_text, theme.surface, theme.text, sizes, color)
     elif sign.form == "no":
-        fill = blend(theme.surface, theme.text, 0.12)
+        fill = blend(theme.raised, theme.text, 0.08)
         yield from pill(box, sign.shown_text, fill, theme.text, sizes, theme.muted)
     elif sign.form == "snapshot":
         yield Figure(rounded(box, 3), round_stroke(color, 1.5), theme.raised)
@@ -149,10 +150,10 @@ def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Draw
         yield Figure(oval(box.grown(2, 2)), fill=theme.surface)
         yield cross(center, theme, sizes.font)
     elif sign.kind is Kind.WIN:
-        yield from crown(box, sign.term, theme)
+        yield from leader(box, sign.term, theme)
     elif sign.kind is Kind.COMMIT:
         yield Figure(rounded(box.grown(-1, -1), radius / 3), stroke, colors.solid)
-        yield Figure(glyphs.tick(0.85 * radius, center), replace(stroke, color=colors.on_solid))
+        yield from cluster_symbols.padlock(center, 1.15 * radius, colors.on_solid)
     elif sign.kind is Kind.KNOWN_COMMIT:
         yield Figure(oval(box), fill=theme.surface)
         yield Figure(glyphs.tick(1.25 * radius, center), replace(stroke, width=0.16 * sizes.font))
@@ -163,7 +164,11 @@ def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Draw
         yield Figure((("rounded", *body, body.w / 2, body.h / 5),), ink, theme.surface)
         yield Figure(oval(body._replace(h=0.4 * body.h)), ink)
     elif sign.kind in _SIGNS:
-        yield Figure(oval(box.grown(-1, -1)), stroke, theme.surface)
+        if sign.kind in ELECTIONS:
+            contour = cluster_symbols.body_contour(center, radius, "candidate")
+            yield Figure(contour, stroke, colors.fill)
+        else:
+            yield Figure(oval(box.grown(-1, -1)), stroke, theme.surface)
         yield Figure(polylines(*_SIGNS[sign.kind], size=radius, at=center), stroke)
     else:
         yield Figure(oval(box), fill=theme.text)

@@ -14,7 +14,7 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 
 # These lengths are multiples of the text size.
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
-_DOT, _TICK, _PADDING = 0.6, 1.1, 0.7
+_DOT, _TICK, _PADDING, _PADLOCK = 0.6, 1.1, 0.7, 0.85
 
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """The distances between two lanes at which one row of notes fits, and at which two rows fit."""
@@ -67,7 +67,8 @@ class DiagramSizes:
             return Box.around(0, 0, radius, radius)
         if sign.form in ("term", "gap", "fact"):
             return self.words(sign.text, bold=False).grown(1, 0)
-        return Box.around(0, 0, self.pill(sign.shown_text).w / 2 - 1, half)
+        width = self.pill(sign.shown_text).w + _PADLOCK * self.font * sign.is_committed
+        return Box.around(0, 0, width / 2 - 1, half)
 
     def row(self, signs: tuple[LaneSign, ...], left: float, y: float) -> list[Box]:
         """Return the places of signs that stand side by side on a lane."""
