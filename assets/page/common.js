@@ -71,11 +71,14 @@ function showPanels(node, panels) {
 const darkness = matchMedia("(prefers-color-scheme: dark)");
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const theme = () => data.themes[+darkness.matches];
-const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
+/** The font with which raftviz has placed the texts. If the reader lacks it, a wide font is narrowed to the same widths. */
+const fontFamilies = () => `${JSON.stringify(data.family)}, "DejaVu Sans", Verdana, system-ui, sans-serif`;
 const paths = [];
 
 function applyTheme() {
-  for (const [name, color] of Object.entries(theme())) document.documentElement.style.setProperty(`--${name}`, color);
+  const { style } = document.documentElement;
+  for (const [name, color] of Object.entries(theme())) style.setProperty(`--${name}`, color);
+  for (const [name, size] of Object.entries(data.sizes)) style.setProperty(`--${name}`, `${size}px`);
 }
 
 function newCanvas(width, height) {
@@ -95,7 +98,7 @@ function paintPart(context, [style, shape, x, y, width], numbers) {
   Object.assign(context, line).setLineDash(dashes);
   if (typeof shape === "string") {
     // The reader's font can differ from the font with which raftviz has placed the text.
-    context.font = `${font} ${SANS}`;
+    context.font = `${font} ${fontFamilies()}`;
     context.fillStyle = line.strokeStyle;
     context.textAlign = "center";
     context.fillText(shape.replace(/\d+/g, (old) => numbers?.[old] ?? old), x + width / 2, y, width + 0.5);

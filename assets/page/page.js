@@ -417,7 +417,7 @@
         const tile = (index) => valueAt(rows[server].cells[index], this.count)?.[+(index <= committed)];
         for (const index of indexes) board.put(index > compacted ? tile(index) : snapshot, x(index) + 2, y, `${rows[server].name}, entry ${index}: `);
       }
-      Object.assign(context, { font: `${font * scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
+      Object.assign(context, { font: `${font * scale}px ${fontFamilies()}`, fillStyle: theme().muted, textAlign: "center" });
       for (const index of indexes) if (!tilesAt(index).length) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
       context.restore();
     }

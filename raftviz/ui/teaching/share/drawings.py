@@ -11,7 +11,9 @@ from typing import Any, NamedTuple, cast
 
 import attrs
 import msgspec
+from PySide6.QtGui import QFont, QFontInfo
 
+from raftviz.ui.base.theme import sizes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import qt_path
 from raftviz.ui.base.theme.primitives import (
@@ -26,6 +28,16 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 
 THEMES = (LIGHT, DARK)
 """A page uses the theme that the reader's system prefers."""
+
+_STYLE_SIZES = {
+    "title_size": sizes.TITLE_PX,
+    "caption_size": sizes.CAPTION_PX,
+    "role_size": sizes.ROLE_PX,
+    "detail_size": sizes.DETAIL_PX,
+    "floor_corner": sizes.FLOOR_CORNER_PX,
+    "card_corner": sizes.CARD_CORNER_PX,
+}
+"""The sizes of the window in pixels, by their names in the styles of a page."""
 
 ThemedDrawing = Callable[[Theme], Drawing]
 
@@ -188,11 +200,12 @@ class Drawings:
 
     @property
     def data(self) -> dict[str, object]:
-        """The symbols and the colors, as the script of the page reads them."""
+        """The symbols, colors, sizes and font, as the script of the page reads them."""
         styles = [_canvas_style(*style) for style in self._styles.rows]
         tables = {"styles": styles, "paths": self._paths.rows, "parts": self._parts.rows}
         themes = [attrs.asdict(theme, filter=lambda _, it: isinstance(it, str)) for theme in THEMES]
-        return {**tables, "symbols": self._symbols, "themes": themes}
+        look = {"themes": themes, "sizes": _STYLE_SIZES, "family": QFontInfo(QFont()).family()}
+        return {**tables, **look, "symbols": self._symbols}
 
     def _new_part(self, primitive: Primitive) -> int:
         """Add a style with a text, its position and its width, or a style with a path."""

@@ -8,6 +8,7 @@ from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.ui.base.theme.chart_style import colored, pen
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.widgets.line_breaks import unbroken
 
@@ -87,9 +88,10 @@ class TextColumn:
         for part, placed in zip(self.parts, self._boxes(width, size), strict=True):
             box, (dx, dy) = placed.translated(area.x(), top), part.padding(size)
             if dx:
-                line = theme.good if part.kind == "answer" else theme.faint
-                fill = blend(theme.surface, line, 0.1) if part.kind == "answer" else None
-                colored(painter, pen(line, 1.5), fill).drawRoundedRect(box, 8, 8)
+                is_answer = part.kind == "answer"
+                fill = blend(theme.surface, theme.good, 0.1) if is_answer else theme.raised
+                border = pen(theme.good, 1.5) if is_answer else None
+                colored(painter, border, fill).drawRoundedRect(box, CARD_CORNER_PX, CARD_CORNER_PX)
             painter.setFont(part.font(size))
             painter.setPen(QColor(theme.text))
             painter.drawText(box.adjusted(dx, dy, -dx, -dy), _FLAGS, part.shown)
