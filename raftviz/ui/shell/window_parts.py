@@ -108,12 +108,12 @@ class WindowParts(QtWidgets.QMainWindow):
         self.toolbar, self.play_bar = Toolbar(context), register(PlayBar(context))
         self.menu_bar = register(MenuBar())
         top = QtWidgets.QWidget()
-        self.headline = text_label(scale=1.2, bold=True)
+        self.headline = text_label(scale=1.45, bold=True)
         """The title of a slide in presenter mode."""
-        self.headline.setContentsMargins(18, 10, 18, 4)
+        self.headline.setContentsMargins(18, 7, 18, 0)
         self.slide_mark = text_label(tone="muted", wraps=False)
         """The number of the slide, and whether the teacher has left it."""
-        self.slide_mark.setContentsMargins(0, 10, 18, 4)
+        self.slide_mark.setContentsMargins(0, 7, 18, 0)
         title_line = row_layout(None, (self.headline, 1), self.slide_mark)
         column_layout(top, self.menu_bar, self.toolbar, title_line, margins=0, spacing=0)
         self.headline.hide()

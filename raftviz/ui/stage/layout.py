@@ -10,6 +10,9 @@ from raftviz.ui.base.theme.geometry import Box
 _LOGS_WIDTH = 600
 """The width in pixels of a card with seven entries and its state machine, at normal text size."""
 
+_SHORT_LOGS_WIDTH, SHORT_LOG = 500, 4
+"""The same for short logs, and the most entries that they have."""
+
 _LEAST_SHARE, _MOST_SHARE = 0.55, 0.64
 """The limits for the width of the logs, as fractions of the stage's width. The ring gives way first."""
 
@@ -42,6 +45,7 @@ def stage_layout(
     text_scale: float = 1.0,
     *,
     has_ring: bool = True,
+    has_short_logs: bool = False,
     logs_share: float | None = None,
 ) -> StageLayout:
     """Return the areas of the ring and of the logs on a stage with this width and height.
@@ -53,7 +57,12 @@ def stage_layout(
         return StageLayout(Box(0, 0, 0, 0), Box(0, 0, width, height))
     if width < min(_NARROW * text_scale, height):
         top = round(height * (1 - _STACKED_SHARE))
-        return StageLayout(Box(0, 0, width, max(0, top - _GUTTER)), Box(0, top, width, height - top))
-    logs = min(max(_LOGS_WIDTH * text_scale, _LEAST_SHARE * width), _MOST_SHARE * width)
+        return StageLayout(
+            Box(0, 0, width, max(0, top - _GUTTER)), Box(0, top, width, height - top)
+        )
+    wanted = _SHORT_LOGS_WIDTH if has_short_logs else _LOGS_WIDTH
+    logs = min(max(wanted * text_scale, _LEAST_SHARE * width), _MOST_SHARE * width)
     left = round(width - (logs if logs_share is None else logs_share * width))
-    return StageLayout(Box(0, 0, max(0, left - _GUTTER), height), Box(left, 0, width - left, height))
+    return StageLayout(
+        Box(0, 0, max(0, left - _GUTTER), height), Box(left, 0, width - left, height)
+    )

@@ -60,7 +60,7 @@ class Stage(QWidget):
         self._next_violations: tuple[Violation, ...] = ()
         self._is_playing = self._has_reduced_motion = False
         self._has_bug_badge = self._has_empty_logs = True
-        self._is_quiet = self.is_pointing = False
+        self._is_quiet = self._has_short_logs = self.is_pointing = False
         self._slide_zoom: float | None = None
         self.diagram: StagedDiagramView | None = None
         """The view that covers the ring and the logs. It exists once a moment has had a diagram."""
@@ -281,6 +281,12 @@ class Stage(QWidget):
             self._has_empty_logs = shown
             self._place_parts()
 
+    def set_short_logs(self, *, short: bool) -> None:
+        """Set whether the logs are expected to stay short, so that the ring can have more room."""
+        if short != self._has_short_logs:
+            self._has_short_logs = short
+            self._place_parts()
+
     def set_slide_outline(self, outline: SlideOutline | None) -> None:
         """Keep one layout for all stops of a slide. After None, the stage has room for any run again."""
         if outline is not self._slide:
@@ -369,7 +375,7 @@ class Stage(QWidget):
         size, scale = (self.width(), self.height()), self._text_scale * self._zoom
         slide = self._slide
         share = slide.logs_share(*size) if slide else self.logs_share
-        areas = stage_layout(size, scale, logs_share=share)
+        areas = stage_layout(size, scale, has_short_logs=self._has_short_logs, logs_share=share)
         self.logs.set_in_view(in_view=self._has_logs)
         if not self._has_logs:
             ring = areas.ring if slide and slide.has_cards else Box(0, 0, *areas.size)

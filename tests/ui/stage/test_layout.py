@@ -23,3 +23,7 @@ def test_the_logs_are_below_the_ring_only_on_a_narrow_and_high_stage(size, is_be
 
 def test_the_ring_is_about_450_pixels_wide_on_a_laptop() -> None:
     assert 440 <= stage_layout((1060, 530)).ring.w <= 460
+
+
+def test_short_logs_leave_the_ring_more_room() -> None:
+    assert stage_layout((900, 600), has_short_logs=True).ring.w > stage_layout((900, 600)).ring.w

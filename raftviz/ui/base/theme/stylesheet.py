@@ -178,11 +178,13 @@ QTableView { background: $surface; color: $text; border: none; }
 QHeaderView, QTableCornerButton::section { background: $surface; border: none; }
 QHeaderView::section { background: $surface; color: $muted; border: none; padding: 1px 8px; }
 QHeaderView::section:vertical { color: $text; font-weight: 600; padding: 1px 14px; }
-QFrame[block="plain"] { background: $raised; border: 1px solid $edge; border-radius: 8px; }
-QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 8px; }
+QFrame[block="plain"] { background: $raised; border: 1px solid $rim; border-radius: 12px; }
+QFrame[block="plain"] QPushButton[small="true"] { background: $surface; }
+QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 12px; }
 QLineEdit[hands="true"], QLineEdit[hands="true"]:focus { padding: 0 2px; border-width: 2px; }
-QLineEdit[hands="true"][quiet="true"]:!hover { border-color: transparent; }
-QPushButton[choice="true"] { text-align: left; background: $surface; }
+QLineEdit[hands="true"][quiet="true"]:!hover { border-color: transparent; background: transparent; }
+QPushButton[choice="true"] { text-align: left; border-radius: 10px; }
+QPushButton[choice="true"]:hover:enabled { background: $accent_soft; }
 QPushButton[row="true"] { text-align: left; background: transparent; padding: 2px 6px;
     border: 1px solid transparent; border-radius: 6px; }
 QPushButton[row="true"]:hover { background: $accent_soft; }
@@ -203,6 +205,13 @@ QPushButton[chosen="true"] { border: 2px solid $accent; padding: 5px 11px; font-
 QPushButton[right="true"] { border: 2px solid $good; padding: 5px 11px; background: $good_soft;
     font-weight: 600; }
 QPushButton[wrong="true"] { border: 2px solid $broken; padding: 5px 11px; }
+QPushButton[large="true"], QPushButton[large="true"]:focus, QPushButton[large="true"]:checked {
+    border-width: 2px; border-radius: 12px; padding: 10px 13px; }
+QLabel[verdict="true"] { background: $raised; border-radius: 10px; padding: 6px 8px; }
+QLabel[verdict="true"][tone="good"] { background: $good_soft; }
+QLabel[verdict="true"][tone="broken"] { background: $broken_soft; }
+QPushButton#go-on:disabled, QPushButton[large="true"][primary="true"]:disabled { border-color: $rim; }
+QPushButton#go-on { padding: 7px 13px; border-width: 2px; border-radius: 10px; }
 QPushButton[link="true"] { color: $muted; background: transparent; border-color: transparent;
     padding: 6px 5px; }
 #lesson-bar QPushButton[link="true"] { color: $accent; font-weight: 600; }
@@ -247,7 +256,7 @@ QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
 
 def sheet_of(theme: Theme) -> str:
     """Return the style sheet that gives the whole application the colors of this theme."""
-    good_soft = blend(theme.surface, theme.good, 0.14)
+    good_soft = blend(theme.surface, theme.good, 0.1)
     # A tint alone is too faint for a projector, and for users who need a high contrast.
     rim = theme.edge if theme.stroke > 1 else "transparent"
     return _SHEET.substitute(attrs.asdict(theme, recurse=False), good_soft=good_soft, rim=rim)

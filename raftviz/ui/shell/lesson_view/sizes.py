@@ -23,11 +23,14 @@ _FOR_ROWS, FOR_CHART = 0.26, 0.41
 BELOW_TEXT, OPENED_BELOW_TEXT = 0.32, 0.48
 """The same for a panel below the text, with the buttons: if a step names the panel, and if the student opens it."""
 
-_LEAST_WIDTH, _MOST_WIDTH = 380, 560
-"""The limits for the width of the text, in pixels at the normal text size."""
+_LEAST_WIDTH, _ENOUGH, _MOST_WIDTH = 380, 442, 560
+"""The least width of the text, one that suffices for prose, and the most, in pixels at the normal text size."""
 
 _FOR_PROSE, _FOR_CODE, _MOST_SHARE = 0.345, 0.41, 0.46
 """The width of the text as a fraction of the window's width: without code, with code, and with large text."""
+
+_IN_LARGE_WINDOW = 0.27
+"""Prose gets more than enough width only if this fraction of the window's width is more."""
 
 _ALONE = 720
 """The width of a question without a stage, in pixels at the normal text size."""
@@ -40,7 +43,8 @@ def text_column_width(lesson: Lesson, window_width: int, text_scale: float = 1.0
     has_code = any(
         question.about_bug == "code" for step in lesson.steps for question in step.predictions
     )
-    width = (_FOR_CODE if has_code else _FOR_PROSE) * window_width
+    prose = min(_FOR_PROSE * window_width, max(_ENOUGH, _IN_LARGE_WINDOW * window_width))
+    width = _FOR_CODE * window_width if has_code else prose
     width = min(max(_LEAST_WIDTH, width), _MOST_WIDTH) * text_scale
     return round(min(width, _MOST_SHARE * window_width))
 

@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.shell.lesson_view.bars import LessonBar
+from raftviz.ui.shell.lesson_view.short_logs import has_short_logs
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
@@ -26,6 +27,8 @@ class LessonView(QObject):
         self.is_shown = False
         self._scene: tuple[object, ...] = ()
         """The lesson, the step and the number of its scenes that the stage has shown last."""
+        self._divided_for: object = None
+        """The step and its start, for which the stage has been divided."""
         self._outlined: frozenset[Picked] | None = None
         self.bar = LessonBar(context)
         above = window.menu_bar.parentWidget()
@@ -55,6 +58,8 @@ class LessonView(QObject):
         self._show_frame(shown=False)
         self._window.play_bar.show_tools(())
         self._window.stage.set_bug_badge(shown=True)
+        self._window.stage.set_short_logs(short=False)
+        self._divided_for = None
 
     def _show_frame(self, *, shown: bool) -> None:
         window, self.is_shown = self._window, shown
@@ -119,6 +124,9 @@ class LessonView(QObject):
         title = f"{number} · {lesson.title}" if number else lesson.title
         self.bar.title.show_text(item.title if item and run.number in item.steps else title)
         self.bar.course.setText(self._lessons.up_text)
+        if self._divided_for != (start := (step.line, run.current.student_start)):
+            self._divided_for = start
+            window.stage.set_short_logs(short=has_short_logs(run))
         window.play_bar.show_tools(step_needs.tools_of(lesson, step))
         window.stage.logs.set_mishaps_needed(needed=step_needs.needs_mishaps(lesson, step))
         window.stage.logs.set_moves_needed(needed=not step_needs.only_reads(lesson, step))

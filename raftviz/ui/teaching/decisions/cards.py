@@ -124,9 +124,11 @@ def entry_answers(decision: OpenDecision) -> PictureAnswers:
 
 def verdict_label(line: str, *, is_right: bool | None = None) -> QLabel:
     """Return the one line about a student's answer. With a verdict, it has a color."""
+    tone = {None: "strong", True: "good", False: "broken"}[is_right]
+    label = text_label(line, tone=tone, scale=PROSE_SCALE)
+    label.setProperty("verdict", "true")
     if is_right is None:
-        return text_label(line, tone="strong", scale=PROSE_SCALE)
-    label = text_label(line, tone="good" if is_right else "broken", scale=PROSE_SCALE)
+        return label
     label.setAccessibleDescription("Correct" if is_right else "Not correct")
     # Screen readers can skip the tick and the cross.
     verdict, answer = f"{label.accessibleDescription()}.", line.lstrip("✓✗ ")
@@ -168,4 +170,6 @@ def what_if_links(decision: OpenDecision, show: Callable[[], object]) -> list[QW
     if answer is None:
         return []
     tip = f"Show what happens if you {decision.deed(answer)}"
-    return [FlowRow(link_button("What if I had not?", show, tip=tip))]
+    link = link_button("What if I had not?", show, tip=tip)
+    link.setProperty("inline", "true")
+    return [FlowRow(link)]

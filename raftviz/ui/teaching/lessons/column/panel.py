@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt, QTimer
-from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
+from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
@@ -22,6 +22,8 @@ from raftviz.ui.base.qt.announcements import visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.view_updates import UpdateOrder
+from raftviz.ui.base.theme.fonts import sized_font, word_scale
+from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX, TITLE_PX
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
@@ -55,6 +57,9 @@ _LEAST_BELOW = 0.3
 _ABOVE_SETTINGS = 0.2, 0.45
 """The least and the most height of the step above the settings, as fractions of the window's height."""
 
+_FOR_LARGE_TITLE = 390
+"""In a column below this width in pixels, at the normal text size, a step needs the room of a large title."""
+
 
 class LessonPanel(View):
     """Shows the current step of a lesson with its texts, tasks and questions."""
@@ -86,7 +91,7 @@ class LessonPanel(View):
         self._part = ElidedLabel()
         self._part.setProperty("tone", "accent")
         self._title = text_label(scale=1.3, bold=True)
-        self.step_title = text_label(scale=1.75, bold=True)
+        self.step_title = text_label(scale=TITLE_PX / DETAIL_PX, bold=True)
         self._fault = text_label(tone="broken")
         self.notice = text_label(tone="strong")
         for label in (self._title, self.step_title, self._fault, self.notice):
@@ -268,6 +273,13 @@ class LessonPanel(View):
         """Scroll the step before the area around the panel takes the key."""
         if not self.scroll_with(event):
             super().keyPressEvent(event)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Choose the size of the step's title."""
+        super().resizeEvent(event)
+        is_wide = self.width() >= _FOR_LARGE_TITLE * word_scale()
+        self.step_title.setFont(sized_font(TITLE_PX if is_wide else CAPTION_PX, bold=True))
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:

@@ -57,6 +57,7 @@ class StepButtons(QWidget):
         self.later = link_button("Answer later", go_on)
         self.on = push_button("Next", go_on)
         self.on.setProperty("primary", "true")
+        self.on.setObjectName("go-on")
         self._on_text = "Next"
         self._help = QWidget()
         links = self.undo, self.restart, self.hint, self.show_me, self.later

@@ -1,6 +1,6 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
-from PySide6.QtCore import QCoreApplication, QEvent, Qt, QTimer
+from PySide6.QtCore import QCoreApplication, QEvent, QSize, Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
@@ -28,6 +28,7 @@ from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
 from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLine, FoldedLines
+from raftviz.ui.teaching.lessons.column.large_answers import fit_answers
 from raftviz.ui.teaching.lessons.column.scrolling import StepArea, next_to_do
 from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
 from raftviz.ui.teaching.lessons.column.step_widgets import EVENT_LABEL, StepWidgets
@@ -72,6 +73,7 @@ class StepPage(StepArea):
         self.setAccessibleName("Current step")
         self.resized.connect(self.enlarge)
         self.resized.connect(self._fit_moves)
+        self.resized.connect(self._fit_answers)
         self.resized.connect(self._fit_earlier)
         self.resized.connect(self._request_fit)
         self.resized.connect(self._keep_newest_move)
@@ -114,6 +116,7 @@ class StepPage(StepArea):
         self._folding = folding
         self._fit_moves()
         self._fit_explanations()
+        self._fit_answers()
         self._fit_earlier(is_new=True)
         self._request_fit()
         if same_step and folding == before:
@@ -203,6 +206,14 @@ class StepPage(StepArea):
         for label in self.findChildren(QLabel, LARGE_EXPLANATION):
             label.setObjectName("")
             label.setFont(changed_font(label.font(), PROSE_SCALE / EXPLANATION_SCALE))
+
+    def _fit_answers(self) -> None:
+        """Large answers matter more than the sentences of earlier texts, which can fold into one line."""
+        page, audience = self.widget(), self._lessons.audience
+        if page and not (audience.is_enlarged or audience.slide_text):
+            earlier = page.findChild(FoldedLines)
+            line = QSize(0, 3 * self.fontMetrics().height() if earlier else 0)
+            fit_answers(page, self.room_for(earlier) - line)
 
     def _keep_question(self) -> None:
         """If the page scrolls, let the earlier texts leave the view before an answered question does."""

@@ -13,9 +13,9 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.lessons.cards.boxes import mark_icon
 
-_RADIUS, _FIELD_PADDING = 8, 14
+_RADIUS, _FIELD_PADDING, _MARK_GAP = 12, 14, 5
 _NUMBER_SCALE = 0.8
-_BAR_OPACITY = 0.25
+_BAR_OPACITY = 0.18
 
 
 class AnswerRow(QWidget):
@@ -47,7 +47,7 @@ class AnswerRow(QWidget):
         return round(0.6 * self.fontMetrics().height())
 
     def _fit(self) -> None:
-        self._row.setContentsMargins(self._mark_size + 4, 4, 4, 4)
+        self._row.setContentsMargins(self._mark_size + 2 * _MARK_GAP, 4, 4, 4)
         for number in self._numbers:
             number.setFont(changed_font(self.font(), _NUMBER_SCALE))
             number.setFixedWidth(number.fontMetrics().horizontalAdvance("000") + _FIELD_PADDING)
@@ -61,13 +61,12 @@ class AnswerRow(QWidget):
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
         theme, mark = self._theme, self._mark_size
-        box = QRectF(self.rect()).adjusted(mark / 2, 1.5, -1.5, -1.5)
+        box = QRectF(self.rect()).adjusted(1.5, 1.5, -1.5, -1.5)
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setPen(Qt.PenStyle.NoPen)
-            painter.setBrush(
-                self.palette().color(QPalette.ColorGroup.Active, QPalette.ColorRole.Base)
-            )
+            ground = QPalette.ColorRole.Base if self.is_right else QPalette.ColorRole.AlternateBase
+            painter.setBrush(self.palette().color(QPalette.ColorGroup.Active, ground))
             painter.drawRoundedRect(box, _RADIUS, _RADIUS)
             if theme is None:
                 return
@@ -84,5 +83,5 @@ class AnswerRow(QWidget):
                 painter.setBrush(Qt.BrushStyle.NoBrush)
                 painter.drawRoundedRect(box, _RADIUS, _RADIUS)
                 mark_icon(theme, right=True).paint(
-                    painter, 0, (self.height() - mark) // 2, mark, mark
+                    painter, _MARK_GAP, (self.height() - mark) // 2, mark, mark
                 )

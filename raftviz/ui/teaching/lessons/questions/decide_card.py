@@ -175,6 +175,7 @@ class DecidedCard(QuestionCard):
         if not answer.is_right or run.current.first_try(question):
             watch = WATCH if run.lesson.is_test or run.is_slide else PLAY_AGAIN
             link = link_button(COMPARE_TRIES if answer.is_right else watch, show)
+            link.setProperty("inline", "true")
             self.add((link, 0, Qt.AlignmentFlag.AlignLeft))
         elif run.current.question is None:  # Raft's ending could answer an open question.
             self.add(*what_if_links(decision, show))

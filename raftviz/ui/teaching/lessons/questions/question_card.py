@@ -86,8 +86,8 @@ def add_slide_question(
 ) -> None:
     """Begin the card of a slide with the text of its question."""
     label = sentence_label(slide_question(question), lessons, theme)
-    label.setContentsMargins(10, 0, 0, 0)
-    card.column.setContentsMargins(4, 8, 12, 2)
+    card.remove_box()
+    card.column.setContentsMargins(0, 8, 0, 2)
     card.add(label)
 
 
@@ -244,6 +244,7 @@ class PredictCard(QuestionCard):
         button = link_button(
             "Watch again", lambda: self._lessons.steps.watch_again(answer), tip=tip
         )
+        button.setProperty("inline", "true")
         self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
         return button
 
