@@ -322,12 +322,13 @@
 
     showDiagram() {
       const [board, { diagram, count }] = [this.boards.diagram, this];
-      const [ground, clients, servers, [start, ...glides]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
+      const [[floor, ...ground], clients, servers, [start, ...glides]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
       const [[actors], glide] = [this.subject, this.remaining(start)];
       const offsets = glides.map(([from, aside]) => from.map((away, i) => away + 4 * (1 - glide) * aside[i]));
       const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
       const { lanes, dots, tokens } = this.messages();
       board.clear();
+      board.put(...floor);
       board.context.globalAlpha = (1 - glide) ** 3;
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
@@ -343,10 +344,10 @@
         if (duration) board.putTimer(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
         if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
       });
-      if (!glide) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
       for (const { spot } of dots) board.put(...spot);
       for (const token of tokens) board.nose(token);
       for (const { spot } of tokens) board.put(...spot);
+      if (!glide) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
     }
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */

@@ -11,6 +11,7 @@ from raftviz.ui.base.theme.primitives import (
     Figure,
     Stroke,
     Typeface,
+    polygon,
     polylines,
     round_stroke,
     rounded,
@@ -62,13 +63,17 @@ def draw_rules_mark(
     typeface: Typeface,
     center: tuple[float, float] = (0, 0),
 ) -> Drawing:
-    """Draw the badge that appears while deliberate bugs are enabled: a broken line and a text."""
+    """Draw the badge that appears while deliberate bugs are enabled: a warning sign and a text."""
     (x, y), w, h, size = center, mark.box.w, mark.box.h, mark.size
     outline = Stroke(theme.text, theme.stroke)
-    yield Figure(rounded(Box.around(x, y, w / 2, h / 2), min(0.5 * h, size)), outline, theme.raised)
-    left = x - w / 2 + 0.75 * size, y
-    line = polylines(((0, 0.16), (0.42, -0.16)), ((0.72, 0.16), (1.14, -0.16)), size=size, at=left)
-    yield Figure(line, round_stroke(theme.text, 0.15 * size))
+    yield Figure(
+        rounded(Box.around(x, y, w / 2, h / 2), min(0.5 * h, size)), outline, theme.surface
+    )
+    sign = x - w / 2 + 1.25 * size, y
+    triangle = polygon(((0, -0.48), (0.52, 0.42), (-0.52, 0.42)), size, sign)
+    yield Figure(triangle, round_stroke(theme.text, 0.14 * size), theme.text)
+    mark_lines = polylines(((0, -0.2), (0, 0.06)), ((0, 0.29), (0, 0.3)), size=size, at=sign)
+    yield Figure(mark_lines, round_stroke(theme.surface, 0.13 * size))
     for at, words in enumerate(mark.lines):
         down = (at + 0.5 - len(mark.lines) / 2) * round(BADGE_LINE * size)
         yield typeface.around(words, (x + 0.75 * size, y + down), size, theme.text)

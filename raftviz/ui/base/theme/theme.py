@@ -134,8 +134,9 @@ class Theme:
         """Return the tint of a side of a partition. The first side has the number 1."""
         color = _SIDE_COLORS[(number - 1) % len(_SIDE_COLORS)]
         tint = blend(self.surface, color, 0.16 if self.dark else 0.125)
-        # Of all texts on a card, a red one has the least contrast.
-        return _readable(tint, self.broken, "#000000" if self.dark else "#FFFFFF", 4.5)
+        for ink in (self.broken, self.accent):  # These texts have the least contrast.
+            tint = _readable(tint, ink, "#000000" if self.dark else "#FFFFFF", 4.5)
+        return tint
 
     def branch(self, place: int) -> str:
         """Return the color of a branch in this theme. ``place`` is the index of the color."""

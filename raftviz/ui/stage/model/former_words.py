@@ -27,6 +27,7 @@ REWORDED = (
     ("t{term}", "term {term}"),
     ("(in t{term})", "(term {term})"),
     ("heals", "restored"),
+    ("down", "crashed"),
     ("{server}–{other}", "{server} ↔ {other}"),
     ("{count} votes", "S{server}, S{other}"),
     ("{count} copies", "S{server}, S{other}"),

@@ -1,12 +1,12 @@
-"""Draws the symbols of servers, clients and sides.
+"""Draws the symbols of the floor, servers, tallies and sides.
 
-A side has the coordinates of the diagram. The other symbols are centered on the point (0, 0).
+The floor and a side have the coordinates of the diagram. The other symbols are centered on the point (0, 0).
 """
 
 from collections.abc import Iterator
-from math import dist, floor
+from math import dist
 
-from raftviz.core.sim.host import Status
+from raftviz.ui.base.theme import cluster_symbols
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import (
     Contour,
@@ -21,16 +21,14 @@ from raftviz.ui.base.theme.primitives import (
     polylines,
     round_stroke,
     rounded,
-    segment,
 )
+from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
 from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small_font
 
-BUTTON_CORNER = 9.0
-"""The radius in pixels of the corners of a client that contains a button."""
-
-CROWN = (-0.8, 0.62), (-1, -0.5), (-0.42, 0.1), (0, -0.72), (0.42, 0.1), (1, -0.5), (0.8, 0.62)
+OUTLINE_GAP = 3.2
+"""The distance in pixels between a server and the middle of its outline."""
 
 
 def tick(size: float, at: Point) -> Contour:
@@ -43,55 +41,58 @@ def cross(size: float, at: Point) -> Contour:
     return polylines(((-1, -1), (1, 1)), ((1, -1), (-1, 1)), size=size, at=at)
 
 
-def crown(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
-    """Draw the crown of a leader. Its outline shows while it is not yet on the leader's disc."""
-    colors, half = theme.term(face.color), crown_size(face) / 2
-    path = polygon(CROWN, size=half)
-    inks = (
-        (colors.solid, colors.on_solid) if face.has_crown_inside else (theme.surface, colors.line)
-    )
-    yield Figure(path, round_stroke(inks[0], 0.42 * half))
-    yield Figure(path, fill=inks[1])
+def floor(box: Box, theme: Theme) -> Drawing:
+    """Draw the tinted area on which the ring stands."""
+    yield Figure(rounded(box, FLOOR_CORNER_PX), fill=theme.floor)
 
 
-def crown_size(face: symbol_data.ServerFace) -> float:
-    """Return the width of a leader's crown."""
-    return 1.05 * face.font if face.has_crown_inside else 0.8 * face.radius
+def server_outline(face: symbol_data.ServerFace, gap: float = OUTLINE_GAP) -> Contour:
+    """Return a line that follows the shape of a server at a distance."""
+    return cluster_symbols.body_contour((0, 0), face.body + gap, face.form)
 
 
 def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a server: a disc in the color of its term, which is filled for a leader, and pale otherwise."""
-    colors, disc = theme.term(face.color), circle(0, 0, face.radius)
-    fill, ink = (colors.solid, colors.on_solid) if face.has_crown else (colors.fill, colors.on_fill)
-    outline = round_stroke(blend(fill, colors.line, 0.8 if theme.stroke > 1 else 0.25), 1.0)
-    if face.status is Status.CRASHED:
-        fill, ink = theme.surface, theme.muted
-        outline = round_stroke(theme.muted, 1.6 * theme.stroke, 0.01, 3)
-    elif face.has_crown and theme.dark:
-        outline = round_stroke(colors.line, theme.stroke)
-    elif face.role == "not a member":
-        fill, outline = theme.surface, round_stroke(theme.faint, theme.stroke)
-    yield Figure(disc, fill=fill)
-    yield Figure(disc, outline)
+    """Draw a server: the shape of its role in the color of its term, with its name and its words."""
+    yield cluster_symbols.server_body((0, 0), face.body, face.form, face.color, theme)
     if face.is_broken:
-        yield Figure(circle(0, 0, face.radius + 5), round_stroke(theme.broken, 2.6 * theme.stroke))
-    yield from _write_in_server(face, typeface, ink)
+        yield Figure(server_outline(face), round_stroke(theme.broken, 3 * theme.stroke))
+    yield from _write_in_server(face, theme, typeface)
 
 
-def _write_in_server(face: symbol_data.ServerFace, typeface: Typeface, ink: str) -> Drawing:
-    if face.radius < 0.6 * SMALLEST_FONT:
+def _write_in_server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
+    """Write the name and the lines below it. A crashed server has a bar behind its word, or else its name."""
+    ink, small = cluster_symbols.body_ink(face.form, face.color, theme), small_font(face.font)
+    has_name, is_crashed = face.radius >= 0.6 * SMALLEST_FONT, face.form == "crashed"
+    if is_crashed and not face.lines:
+        bar = Box.around(0, 0, face.radius + 1, min(0.6 * face.radius, 0.7 * face.font))
+        yield Figure(rounded(bar, bar.h / 5), fill=theme.text)
+        ink = theme.surface
+    if not has_name:
         return
-    room, pitch = face.radius / face.font, (0.95 if len(face.lines) > 1 else 1.0) * face.font
-    size = face.font * min(1.4, max(1.0, 0.52 * room))
-    y = pitch * (0.6 * face.has_crown_inside - len(face.lines)) / 2 - 0.5
-    name, most = face.name, (1.5 if len(face.lines) > 1 else 1.8) * face.radius
+    size = max(face.font, int((0.44 if face.lines[1:] else 0.56) * face.radius))
+    name, most = face.name, (1.5 if face.lines[1:] else 1.7) * face.radius
     # The names in recordings can be long.
     if (wide := typeface.width(name, size, bold=True)) > most:
-        size = max(SMALLEST_FONT, floor(size * most / wide))
+        size = max(SMALLEST_FONT, int(size * most / wide))
         name = typeface.without_middle(name, size, max(most + 4, 2.2 * size), bold=True)
-    yield typeface.around(name, (0, y - 1.5 * bool(face.lines)), size, ink, bold=True)
-    for at, line in enumerate(face.lines, start=1):
-        yield typeface.around(line, (0, y + at * pitch + 0.5), small_font(face.font), ink)
+    pitch = 1.05 * small + 2 * is_crashed
+    y = -0.5 * small * len(face.lines) - 0.5
+    yield typeface.around(name, (0, y), size, ink, bold=True)
+    y += 0.36 * size + 0.78 * small
+    for at, line in enumerate(face.lines):
+        if is_crashed and not at:
+            half = max(face.body + 2, typeface.width(line, small, bold=True) / 2 + 3)
+            bar = Box.around(0, y + 2, min(half, face.radius + 12), 0.68 * small)
+            yield from cluster_symbols.dark_bar(line, bar, small, theme, typeface)
+        else:
+            yield typeface.around(line, (0, y + at * pitch + 2 * is_crashed), small, ink)
+
+
+def tally_tail(tail: LineSegment, color: int, theme: Theme) -> Drawing:
+    """Draw the pointed tail with which a tally touches its server."""
+    (dx, dy), (x, y), line = tail.direction, tail[:2], theme.term(color).line
+    corners = (x - 5 * dy, y + 5 * dx), tail[2:], (x + 5 * dy, y - 5 * dx)
+    yield Figure(polygon(corners), round_stroke(line, 1), line)
 
 
 def tally(sign: symbol_data.TallySign, theme: Theme, typeface: Typeface) -> Drawing:
@@ -118,7 +119,7 @@ def tally_label(text: str, font: float, theme: Theme, typeface: Typeface) -> Dra
 
 def server_label(text: str, box: Box, font: float, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw what an author calls a server, in the color that these words have on its card."""
-    tint = blend(theme.surface, theme.accent, 0.1)
+    tint = theme.accent_soft
     yield Figure(rounded(Box.around(0, 0, box.w / 2, box.h / 2), 0.3 * font), fill=tint)
     yield typeface.around(text, (0, 0), font, theme.accent, bold=True, most=box.w)
 
@@ -145,7 +146,7 @@ def planned_stroke(theme: Theme, width: float) -> Stroke:
 def _side_tint(sign: symbol_data.SideSign, theme: Theme) -> str:
     """Return the color of a region. A plan shades only the servers that it would cut off from the rest."""
     if sign.is_planned:
-        return blend(theme.surface, theme.accent, 0.06 * (sign.number > 1))
+        return blend(theme.floor, theme.accent, 0.06 * (sign.number > 1))
     return theme.side(sign.number)
 
 
@@ -158,7 +159,7 @@ def side(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
         yield Figure(border, planned_stroke(theme, 2))
         return
     tear = polylines(_zigzag(first, size), _zigzag(second, size))
-    yield Figure(tear, round_stroke(theme.surface, 0.6 * size))
+    yield Figure(tear, round_stroke(theme.floor, 0.6 * size))
     yield Figure(tear, round_stroke(theme.text, 1.4 * theme.stroke))
 
 
@@ -192,54 +193,3 @@ def _zigzag(line: LineSegment, size: float) -> Iterator[Point]:
     for tooth in range(teeth + 1):
         (x, y), aside = line.at(tooth / teeth), 0.17 * size * (-1) ** tooth * (0 < tooth < teeth)
         yield x - aside * dy, y + aside * dx
-
-
-def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a client: its name, and below it what it waits for or got. A broken receipt is red."""
-    (wide, high), state, size = sign.half, sign.client, small_font(sign.font)
-    fill, edge, inks = theme.raised, theme.edge, (theme.text, theme.muted)
-    if state.is_broken:
-        fill, edge, inks = theme.broken, theme.broken, (theme.surface, theme.surface)
-    most, texts = 2 * wide - 8, state.statuses
-    fitting = (text for text in texts if high >= 1.1 * size and typeface.width(text, size) <= most)
-    status = next(fitting, "")
-    # A status that fills the width needs tighter corners.
-    corner = min(wide, high, 2.5 * (wide - typeface.width(status, size) / 2))
-    contour = rounded(Box.around(0, 0, wide, high), BUTTON_CORNER if sign.button else corner)
-    yield Figure(contour, round_stroke(edge, theme.stroke), fill)
-    if sign.button:
-        yield from _client_line(sign, typeface, inks)
-        return
-    if 2 * high < size or most < size:
-        return
-    y = 0.58 * size * bool(status)
-    yield from _client_name(sign, (0, -y), typeface, inks[0])
-    if status:
-        yield typeface.around(status, (0, y), size, inks[1])
-
-
-def _client_line(
-    sign: symbol_data.ClientSign, typeface: Typeface, inks: tuple[str, str]
-) -> Drawing:
-    """Write the name and the status of a client in one line, above its button."""
-    (wide, high), name, size = sign.half, sign.client.name, small_font(sign.font)
-    most, used = 2 * wide - 4, typeface.width(name, size, bold=True) + 0.3 * size
-    fitting = (text for text in sign.client.statuses if used + typeface.width(text, size) <= most)
-    x, y = 0.0, -high / 2
-    if status := next(fitting, ""):
-        x = -(typeface.width(status, size) + 0.3 * size) / 2
-        yield typeface.around(status, (used / 2, y), size, inks[1])
-    yield from _client_name(sign, (x, y), typeface, inks[0])
-
-
-def _client_name(
-    sign: symbol_data.ClientSign, center: Point, typeface: Typeface, ink: str
-) -> Drawing:
-    """Write the name of a client. If its entry was deleted, the name is struck through like that tile."""
-    size, most, y = small_font(sign.font), 2 * sign.half[0] - 4, center[1]
-    name = typeface.around(sign.client.name, center, size, ink, bold=True, most=most)
-    yield name
-    if sign.client.is_deleted:
-        yield Figure(
-            segment((name.x - 2, y), (name.x + name.width + 1, y)), round_stroke(ink, 0.1 * size)
-        )

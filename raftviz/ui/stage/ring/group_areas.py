@@ -24,7 +24,7 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout, body_radius
 from raftviz.ui.stage.ring.symbol_data import TallySign
 
 _DIRECTIONS = [(cos(step * pi / 36), sin(step * pi / 36)) for step in range(72)]
@@ -92,7 +92,7 @@ def groups_sign(
         if found := min(boxes, default=None):
             names.append((text, found[-1], term))
     members = tuple((group.name, group.servers) for group in groups)
-    return GroupsSign(areas, tuple(names), font, plan.radius + 2, members)
+    return GroupsSign(areas, tuple(names), font, body_radius(plan.radius) + 2, members)
 
 
 def _area(plan: RingLayout, servers: frozenset[int], radius: float, term: int) -> GroupArea:
@@ -165,7 +165,7 @@ def draw_groups(sign: GroupsSign, theme: Theme, typeface: Typeface) -> Drawing:
             )
             yield Figure(discs, round_stroke(color, area.radius), opacity=opacity)
     for at in sorted({at for area in sign.areas for at in area.members}):
-        yield Figure(circle(*at, sign.rim), fill=theme.surface)
+        yield Figure(circle(*at, sign.rim), fill=theme.floor)
     for text, box, term in sign.names:
         color = theme.text if term is None else blend(theme.term(term).line, theme.text, 0.3)
         yield typeface.around(text, box.at(0.5, 0.5), sign.font, color, bold=True, most=box.w)

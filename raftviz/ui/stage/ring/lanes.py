@@ -186,9 +186,7 @@ def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side
     def end(address: Address) -> tuple[float, float]:
         x, y = plan.anchor(address, port)
         ux, uy = LineSegment(x, y, *aim).direction
-        reach = plan.reach if address > 0 else 0.0
-        if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
-            reach = y - crown.y + plan.token
+        reach = plan.rim(address, (ux, uy)) if address > 0 else 0.0
         away = min(reach, 0.9 * hypot(cx - x, cy - y))
         return x + ux * away, y + uy * away
 

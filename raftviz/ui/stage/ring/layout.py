@@ -28,8 +28,8 @@ from raftviz.ui.stage.ring.layout_types import (
 )
 from raftviz.ui.stage.ring.tear import with_sides
 
-_MARGIN = 5.0
-"""The minimum distance in pixels between the edge of the diagram and its contents."""
+_MARGIN, _WIDEST_MARGIN = 5.0, 10.0
+"""The distance in pixels between the edge of the floor and its contents, in a small and in a large diagram."""
 
 _Ratios = tuple[float, float]
 """The limits for the ratio of a ring's width to its height."""
@@ -45,8 +45,8 @@ _TINY_RADIUS = 12.0
 _FONT = 13.4
 """The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_RADIUS, _CROWDED_RADIUS = 2.3, 2.0
-"""The radius of a server that has room, in text sizes. Six and seven servers leave more room for the words of tokens."""
+_RADII = 5.0, 3.7, 3.3, 3.0, 2.8, 2.3, 2.2
+"""The radius of a server that has room, in text sizes, for one to seven or more servers."""
 
 _NARROW = 260
 """Up to this width in pixels, most tallies are one line of dots."""
@@ -54,8 +54,8 @@ _NARROW = 260
 _TALLY = 2.2
 """The room for a tally above and below the ring, in text sizes."""
 
-_PILL, _NARROWEST_PILL = 9.0, 3.0
-"""The usual width of a client, and the width below which clients form two rows, in text sizes."""
+_PILL, _WIDEST_PILL, _NARROWEST_PILL = 9.0, 12.5, 3.0
+"""The limits for the usual width of a client, and the width below which clients form two rows, in text sizes."""
 
 _OUTLINE_WIDTH, _OUTLINE_HEIGHT = 19, 22
 """With an outline, the text grows until the diagram has this width or this height, in text sizes."""
@@ -86,13 +86,13 @@ def layout(
     if len(servers) == 5 and room.h > max(26 * font, 0.9 * room.w):
         # The two lowest servers and their tallies leave no corner for the words of a side.
         room = room._replace(h=room.h - line_height(font))
-    plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
+    plan = _with_ring(plan, servers, room, 0.2 + 0.006 * len(servers), _RING)
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
     plan = attrs.evolve(plan, clients=pills, client_row=row)
     usual = _pills(row, range(FEW_CLIENTS), (), font).values()
     starts = tuple([pill.at(0.5, 1) for pill in usual])
     order = order or with_neighbors(servers, groups)
-    return with_sides(plan, groups, order, row.y + row.h + 3, starts)
+    return with_sides(plan, groups, order, row.y + row.h + 5, starts)
 
 
 @lru_cache(maxsize=16)
@@ -126,7 +126,7 @@ def outline_layout(
         clients={client: pills.get(client, row._replace(w=0)) for client in clients},
         client_row=row if outline.contacts else plan.client_row,
     )
-    return with_sides(plan, groups, order, row.y + row.h + 3 if outline.contacts else 2)
+    return with_sides(plan, groups, order, row.y + row.h + 5 if outline.contacts else 4)
 
 
 def _empty_layout(
@@ -134,17 +134,20 @@ def _empty_layout(
 ) -> tuple[RingLayout, Box, Box]:
     """Return a layout without servers and clients, the row for the clients, and the room for the servers."""
     width, height = max(120.0, size[0]), max(100.0, size[1])
-    lines = _badge_lines(badge, width - 2 * _MARGIN - 2.9 * font, font) if height > 30 * font else 1
+    margin = round(max(_MARGIN, min(_WIDEST_MARGIN, min(width, height) / 15 - 17)))
+    lines = _badge_lines(badge, width - 2 * margin - 2.9 * font, font) if height > 30 * font else 1
     low = (0.6 + BADGE_LINE * lines) * font * bool(badge)
-    footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
-    row = Box(_MARGIN, _MARGIN, footer.w, min(2 * line_height(font) + 4, 0.12 * height))
+    footer = Box(
+        margin, height - low - (margin - 2) * bool(badge), width - 2 * margin, max(0.0, low - 2)
+    )
+    row = Box(margin, margin, footer.w, min(2 * line_height(font) + margin, 0.12 * height))
     # The messages of clients need a lane to the uppermost server.
-    top = row.y + row.h + max(_MARGIN, min(4 * font, 0.25 * (height - 22 * font)))
-    bottom = footer.y - _MARGIN
+    top = row.y + row.h + max(margin, min(4 * font, 0.25 * (height - 22 * font)))
+    bottom = footer.y - margin
     if width < 1.3 * height:  # A wide diagram has room for tallies beside the lowest servers.
         tally = min(_TALLY * font, 0.25 * (height - 18 * font)) if width > _NARROW else 0
         bottom -= max(line_height(font), tally)
-    room = Box(_MARGIN, top, footer.w, bottom - top)
+    room = Box(margin, top, footer.w, bottom - top)
     ring = Ring(0, 0, 0, 0)
     plan = RingLayout(
         width, height, ring, 0, 0, font, {}, {}, (), footer, has_labels=True, text_scale=text_scale
@@ -155,7 +158,7 @@ def _empty_layout(
 def _with_ring(
     plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios
 ) -> RingLayout:
-    wanted = plan.font * (_CROWDED_RADIUS if len(servers) in (6, 7) else _RADIUS)
+    wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
     radius = _largest_radius(len(servers), room, wanted, share, ratios)
     ring, spots = _on_ring(len(servers), room, radius, ratios)
     return attrs.evolve(
@@ -186,7 +189,8 @@ def _pills(
             lower = _pills(upper.moved(0, upper.h + 2), clients[half:], (), font)
             return _pills(upper, clients[:half], (), font) | lower
     weights = [max(1.7, len(clients) / 2) if client in harmed else 1.0 for client in clients]
-    unit = min(_PILL * font, row.w / max(1.0, sum(weights)))
+    usual = min(max(_PILL * font, row.w / FEW_CLIENTS), _WIDEST_PILL * font)
+    unit = min(usual, row.w / max(1.0, sum(weights)))
     x, gap, pills = row.x, min(6.0, unit / 12), {}
     for client, weight in zip(clients, weights, strict=True):
         pills[client] = Box(x, row.y, unit * weight - gap, row.h)

@@ -13,8 +13,8 @@ from raftviz.ui.base.theme.primitives import Point
 SMALLEST_FONT = 12
 """No text is smaller than this number of pixels. A text that would have to be smaller is omitted."""
 
-CROWNED_RADIUS = 2.0
-"""From this radius on, in text sizes, a disc has room for a crown, a name and a term."""
+CROWN_HALF, CROWN_RISE = 0.46, 0.98
+"""Half the width of a crown, and the height of its center above that of its server, in radii of the server."""
 
 _GAP = 6.0
 """The distance in pixels between a disc and its tally or label, which leaves room for an outline."""
@@ -23,6 +23,11 @@ _GAP = 6.0
 def small_font(font: float) -> float:
     """Return the size of the words below the name of a server or a client. Enlarged text keeps its size."""
     return SMALLEST_FONT if font <= SMALLEST_FONT + 1 else font
+
+
+def body_radius(radius: float) -> float:
+    """Return the radius of a server's shape. Its outline and its timer fit between this and its reach."""
+    return radius - min(3.0, max(0.0, 0.15 * radius - 2))
 
 
 def rim_room(radius: float) -> float:
@@ -140,11 +145,20 @@ class RingLayout:
         x, y = self.clients[address].at(across, 1)
         return x, y + self.token
 
-    def crown_room(self, server: int) -> Box | None:
-        """Return where the crown of a small server would be. The messages of clients pass there."""
-        (x, y), radius = self.center(server), self.radius
-        is_small = radius < CROWNED_RADIUS * self.font
-        return Box.around(x, y - 1.2 * radius, 0.4 * radius, 0.3 * radius) if is_small else None
+    def crown_room(self, server: int) -> Box:
+        """Return where the crown of a server would be. It is always kept free, so an election moves nothing."""
+        (x, y), half = self.center(server), CROWN_HALF * self.radius
+        return Box.around(x, y - CROWN_RISE * self.radius, half, 0.68 * half)
+
+    def rim(self, server: int, direction: Point) -> float:
+        """Return how far from the center of a server a lane in this direction ends, clear of the crown."""
+        crown, (dx, dy) = self.crown_room(server).grown(3, 2), direction
+        top = self.center(server)[1] - crown.y
+        return (
+            max(self.reach, min(top / -dy, crown.w / 2 / max(0.01, abs(dx))))
+            if dy < 0
+            else self.reach
+        )
 
     def around_disc(self, server: int, wide: float, high: float, away: float = 0) -> set[Box]:
         """Return boxes of this size that are ``away`` from the outline of a disc, and clear of its crown."""
@@ -160,7 +174,7 @@ class RingLayout:
             left = max(2, min(left, self.width - wide - 2))
             aside = max(0, left - x, x - left - wide)
             down = sqrt(max(0, reach**2 - aside**2))
-            bottom = min(y - down, crown.y - 1) if crown and aside <= crown.w / 2 + 1 else y - down
+            bottom = min(y - down, crown.y - 1) if aside <= crown.w / 2 + 1 else y - down
             corners += (left, y + down), (left, bottom - high)
         return {Box(round(left), round(top), wide, high) for left, top in corners}
 

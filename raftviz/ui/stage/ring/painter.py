@@ -47,10 +47,11 @@ class Painter:
         for sign in picture.servers:
             if sign.timer is not None and not (dragged and sign.picked == dragged):
                 below += self._arcs.lay_out(sign, sign.timer)
-        if picture.opacity == 1:  # Otherwise the discs are still on their way.
-            below += self._layer("tallies", picture.tallies, shapes.tallies(picture.tallies))
         dots = self._dots.lay_out(picture.dots)
-        above = self._sprites(shapes.tokens(picture.tokens)) + self._dragged(picture)
+        above = self._sprites(shapes.tokens(picture.tokens))
+        if picture.opacity == 1:  # Otherwise the discs are still on their way.
+            above += self._layer("tallies", picture.tallies, shapes.tallies(picture.tallies))
+        above += self._dragged(picture)
         for values in (array("d", below), dots, array("d", above)):
             draw_fragments(p, values, self.atlas.pixmap)
 

@@ -74,6 +74,8 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     subjects: tuple[selection.Picked, ...] = ()
     marks: Marks = NO_MARKS
     opacity: float = 1.0
+    has_floor: bool = False
+    """False for a single symbol, as in the legend."""
 
     @property
     def selected(self) -> selection.Picked | None:

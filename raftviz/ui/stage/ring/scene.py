@@ -199,4 +199,5 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
         tallies=tallies,
         subjects=tuple(dict.fromkeys(subjects)),
         marks=marks,
+        has_floor=True,
     )

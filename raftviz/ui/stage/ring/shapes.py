@@ -10,7 +10,7 @@ from math import atan2, cos, pi, sin
 from typing import Literal, NamedTuple
 
 from raftviz.core.session.selection import Picked
-from raftviz.core.sim.host import Status
+from raftviz.ui.base.theme import cluster_symbols
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_glyph
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -27,9 +27,10 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.bug_badge import draw_rules_mark
 from raftviz.ui.stage.model.tallies import SO_FAR
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
+from raftviz.ui.stage.ring.client_glyph import draw_client
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.layout_types import CROWN_HALF, RingLayout
 from raftviz.ui.stage.ring.message_data import (
     FieldsSign,
     LossSign,
@@ -66,7 +67,7 @@ Placed = tuple[Shape, float, float]
 
 @lru_cache(maxsize=256)
 def _disc(face: ServerFace) -> Shape:
-    side = 2 * (face.radius + (8 if face.is_broken else 4))
+    side = 2 * (face.radius + (13 if face.form == "crashed" else 8 if face.is_broken else 4))
     return Shape(face, side, side, lambda *look: glyphs.server(face, *look))
 
 
@@ -77,9 +78,12 @@ def server(sign: ServerSign) -> Placed:
 
 def crown(sign: ServerSign) -> Placed:
     """Return the crown of a leader."""
-    face, side = sign.face, 1.4 * glyphs.crown_size(sign.face)
-    key = "crown", face.color, side, face.has_crown_inside
-    shape = Shape(key, side, side, lambda theme, _: glyphs.crown(face, theme))
+    face, half = sign.face, CROWN_HALF * sign.radius
+
+    def draw(theme: Theme, _: Typeface) -> Drawing:
+        yield cluster_symbols.crown((0, 0), half, theme)
+
+    shape = Shape(("crown", half), 2.2 * half + 2, 1.6 * half + 2, draw)
     return shape, sign.x + sign.crown[0], sign.y + sign.crown[1] + face.crown_y
 
 
@@ -89,6 +93,9 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
         form, rows, (x, y) = sign.form, sign.tally.rows, sign.box.at(0.5, 0.5)
         slots = [(row.names if form.has_names else len(row.names), row.empty) for row in rows]
         key = "tally", form, sign.color, sign.tally.hides_need, *slots
+        if tail := sign.tail:
+            draw_tail = partial(glyphs.tally_tail, tail, sign.color)
+            yield _in_place(tail.box.grown(7, 7), ("tail", tail, sign.color), draw_tail)
         yield _placed(sign.box.grown(2, 2), key, partial(glyphs.tally, sign))
         labels = [sign.tally.label, SO_FAR] if form.label_lines > 1 else [row.label for row in rows]
         for at, label in enumerate(labels if form.label_width else ()):
@@ -103,9 +110,8 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     """Return the radius of a server's timer, its arc, and the round end of the arc. ``left`` is from 1 to 0."""
-    thick = max(1.4, min(3.0, 0.08 * face.radius))
-    # On the solid disc of a leader, the arc would be invisible.
-    radius = face.radius + (thick / 2 + 1.5 if face.has_crown else 0)
+    thick = max(1.4, min(3.0, 0.065 * face.radius))
+    radius = face.radius + min(3.5, 0.07 * face.radius + 1.2)
 
     def rest(theme: Theme, _: Typeface) -> Drawing:
         stroke = round_stroke(theme.term(face.color).line, thick * min(theme.stroke, 1.3))
@@ -181,21 +187,21 @@ def outline(
     corner = min(wide, high)
     if isinstance(sign, MessageSign):
         corner = message_glyphs.corner_of(sign.face)
-    elif isinstance(sign, symbol_data.ClientSign) and sign.button:
-        corner = glyphs.BUTTON_CORNER
-    gap = 3.0 if isinstance(sign, ServerSign) else 4.0
-    if kind == "pointed":
-        gap, kind = 8.0, "subject"
-    is_crashed = isinstance(sign, ServerSign) and sign.face.status is Status.CRASHED
-    dashes = (0.5, 2.5) if is_crashed else ()
+    elif isinstance(sign, symbol_data.ClientSign):
+        corner = sign.corner
+    gap = 8.0 if kind == "pointed" else 3.0
+    contour = rounded(Box.around(0, 0, wide + gap, high + gap), corner + gap)
+    dashes: tuple[float, ...] = ()
+    if isinstance(sign, ServerSign):
+        contour = contour if kind == "pointed" else glyphs.server_outline(sign.face)
+        dashes = (0.5, 2.5) if sign.face.form == "crashed" else ()
 
     def draw(theme: Theme, _: Typeface) -> Drawing:
-        ink = theme.text if kind == "subject" else theme.accent
+        ink = theme.text if kind in ("subject", "pointed") else theme.accent
         stroke = round_stroke(ink, 2.2 * theme.stroke, *dashes)
-        contour = rounded(Box.around(0, 0, wide + gap, high + gap), corner + gap)
         yield Figure(contour, stroke, opacity=0.35 if kind == "hovered" else 1.0)
 
-    key, room = ("outline", wide, high, corner, gap, kind, dashes), max(14, 2 * gap + 6)
+    key, room = ("outline", contour, kind, dashes), max(14, 2 * gap + 6)
     return Shape(key, 2 * wide + room, 2 * high + room, draw), sign.x, sign.y
 
 
@@ -215,7 +221,7 @@ def answer_mark(sign: Sign, mark: AnswerMark) -> Placed:
 def client(sign: symbol_data.ClientSign) -> Placed:
     """Return a client."""
     key = sign.client, sign.half, sign.font, sign.offers_retry
-    return _placed(sign.box.grown(2, 2), key, partial(glyphs.client, sign), sign.client.words)
+    return _placed(sign.box.grown(2, 2), key, partial(draw_client, sign), sign.client.words)
 
 
 def groups(sign: GroupsSign, plan: RingLayout) -> Placed:
@@ -225,7 +231,10 @@ def groups(sign: GroupsSign, plan: RingLayout) -> Placed:
 
 
 def ground(picture: ClusterPicture) -> Iterator[Placed]:
-    """Yield the sides, the groups, the links, the labels of servers and the badge of bugs."""
+    """Yield the floor, the sides, the groups, the links, the labels of servers and the badge of bugs."""
+    if picture.has_floor:
+        box = Box(0, 0, picture.plan.width, picture.plan.height)
+        yield _in_place(box, ("floor", box), partial(glyphs.floor, box))
     for sign in picture.sides:
         yield _in_place(sign.area.box.grown(8, 8), sign, partial(glyphs.side, sign))
     if picture.groups:
@@ -308,10 +317,10 @@ def whole(picture: ClusterPicture) -> Iterator[Placed]:
             (radius, rest, knob), turn = timer(sign.face, sign.timer), 2 * pi * sign.timer
             yield rest, sign.x, sign.y
             yield knob, sign.x + radius * sin(turn), sign.y - radius * cos(turn)
-    yield from tallies(picture.tallies)
     yield from map(client, picture.clients)
     yield from tokens([*picture.dots])
     yield from tokens(picture.tokens)
+    yield from tallies(picture.tallies)
 
 
 def _placed(box: Box, key: Hashable, draw: Draw, about: str = "") -> Placed:

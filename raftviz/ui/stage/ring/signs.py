@@ -80,15 +80,16 @@ def _lines(plan: RingLayout, server: ServerState, *, is_own: bool) -> tuple[str,
     # In an election, the term matters most. The card says the role.
     if server.word and not (server.status is Status.UP and server.role in _CANDIDATES):
         choices.append((server.word,))
-    if is_crashed := server.status is Status.CRASHED:
-        choices.append(("down",))
+    is_crashed = server.status is Status.CRASHED
+    # The bar of a crashed server can reach beyond its disc.
+    most = 2 * plan.radius + 14 if is_crashed else 1.7 * plan.radius
     if term and not is_crashed and server.is_seen:
         choices += (f"term {term}",), (f"t{term}",)
     if is_own:
         choices = [*((*lines, "you") for lines in choices), *choices, ("you",)]
     for lines in choices:
         widest = max(text_width(line, small_font(plan.font)) for line in lines)
-        if widest <= 1.8 * plan.radius and room >= 0.85 + 0.55 * len(lines):
+        if widest <= most and room >= 0.85 + 0.55 * len(lines):
             return lines
     return ()
 

@@ -13,16 +13,14 @@ from raftviz.core.session import selection
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.cluster_symbols import BodyForm
+from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.layout_types import (
-    CROWNED_RADIUS,
-    SideArea,
-    small_font,
-)
+from raftviz.ui.stage.ring.layout_types import CROWN_RISE, SideArea, body_radius, small_font
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 
 
@@ -76,17 +74,23 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
         return self.role == "leader"
 
     @property
-    def has_crown_inside(self) -> bool:
-        """Whether the crown has room above the name. Otherwise it sits on the outline."""
-        least = CROWNED_RADIUS + 0.6 * (len(self.lines) > 1)
-        return self.has_crown and self.radius >= least * self.font
+    def form(self) -> BodyForm:
+        """The shape that shows the role."""
+        if self.status is Status.CRASHED:
+            return "crashed"
+        if self.role == "not a member":
+            return "blank"
+        return "follower" if self.role == "learner" else self.role
+
+    @property
+    def body(self) -> float:
+        """The radius of the shape itself."""
+        return body_radius(self.radius)
 
     @property
     def crown_y(self) -> float:
         """The vertical position of the crown's center."""
-        if self.has_crown_inside:
-            return -(0.9 + 0.5 * len(self.lines)) * self.font
-        return -1.2 * self.radius
+        return -CROWN_RISE * self.radius
 
 
 @attrs.frozen
@@ -123,16 +127,17 @@ class ServerSign(Sign):
     @property
     def reach(self) -> float:
         """The radius of a circle around the server and its timer."""
-        return self.radius + 2
+        return self.radius + 3
 
 
 class TallySign(NamedTuple):
-    """A tally at its place."""
+    """A tally at its place. Its ``tail`` leads from inside it to its server."""
 
     tally: Tally
     form: TallyForm
     box: Box
     color: int
+    tail: LineSegment | None = None
 
 
 @attrs.frozen
@@ -147,14 +152,32 @@ class ClientSign(Sign):
     offers_retry: bool = False
 
     @property
+    def corner(self) -> float:
+        """The radius of the corners."""
+        return min(CARD_CORNER_PX, 0.3 * self.half[0], 0.6 * self.half[1])
+
+    @property
+    def indent(self) -> float:
+        """The room for a large figure at the left. A narrow or low client has none."""
+        (wide, high), size = self.half, small_font(self.font)
+        return 1.6 * high if wide >= 4.6 * size and high >= 1.1 * size else 0
+
+    def lines(self, indent: float) -> tuple[Box, Box]:
+        """Return the line of the name and the one below it, relative to the center."""
+        (wide, high), left = self.half, max(2, indent)
+        step = min(high - 1.5, 1.45 * small_font(self.font))
+        upper = Box(left - wide, -step - 0.5, 2 * wide - left - (4 if indent else 2), step)
+        return upper, upper._replace(y=0)
+
+    @property
     def button(self) -> Box | None:
         """The place of *Ask again*, which is the second line. A crowded row has no room for it."""
         (wide, high), size = self.half, small_font(self.font)
         if not (self.offers_retry and self.client.asked) or min(wide, high) < 1.25 * size:
             return None
-        return Box.around(
-            self.x, self.y + high / 2 - 1.5, min(wide - 3, 3.2 * size), high / 2 - 0.5
-        )
+        line = self.lines(self.indent)[1].moved(self.x, self.y)
+        box = line._replace(w=min(line.w - 2, 6.4 * size))
+        return box if self.indent else box._replace(x=self.x - box.w / 2)
 
     @property
     def picked(self) -> selection.PickedClient:

@@ -7,14 +7,15 @@ It gives way only to a waiting client whose lanes cannot bend around it.
 from functools import lru_cache
 from itertools import permutations
 
+from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.lanes import Lane, lane_of
-from raftviz.ui.stage.ring.layout_types import RingLayout, without_clients
+from raftviz.ui.stage.ring.layout_types import RingLayout, body_radius, without_clients
 from raftviz.ui.stage.ring.symbol_data import TallySign
 from raftviz.ui.stage.ring.tally_places import TallyPlace, neighbors, tally_places
 
@@ -28,8 +29,8 @@ def tally_signs(
     """Return the tallies at their places. In a diagram without room for a tally, only the card counts."""
     if not tallies:
         return ()
-    terms = [servers[tally.server - 1].term for tally in tallies]
-    return _placed(plan, tallies, waiting_links(clients), *terms)
+    owners = [servers[tally.server - 1] for tally in tallies]
+    return _placed(plan, tallies, waiting_links(clients), *[(at.term, at.role) for at in owners])
 
 
 def waiting_links(clients: tuple[ClientState, ...]) -> tuple[tuple[Address, int], ...]:
@@ -42,16 +43,29 @@ def _placed(
     plan: RingLayout,
     tallies: tuple[Tally, ...],
     links: tuple[tuple[Address, int], ...],
-    *terms: int,
+    *owners: tuple[int, ClusterRole],
 ) -> tuple[TallySign, ...]:
     shown = [link for link in links if link[1] in plan.servers]
     lanes = tuple([lane_of(plan, *ends) for link in shown for ends in permutations(link)])
     signs: list[TallySign] = []
-    for tally, term in zip(tallies, terms, strict=True):
+    for tally, (term, role) in zip(tallies, owners, strict=True):
         taken = [sign.box.grown(2, 2) for sign in signs]
         if place := _best_place(without_clients(plan), tally, taken, lanes):
-            signs.append(TallySign(tally, place.form, place.box, first_with_color(term)))
+            tail = _tail(plan, tally.server, place.box, has_crown=role == "leader")
+            signs.append(TallySign(tally, place.form, place.box, first_with_color(term), tail))
     return tuple(signs)
+
+
+def _tail(plan: RingLayout, server: int, box: Box, *, has_crown: bool) -> LineSegment:
+    """Return the shortest line from inside a tally to its server, or to the crown if that is in the way."""
+    (x, y), inset = plan.center(server), min(box.w, box.h) / 2
+    core = box.grown(-inset, -inset)
+    start = min(max(x, core.x), core.x + core.w), min(max(y, core.y), core.y + core.h)
+    dx, dy = LineSegment(x, y, *start).direction
+    rim = plan.rim(server, (dx, dy))
+    away = rim - 3 if has_crown and rim > plan.reach else body_radius(plan.radius)
+    depth = max(0.0, inset - 3)
+    return LineSegment(start[0] - depth * dx, start[1] - depth * dy, x + away * dx, y + away * dy)
 
 
 def _best_place(

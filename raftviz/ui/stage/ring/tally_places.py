@@ -132,7 +132,7 @@ def _beside_disc(plan: RingLayout, server: int, away: float, *forms: TallyForm) 
     """Return the free places at one distance from a disc, the best first."""
     font, others = forms[0].font, neighbors(plan, server)
     margin = _LEAST_GAP if away > font else _LANE_GAP
-    crowns = [*filter(None, map(plan.crown_room, others))]
+    crowns = [*map(plan.crown_room, others)]
     # The lanes of the first clients come from the upper left. They fan out only above the uppermost server.
     is_uppermost = plan.servers[server].ny < -0.9
     clients = [(5 * font, 3.5 * font), (14 * font, 3.5 * font)][: 1 + is_uppermost]
@@ -166,7 +166,7 @@ def _on_rim(plan: RingLayout, server: int, dots: TallyForm) -> list[TallyPlace]:
             own = hypot(*box.distances(*center))
             gap = min((hypot(*box.distances(*plan.center(at))) for at in others), default=inf)
             if plan.radius / 2 < own < gap - 3 and _is_outside(plan, server, box):
-                covered = sum(map(box.touches, filter(None, taken))) + max(0, plan.radius - own)
+                covered = sum(map(box.touches, taken)) + max(0, plan.radius - own)
                 cost = _position_cost(plan, server, box) + is_upright + 2 * (size is small)
                 cost += 4 * _is_torn(plan, server, box)
                 places.append(TallyPlace(cost + _COVERING_COST * covered, form, box))
@@ -181,7 +181,7 @@ def _along_rim(plan: RingLayout, server: int, form: TallyForm) -> Iterator[Box]:
         if form.is_upright:
             dx, dy = side * (plan.reach + wide / 2), slide * high
         else:
-            reach = y - crown.y + 1 if crown and side < 0 else plan.reach
+            reach = y - crown.y + 1 if side < 0 else plan.reach
             dx, dy = slide * wide, side * (reach + high / 2)
         left = max(0, min(round(x + dx - wide / 2), plan.width - wide))
         top = min(round(y + dy - high / 2), plan.footer.y - high)

@@ -16,6 +16,7 @@ import attrs
 from raftviz.core.sim.links.partition import Groups
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import Point
+from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, line_height
 
@@ -31,7 +32,10 @@ _CLEARANCE = 0.8
 _DEPTH = 0.65
 """The hub leaves room for the tokens of a single server: this fraction of the way to the middle or a neighbor."""
 
-_CORNER, _STEPS = 10, 16
+_INSET = 4
+"""The distance in pixels between the sides and the edge of the floor, which keeps the tear on the floor."""
+
+_CORNER, _STEPS = FLOOR_CORNER_PX - _INSET, 16
 
 
 def with_sides(
@@ -45,7 +49,7 @@ def with_sides(
     plan = attrs.evolve(plan, servers={server: places[server] for server in plan.servers})
     if not groups:
         return plan
-    ground = Box(2, top, plan.width - 6, plan.footer.y - top - 2)
+    ground = Box(_INSET, top, plan.width - 2 * _INSET, plan.footer.y - top - _INSET)
     owners = tuple([group for server in order for group in groups if server in group])
     spots = tuple(map(plan.center, order))
     return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients))
@@ -73,7 +77,9 @@ def _areas(
         between = sorted(filter(area.faces, edge), key=area.angle_of)
         area = attrs.evolve(area, outline=(rays[0][:2], start, *between, end))
         if not any(other.caption.h for other in areas if other.servers == area.servers):
-            captions = _captions(area, spots, ground.grown(-0.5 * font, -3), reach, font, clients)
+            captions = _captions(
+                area, spots, ground.grown(-0.7 * font, -0.45 * font), reach, font, clients
+            )
             free = (
                 box
                 for box in captions

@@ -149,9 +149,7 @@ def message_look(
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)
-    barred: tuple[Box, ...] = ()
-    if min(link) < 0 < max(link) and (crown := plan.crown_room(max(link))):
-        barred += (crown,)
+    barred = tuple([plan.crown_room(end) for end in link if end > 0])
     near = lane.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
     stretch = free_stretch(plan, lane, face.half_w, face.half_h, barred, area)

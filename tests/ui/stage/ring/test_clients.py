@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring import ring_occupants
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring import glyphs
+from raftviz.ui.stage.ring.client_glyph import draw_client
 from raftviz.ui.stage.ring.signs import layout_of
 from raftviz.ui.stage.ring.symbol_data import ClientSign
 from tests.core.sim.worlds import played
@@ -63,6 +63,6 @@ def test_a_deleted_booking_strikes_the_name_even_without_room_for_words(offers_r
     def drawing(*, is_deleted):
         client = ClientState(-1, "Ann", asked="S1", names_server=True, is_deleted=is_deleted)
         sign = ClientSign(client, 0, 0, (30, 19), 13, offers_retry)
-        return {*glyphs.client(sign, LIGHT, FixedTypeface())}
+        return {*draw_client(sign, LIGHT, FixedTypeface())}
 
     assert drawing(is_deleted=True) > drawing(is_deleted=False)

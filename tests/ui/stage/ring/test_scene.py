@@ -69,8 +69,11 @@ def test_a_lane_leads_from_the_rim_of_its_sender_to_the_rim_of_its_receiver(serv
     plan = picture(world(servers)).plan
     for target in range(2, servers + 1):
         lane = lane_of(plan, 1, target)
-        gaps = dist(lane[:2], plan.center(1)), dist(lane[4:], plan.center(target))
-        assert gaps == pytest.approx((plan.reach, plan.reach))
+        for server, end in ((1, lane[:2]), (target, lane[4:])):
+            crown = plan.crown_room(server)
+            is_at_rim = dist(end, plan.center(server)) == pytest.approx(plan.reach)
+            assert is_at_rim or crown.grown(3.1, 2.1).contains(*end)
+            assert not crown.contains(*end)
 
 
 def test_each_direction_of_a_link_has_its_own_lane() -> None:
@@ -259,7 +262,7 @@ def test_a_crashed_server_has_its_word(servers: int, size: tuple[float, float]) 
     seen = a_world(servers)
     do(seen, "crash S2")
     shown = picture(seen, size=size)
-    assert shown.server(2).face.lines in {("crashed",), ("down",)}
+    assert shown.server(2).face.lines == ("crashed",)
 
 
 @pytest.mark.parametrize("term", [7, 123_456, 10**15])
@@ -341,9 +344,10 @@ def test_a_disc_has_at_most_one_outline(is_harmed, selected) -> None:
 
 
 def test_three_servers_use_the_area_of_the_ring() -> None:
-    top, right, left = ring.layout((400, 540), (1, 2, 3)).servers.values()
-    tally_height = 30
-    assert min((right.x - left.x) / 400, (left.y + tally_height - top.y) / 540) > 0.65
+    plan = ring.layout((400, 540), (1, 2, 3))
+    top, right, left = plan.servers.values()
+    assert right.x - left.x + 2 * plan.radius > 0.9 * 400
+    assert left.y - top.y + 2 * plan.radius > 0.68 * 540
 
 
 @pytest.mark.parametrize("groups", ["S1 S2 | S3 S4 S5", "S1 | S2 | S3 | S4 S5"])

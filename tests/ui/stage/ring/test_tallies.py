@@ -121,7 +121,7 @@ def test_a_narrow_ring_names_a_voter_that_counts_twice():
 def test_in_a_narrow_ring_the_words_so_far_get_their_own_line():
     moment = now(run_of("cluster 5; whiteboard on; elect S5 with S4"))
     (sign,) = ring_at(attrs.evolve(moment, secrecy=OPEN_QUESTION), (205.0, 535.0)).tallies
-    assert [shape.key[1] for shape, _, _ in shapes.tallies([sign])][1:] == ["votes", "so far"]
+    assert [shape.key[1] for shape, _, _ in shapes.tallies([sign])][2:] == ["votes", "so far"]
 
 
 @pytest.mark.parametrize("server", ["S2", "S5"])
