@@ -7,6 +7,7 @@ from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import continues_wave
 from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
 HOLD_S = 2.0
@@ -50,6 +51,8 @@ class HeldEvent:
         ):
             if session.plays_with_holds and session.tells_waves:
                 self._waiting = []  # The sentence stays until playback steps onto the next hold.
+                if self._read < count and self._has_term_ended(session):
+                    self._tell(session.told_moment.count, Weight.DETAIL, now_s)
             elif self._read < count:
                 self._waiting += session.milestones.told_between(branch, self._read, count)
             self._tell_next(session, now_s)
@@ -65,6 +68,14 @@ class HeldEvent:
     def _shown(self) -> tuple[object, ...]:
         """Everything on which the words and the subject of the sentence depend."""
         return self._branch, self._count, self._weight, self._secrecy.wording_key
+
+    def _has_term_ended(self, session: Session) -> bool:
+        """Return whether the server of the told event has a later term. Repeated elections have no holds."""
+        record = session.branch[self._count - 1] if self._count else None
+        if record is None or not isinstance(record.after, Host):
+            return False
+        host = session.history.host_at(session.branch, record.part, session.count)
+        return host.server.current_term > record.after.server.current_term
 
     def _tell_next(self, session: Session, now_s: float) -> None:
         if not self._waiting:

@@ -110,3 +110,17 @@ def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None
     ]
     assert len(asked) > 3
     assert asked == [True] + [False] * (len(asked) - 1)
+
+
+def test_the_sentence_follows_the_terms_of_a_side_that_cannot_elect() -> None:
+    text = "raft 1\ncluster 7 seed=4\ntimeout S1\nat 300ms partition S2 S3 | S1 S4 S5 S6 S7"
+    session, held = Session.of_scenario(parse_scenario(text)), HeldEvent(is_outdated)
+    session.go_to_end()
+    session.playback.playing, session.playback.speed = True, None
+    lags, ticks = set(), 0
+    while (term := session.moment.state.hosts[2].server.current_term) < 6:
+        held.follow(session, ticks / 10)
+        lags.add(term - held.moment(session).state.hosts[2].server.current_term)
+        session.tick(0.1)
+        ticks += 1
+    assert max(lags) <= 1
