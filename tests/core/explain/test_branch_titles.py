@@ -51,7 +51,7 @@ def test_the_number_tells_equal_actions_apart():
 
 def test_a_given_name_stays():
     session = played(ELECTED)
-    assert title(session) == "main"
+    assert title(session) == "As it was"
     session.open_branch("my idea")
     session.dispatch(Crash(2))
     assert title(session) == "my idea"

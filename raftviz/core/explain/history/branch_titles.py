@@ -9,7 +9,10 @@ from raftviz.core.sim.history import Branch, History
 from raftviz.raft.sentences import as_phrase
 from raftviz.system.text_rules import LONGEST_NAME
 
-_UNNAMED = "new branch"
+AS_IT_WAS = "As it was"
+"""The title of the first branch, until the user names it."""
+
+_FIRST_NAME, _UNNAMED = "main", "new branch"
 
 
 def branch_title(history: History, branch: Branch) -> str:
@@ -18,7 +21,7 @@ def branch_title(history: History, branch: Branch) -> str:
     while oldest.parent and oldest.parent.label is branch.label:  # Undo has replaced the parent.
         oldest = oldest.parent
     if oldest.parent is None:
-        return branch.name
+        return AS_IT_WAS if branch.name == _FIRST_NAME else branch.name
     first = min(branch.act_numbers(oldest.fork, len(branch)), default=None)
     statement = "" if first is None else _statement(history, branch, first)
     if _stem(branch.name) not in (_stem(statement), _UNNAMED):

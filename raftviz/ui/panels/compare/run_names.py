@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from raftviz.core.compare.action_differences import action_differences
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.history.branch_titles import action_words, branch_title
+from raftviz.core.explain.history.branch_titles import AS_IT_WAS, action_words, branch_title
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.sim.actions.variants import VariantAction
@@ -17,7 +17,7 @@ from raftviz.core.sim.units import duration_words, ms_text
 from raftviz.raft.sentences import capitalized
 from raftviz.system.plurals import counted
 
-AS_IT_WAS, NO_ACTION = "As it was", "No action"
+NO_ACTION = "No action"
 
 _OPTIONS = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
 
@@ -27,7 +27,8 @@ class RunNames:
 
     A cause is a setting, or an action up to the displayed time, that only one run has. If one run
     forks from the past of the other run, ``original`` is the index of the older run. Otherwise, it
-    is None. The older run is named “As it was”, and its entry in ``titles`` adds its causes.
+    is None. The older run has its title from *History*, such as “As it was”, and its entry in
+    ``titles`` adds its causes.
     """
 
     def __init__(self, moments: Sequence[Moment]) -> None:
@@ -43,10 +44,11 @@ class RunNames:
         old, new = moments[older], moments[1 - older]
         self.original = older if _descends(new.branch, old.branch) else None
         self._lacked = 0 if self.original is None else (keys[older] - keys[1 - older]).total()
+        old_title = branch_title(old.history, old.branch)
         self.names = [
             _given_name(moment)
-            or (AS_IT_WAS if at == self.original else _name(causes))
-            or (AS_IT_WAS if at == older else NO_ACTION)
+            or (old_title if at == self.original else _name(causes))
+            or (old_title if at == older else NO_ACTION)
             for at, (moment, causes) in enumerate(zip(moments, self.causes, strict=True))
         ]
         if self.names[0] == self.names[1]:
@@ -81,7 +83,7 @@ def _descends(branch: Branch, ancestor: Branch) -> bool:
 
 def _given_name(moment: Moment) -> str:
     branch = moment.branch
-    is_given = branch.name != "main" and branch_title(moment.history, branch) == branch.name
+    is_given = branch_title(moment.history, branch) == branch.name
     return branch.name if is_given else ""
 
 

@@ -6,13 +6,16 @@ import re
 import pytest
 
 from raftviz.core.compare.results import BranchResults
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.linked_cursors import LinkedCursors
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import MessageSelector
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft import messages
 from raftviz.raft.server import Candidate, Leader
@@ -202,3 +205,16 @@ def test_a_passenger_of_the_original_alone_is_told_apart():
     sentence = sentence_of(LinkedCursors(session, old))
     assert sentence.endswith(". Ann asks only in “B”.")
     assert sentence.count("Ann") == 1
+
+
+def test_each_older_branch_has_the_same_title_as_in_the_history() -> None:
+    session = Session.of_settings(Settings(seed=4))
+    session.advance_to(ms(600))
+    for server in (1, 2):
+        older = session.moment
+        session.seek(ms(100 * server))
+        session.dispatch(Crash(server))
+        session.advance_to(ms(600))
+        title = branch_title(session.history, older.branch)
+        assert RunNames([session.moment, older]).names[1] == title
+    assert branch_title(session.history, session.history.root) == "As it was"

@@ -81,7 +81,7 @@ class TestForks:
         person.window.controller.step()
         show_tree(person)
         before = person.session.time_us
-        click_branch(person, "main")
+        click_branch(person, "As it was")
         assert person.session.branch is person.session.history.root
         assert person.session.time_us == before
 
@@ -89,7 +89,7 @@ class TestForks:
     def test_the_cursor_stops_at_the_end_of_a_shorter_branch(self, person: Person) -> None:
         branch = fork(person, 300)
         show_tree(person)
-        click_branch(person, "main")
+        click_branch(person, "As it was")
         person.press("End")
         click_branch(person, "2 · S2 crashes")
         assert person.session.time_us == branch.time_at(len(branch))
@@ -108,7 +108,7 @@ class TestForks:
 
     def test_a_fork_stands_after_the_line_that_it_replaces(self, person: Person) -> None:
         fork(person, 300)
-        assert [row.text for row in rows(person)[-2:]] == ["S2 crashed.", "or: main"]
+        assert [row.text for row in rows(person)[-2:]] == ["S2 crashed.", "or: As it was"]
 
     @pytest.mark.slow
     def test_every_branch_is_one_click_away_from_every_other(self, person: Person) -> None:
@@ -127,7 +127,7 @@ class TestForks:
 
     def test_f2_renames_the_branch_of_a_fork(self, person: Person) -> None:
         fork(person, 300)
-        QTest.keyClick(focus(person, row_with(person, "or: main")), Qt.Key.Key_F2)
+        QTest.keyClick(focus(person, row_with(person, "or: As it was")), Qt.Key.Key_F2)
         say(dialog(person).name, "old")
         QTest.keyClick(dialog(person).name, Qt.Key.Key_Return)
         assert [row.text for row in rows(person, HistoryRowKind.FORK)] == ["or: old"]
@@ -142,7 +142,7 @@ class TestForks:
     @pytest.mark.slow
     def test_deleting_asks_for_confirmation_and_can_be_undone(self, person: Person) -> None:
         fork(person, 300)
-        click_branch(person, "main")
+        click_branch(person, "As it was")
         tree = focus(person, rows(person, HistoryRowKind.FORK)[0])
         QTest.keyClick(tree, Qt.Key.Key_Delete)
         person.answer("cancel")
@@ -156,7 +156,7 @@ class TestForks:
 
     def test_undo_calls_a_deleted_branch_by_its_title(self, person: Person) -> None:
         fork(person, 300)
-        click_branch(person, "main")
+        click_branch(person, "As it was")
         QTest.keyClick(focus(person, rows(person, HistoryRowKind.FORK)[0]), Qt.Key.Key_Delete)
         person.answer("confirm")
         assert person.window.command_actions["undo"].text() == "Undo delete branch “2 · S2 crashes”"
@@ -183,7 +183,7 @@ class TestForks:
     def test_deleting_another_branch_keeps_the_current_one(self, person: Person) -> None:
         branch = fork(person, 300)
         show_tree(person)
-        click_branch(person, "main")
+        click_branch(person, "As it was")
         before = person.session.cursor
         by_id(person.window.branches.branch_actions(branch))["delete"].trigger()
         person.answer("confirm")

@@ -90,7 +90,7 @@ def test_another_move_after_an_earlier_line_opens_a_branch_and_lists_the_old_mov
     click_row(person, rows(person)[2])
     click(person, "S1 crashes")
     texts = [(row.margin, row.text, row.note) for row in rows(person)[3:]]
-    assert texts == [("3", "S1 crashes.", ""), ("", "or: main", "S1 copies x=A to S2 and S3")]
+    assert texts == [("3", "S1 crashes.", ""), ("", "or: As it was", "S1 copies x=A to S2 and S3")]
 
 
 def test_a_move_plays_beside_a_compared_branch_that_has_ended(shared_window):
