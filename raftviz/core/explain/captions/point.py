@@ -81,6 +81,8 @@ class StagePoint:
     """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
     wave: Wave | None = None
     """The wave that it tells, as far as this wave is displayed."""
+    is_summary: bool = False
+    """Whether the sentence is about a whole run, so that *Why?* has no page for it."""
 
     @property
     def phrase(self) -> Phrase:
@@ -168,7 +170,7 @@ def argument_point(argument: MajorityArgument, moment: Moment) -> StagePoint:
 def narrated_point(point: StagePoint, note: CaptionNote) -> StagePoint:
     """Replace the words of a point by a scenario's note. An ending is not about a single event."""
     if note.end_us is not None:
-        return StagePoint(Headline(note.phrase, ""), point.subject.unmarked())
+        return StagePoint(Headline(note.phrase, ""), point.subject.unmarked(), is_summary=True)
     return attrs.evolve(point, headline=attrs.evolve(point.headline, phrase=note.phrase))
 
 

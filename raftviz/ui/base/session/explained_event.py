@@ -27,7 +27,7 @@ from raftviz.core.session.waves import Wave
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.core.sim.units import ms
-from raftviz.raft.sentences import Text
+from raftviz.raft.sentences import Text, paragraph
 from raftviz.system.wide_text import estimated_words
 from raftviz.ui.base.session.player import SessionPlayer
 
@@ -92,9 +92,20 @@ class ExplainedEventFollower(QObject):
         self._resting_point = point if self._rest else None
         if self._note and not (self.caption or point.headline.is_violation):
             return narrated_point(point, self._note)
+        if not self.caption and self._is_before_story:
+            opening = paragraph(f"Press Play to watch “{session.title}”.", point.phrase)
+            return StagePoint(Headline(opening, ""), NO_SUBJECT, is_summary=True)
         if self._waiting and not (self.caption or point.headline.is_violation):
             return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
         return point
+
+    @property
+    def _is_before_story(self) -> bool:
+        """Whether a scenario with a title and with notes waits before its first event."""
+        session = self._player.session
+        if session.count or session.playback.playing or not session.title:
+            return False
+        return bool(session.narration.notes(session.moment))
 
     @property
     def words_to_read(self) -> int:

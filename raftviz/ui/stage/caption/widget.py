@@ -172,7 +172,7 @@ class Caption(QFrame):
         told, moment = point.headline, point.explained
         self._has_caption = moment is None
         self._has_reason = bool(told.sentence) and not (
-            moment and moment.secrecy.hides_explanations
+            point.is_summary or (moment and moment.secrecy.hides_explanations)
         )
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)

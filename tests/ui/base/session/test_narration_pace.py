@@ -3,10 +3,12 @@
 from collections import Counter
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.holds import WORDS_PER_S
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.stage.caption.widget import Caption
 from tests.core.session.sample_runs import shipped
 
 FRAME_S = 0.05
@@ -43,3 +45,19 @@ def test_each_note_can_be_read_before_play_pauses_on_the_last_one(name: str) -> 
             assert frames[text] * FRAME_S >= len(text.split()) / WORDS_PER_S, text
         assert side.time_us == end_us
         assert ending.mark.note in captions(controller)
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_scenario_opens_with_its_title_and_says_how_to_begin() -> None:
+    controller = SessionController(shipped("split-vote"), lambda: 0.0)
+    controller.home()
+    assert controller.point.headline.sentence.startswith("Press Play to watch “A split vote”.")
+
+
+@pytest.mark.usefixtures("qapp")
+def test_the_last_note_offers_no_reason_of_another_event() -> None:
+    controller, caption = SessionController(shipped("split-vote"), lambda: 0.0), Caption()
+    controller.end()
+    caption.show_point(controller.point)
+    assert caption.sentence.endswith("The split vote has only cost time.")
+    assert not any("Why?" in label.text() for label in caption.findChildren(QLabel))
