@@ -53,9 +53,11 @@ class Detour(Session):
         self._has_gone_on = False
         self.first_count = self.count
         """The number of events before the teacher's first action."""
+        self.is_figure = False
+        """Whether the class sees the copy as a figure of the paper."""
         self.spoilers.of_story = self._secrecy
         self.spoilers.staged = lambda: Staging(
-            is_slide=moment.staging.is_slide, labels=moment.staging.labels
+            is_slide=moment.staging.is_slide, is_figure=self.is_figure, labels=moment.staging.labels
         )
         self.come_to_rest()
 
@@ -100,8 +102,17 @@ class Detour(Session):
         return tuple(Release(selector_of(held)) for held in flights if isinstance(held, HeldFlight))
 
     def _secrecy(self) -> Secrecy:
-        """Hide what the slide hides. But as soon as servers react, show the results."""
-        return self._of_slide.with_results if self._has_results else self._of_slide
+        """Hide what the slide hides. But as soon as servers react, show the results and a later term."""
+        if not self._has_results:
+            return self._of_slide
+        secrecy = self._of_slide
+        if not secrecy.shows_terms and self._term_at(self.count) > self._term_at(self.first_count):
+            secrecy = secrecy.with_known_terms
+        return secrecy.with_results
+
+    def _term_at(self, count: int) -> int:
+        hosts = self.history.hosts_at(self.branch, count).values()
+        return max(host.server.current_term for host in hosts)
 
     @property
     def _has_results(self) -> bool:

@@ -62,6 +62,8 @@ class Staging:
     """Whether a lesson or an exercise runs. Then the stage draws majorities without a request."""
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
+    is_figure: bool = False
+    """Whether the tiles have only terms, as in the paper. Then sentences name no entry by its command."""
     permissions: Permissions = ALL_PERMITTED
     labels: ServerLabels = ()
     verdicts: tuple[VerdictMarks, ...] = ()

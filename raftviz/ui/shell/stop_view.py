@@ -2,10 +2,10 @@
 
 from collections.abc import Callable
 
-import attrs
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent
 
+from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.teaching.classes.stop_pages import longest_log
@@ -65,6 +65,11 @@ class StopView(Overlay):
 
     @guarded
     def _follow(self) -> None:
+        self._cover_or_hide()
+        if isinstance(detour := self._show.detours.current, Detour):
+            detour.is_figure = not self.isHidden()
+
+    def _cover_or_hide(self) -> None:
         session, detour = self._controller.session, self._show.detours.current
         shown, origin = self._show.shown, self._show.detours.origin
         is_other_run = bool(self._show.detours.title)
@@ -96,8 +101,6 @@ class StopView(Overlay):
         theme, session, detours = self._window.theme, self._controller.session, self._show.detours
         state = still_frame(session.moment, session.violations).state
         table = figure_table(state, self._labels)
-        has_commands = bool(detours.current) and "safety" not in detours.revealed
-        table = attrs.evolve(table, has_commands=has_commands)
         area = QRectF(self.rect()).adjusted(_MARGIN, _MARGIN, -_MARGIN, -_MARGIN)
         pointed = self._controller.selected if self._show.pointer.is_active else None
         with QPainter(self) as painter:
@@ -116,9 +119,10 @@ class StopView(Overlay):
 
     @guarded
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Offer what can happen to the clicked server, or to the cluster."""
+        """Choose the clicked server if the bar asks for one. Otherwise offer its actions, or those of the cluster."""
         if server := self._server_at(event.position()):
-            self._point_at(PickedServer(server))
+            if not self._show.pointer.choose_server(PickedServer(server)):
+                self._point_at(PickedServer(server))
         elif self._show.pointer.is_active:
             self._show.pointer.end()
         else:

@@ -48,7 +48,7 @@ def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "S5 would need": {3, 4, 5}}
     assert str(point.phrase) == (
         "S5 cannot win: every majority includes a server whose log is more up-to-date. "
-        "S3 is in both groups, and refuses: its last term 2 is newer than S5's last term 1."
+        "S3 is such a server, and refuses: its last term 2 is newer than S5's last term 1."
     )
 
 
@@ -155,7 +155,7 @@ def test_a_win_names_the_voter_that_has_the_committed_entry():
         board(f"{COMMITTED}; elect S2 with S3 S4"),
         Secrecy(details=USUAL_DETAILS | named, given=named),
     )
-    assert "S3 is in both groups: it has x=A, and gave one of the votes." in str(point.phrase)
+    assert "S3 has x=A, and also gave one of the votes." in str(point.phrase)
 
 
 @pytest.mark.parametrize(

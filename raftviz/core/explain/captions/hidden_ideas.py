@@ -31,7 +31,25 @@ def shown_headline(told: Headline, moment: Moment) -> Headline:
     phrase, passengers = moment.naming.renamed(told.phrase), moment.naming.clients
     if moment.network.is_whiteboard and phrase.clients and phrase.clients.isdisjoint(passengers):
         phrase = _without_client_names(phrase)
+    if moment.staging.is_figure:
+        phrase = _without_commands(phrase)
     return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
+
+
+def _without_commands(phrase: Phrase) -> Phrase:
+    """Say “entry 2 (t3)” instead of “x=1”, and “entry 2 (t3)” instead of “entry 2 (x=1)”."""
+    parts: list[Text] = []
+    for part in phrase.parts:
+        is_in_brackets = bool(parts) and str(parts[-1]).endswith("(")
+        if isinstance(part, str):
+            parts.append(part)
+        elif part.mention and part.mention.term is not None:
+            index, term = part.mention.numbers[0], f"t{part.mention.term}"
+            words = term if is_in_brackets else f"entry {index} ({term})"
+            parts.append(replace(part, parts=(words,)))
+        else:
+            parts.append(_without_commands(part))
+    return replace(phrase, parts=tuple(parts))
 
 
 def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Phrase:

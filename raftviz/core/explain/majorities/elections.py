@@ -114,7 +114,7 @@ def defeat_argument(
         trait, group = "that must refuse", ServerGroup(against, "must refuse")
     template = _verdict(moment, candidate, is_imagined=not refusing, is_by_logs=against is newer)
     template += f": every <majority> includes a server {trait}. "
-    template += "{voter} is in both groups, and {refuses}: {reason}."
+    template += "{voter} is such a server, and {refuses}: {reason}."
     me, refuses = name(candidate), "refuses" if refusing else "would refuse"
     phrase = say(template, me=me, term=term, voter=name(voter.id), refuses=refuses, reason=reason)
     reached = {candidate, *answers}
@@ -184,7 +184,7 @@ def shown_majorities(moment: Moment) -> MajorityArgument | None:
     witness = min(shared, key=lambda server: (server == leaders[-1][1], server), default=0)
     phrase = say("")
     if entry and witness in holders_group(moment, entry).servers:
-        template = "{witness} is in both groups: it has {entry}, and gave one of the <votes>."
+        template = "{witness} has {entry}, and also gave one of the <votes>."
         phrase = say(template, witness=name(witness), entry=entries_words((entry,)))
     return MajorityArgument((*groups,), witness, phrase, "§5.4.1", premises_of(moment.state))
 

@@ -406,6 +406,15 @@ class Secrecy:
             untaught=self.untaught - results,
         )
 
+    @property
+    def with_known_terms(self) -> "Secrecy":
+        """This secrecy during an election in a what-if. A class that sees commits also knows terms."""
+        if self.precedes_terms or "commits" in self.withheld:
+            return self
+        return attrs.evolve(
+            self, details=self.details | {"terms"}, withheld=self.withheld - {"terms"}
+        )
+
 
 NO_SECRETS = Secrecy()
 

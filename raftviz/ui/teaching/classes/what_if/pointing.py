@@ -6,7 +6,7 @@ from itertools import combinations
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.offers.listing import offers_for
-from raftviz.core.offers.offer import possible
+from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import (
     Picked,
@@ -129,20 +129,27 @@ class SlidePointer(QObject):
         elif place < len(self.page.shown):
             offer = self.page.shown[place]
             if offer.obstacle:
-                self._detours.refused.emit(NOT_NOW.format(offer.label.rstrip("…"), offer.obstacle))
+                self._refuse(offer)
             else:
                 self.path = []
                 self._detours.perform(offer.action, offer.after)
                 self._read()
 
     def choose_server(self, thing: Picked | None) -> bool:
-        """If the bar lists the server of a thing, choose it, even behind *More…*. Otherwise return False."""
+        """If the bar lists the server of a thing, choose it or say why not. Otherwise return False."""
         server, shown = server_of(thing), len(self.page.shown)
         for place, offer in enumerate((*self.page.shown, *self.page.rest)):
             if server and offer.server == server and not offer.obstacle:
                 self.choose(min(place, shown))
                 return place < shown or self.choose_server(thing)
+        for offer in (*self.page.shown, *self.page.rest):
+            if self.path and server and offer.server == server:
+                self._refuse(offer)
+                return True
         return False
+
+    def _refuse(self, offer: Offer) -> None:
+        self._detours.refused.emit(NOT_NOW.format(offer.label.rstrip("…"), offer.obstacle))
 
     def go_back(self) -> None:
         """Return to the previous page. On the first one, stop pointing."""
