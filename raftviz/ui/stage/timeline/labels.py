@@ -69,6 +69,8 @@ class Pill:
     box: Box
     event: int = -1
     is_leader: bool = False
+    has_crown: bool = False
+    """Whether a crown stands before the text, in a square as high as the label."""
 
 
 @attrs.frozen
@@ -283,9 +285,10 @@ def _pill(
         if wide <= room:
             high = min(sizes.height * 0.98, max(lanes.pitch - 2, 11 * unit))
             top = max(lanes.y(band.lane) - high / 2, lanes.top + lanes.strip)
-            box = Box(left + 2, min(top, lanes.bottom - high), wide, high)
             plain, is_leader = band.status != StatusCode.UP, band.role == RoleCode.LEADER
-            return Pill(band.lane, text, band.term, plain, box, band.event, is_leader)
+            has_crown = is_leader and not plain and wide + high <= room
+            box = Box(left + 2, min(top, lanes.bottom - high), wide + high * has_crown, high)
+            return Pill(band.lane, text, band.term, plain, box, band.event, is_leader, has_crown)
     return None
 
 

@@ -10,6 +10,7 @@ from PySide6.QtGui import QColor, QFontMetricsF, QPainter
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Naming
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, colored, pen, write
+from raftviz.ui.base.theme.cluster_symbols import CROWN
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.icons import paint_flag
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale
@@ -111,7 +112,7 @@ def paint_terms(painter: QPainter, pills: Sequence[Pill], style: Style, kept: Pi
     Equal labels are painted only once and then copied.
     """
     for pill in pills:
-        key = (pill.text, pill.term, pill.plain, pill.is_leader)
+        key = (pill.text, pill.term, pill.plain, pill.is_leader, pill.has_crown)
         kept.paint(painter, QRectF(*pill.box), key, partial(_paint_pill, pill=pill, style=style))
 
 
@@ -124,6 +125,12 @@ def _paint_pill(painter: QPainter, box: QRectF, *, pill: Pill, style: Style) -> 
         fill, ink = colors.solid, colors.on_solid
     corner = box.height() / 2.6
     colored(painter, pen(line, 1.0), fill).drawRoundedRect(box, corner, corner)
+    if pill.has_crown:
+        high, half = box.height(), 0.36 * box.height()
+        middle = QPointF(box.left() + 0.68 * high, box.center().y())
+        colored(painter, pen(theme.gold_edge, 0.8), theme.gold)
+        painter.drawPolygon([middle + half * QPointF(*corner) for corner in CROWN])
+        box = box.adjusted(high, 0, 0, 0)
     write(painter, box, pill.text, style.small, ink)
 
 

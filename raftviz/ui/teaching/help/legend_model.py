@@ -37,22 +37,21 @@ Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
     use the same colors. The colors repeat after six terms, and the number tells such terms apart.
 role:follower | Follower | A pale disc. The card of the server says its role.
-role:candidate | Candidate | A server that asks for votes. Its disc is pale, and has a tally of its votes.
-    Its card says the role.
+role:candidate | Candidate | A hexagon: the server asks for votes. The tally beside it counts them.
 tally | Tally | A server waits for a majority: for votes, for copies of an entry such as #7, or to know that
     it is still the leader. The tally has one slot for each server that is needed, and a slot fills when the
     response arrives. In joint consensus, one row counts among the old members, and one among the new.
     A question hides the empty slots, and the tally then says “so far”.
-role:leader | Leader | A filled disc with a crown.
-role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
-    an election. The other servers have not voted yet.
+role:leader | Leader | A solid disc with a golden crown.
+role:pre-candidate | Pre-candidate | A hexagon with a thin outline: before the server becomes a candidate,
+    it asks whether it could win an election. The other servers have not voted yet.
 role:learner | Learner | The server receives all log entries, but does not vote yet.
 role:not a member | Not a member | An empty disc: the server's own log does not list it as a member.
     A new or removed server keeps its role until the new list of members reaches it.
 timer:election | Election timeout | The arc shows the time until the server's election timeout. When
     the arc has disappeared, the server starts an election. A leader has an arc only with CheckQuorum,
     and then steps down unless a majority has responded.
-status:crashed | Crashed | A dotted outline: the server has crashed. It has lost the data in
+status:crashed | Crashed | Gray, with a dotted outline and a dark bar: the server has crashed. It has lost the data in
     its memory, but not the data on its disk.
 status:paused | Paused | The server does not run, but it keeps the data in its
     memory. Messages to the server wait until you resume it.
@@ -95,7 +94,9 @@ shape:received | InstallSnapshot response | The follower has received a part of 
 held | Held | Two bars: the message does not move until you release it.
 
 Clients
-client | Client | A client sends one command at a time. It stays in the picture with its receipt until another client gets a response. A client with one passenger has this passenger's name, and its receipt is a ticket.
+client | Client | A small figure. A client sends one command at a time. It stays in the picture with its yellow
+    receipt until another client gets a response. A client with one passenger has this passenger's name, and its
+    receipt is a ticket.
 client:broken | Broken receipt or torn ticket | A red receipt or ticket: the other red symbols contradict what the client was told.
 client:waiting | Waiting | The client has sent a command to this server, and waits for the response.
     If the server has deleted this command, the client's name is struck through. Clients reach all sides of a partition.
@@ -121,7 +122,7 @@ rules | Enabled bug | Servers run a version of Raft with this bug. Click this la
     picture to enable or disable bugs.
 
 Cards
-card | Card | Each server has a card: on the left its name, role, term and vote, in the middle its log,
+card | Card | Each server has a card: on the left its symbol, role, term and vote, in the middle its log,
     and on the right its state machine. The border of a leader has the color of its term.
 machine | State machine | The server's newest values, each with its seat or key. “…” stands for
     the values that have no room. A crashed server has lost its state machine.
@@ -130,8 +131,8 @@ machine:session | Session | The serial number of a client's last command, and it
 cell:committed | Committed log | The row above the cards has each entry that a leader has committed,
     with its index and command. No server can see this row. If a bug commits two entries at one index,
     both are red.
-cell:known | Known as committed | A solid tile: this server knows that the entry is committed. The tile
-    shows the entry's term and command.
+cell:known | Known as committed | A solid tile with a padlock: this server knows that the entry is
+    committed. The tile shows the entry's term and command.
 cell:open | Not known as committed | A pale tile: the entry is not committed, or its server does not
     know of the commit.
 cell:hidden | Commits are hidden | An empty tile: the picture does not show whether this server knows
@@ -178,10 +179,11 @@ diagram:start | Starting state | A lane begins with the term, the log and the ro
 diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
     receiver. A response without an arrow has arrived, but no result has counted it.
 diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote. A “no” gives its reason.
-diagram:roles | Timeout, win, step down | The server starts an election, becomes the leader, or stops leading.
+diagram:roles | Timeout, win, step down | The server starts an election (hexagon), becomes the leader (crown),
+    or stops leading.
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
-diagram:count | Commit, count | The leader commits entries. A commit or a win names the servers that it has
-    counted, or says their number. Their responses are thick arrows.
+diagram:count | Commit, count | A padlock: the leader commits entries. A commit or a win names the servers that
+    it has counted, or says their number. Their responses are thick arrows.
 diagram:tick | Small tick | A follower learns that entries are committed. Not every such message is drawn.
 diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
     than it needs.

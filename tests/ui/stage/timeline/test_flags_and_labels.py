@@ -13,6 +13,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.units import ms
+from raftviz.ui.base.theme.event_codes import RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.bookmark_flags import (
@@ -27,7 +28,7 @@ from raftviz.ui.stage.timeline.labels import (
     pills,
     placed_words,
 )
-from raftviz.ui.stage.timeline.scene import TimelinePicture, timeline_picture
+from raftviz.ui.stage.timeline.scene import Band, TimelinePicture, timeline_picture
 from tests.core.session.branches import fork, grow, played
 from tests.ui.stage.timeline.sample_bookmarks import SIZES, mark
 from tests.ui.worlds import timeline_index, world
@@ -113,6 +114,20 @@ def labels(shown: TimelinePicture, said: Sequence[Saying], lanes: Lanes) -> list
     found += [(flag.text, flag.label) for flag in shown.flags if flag.label]
     found += [("flag", flag.box(lanes)) for flag in shown.flags]
     return found
+
+
+@pytest.mark.parametrize(
+    ("role", "status", "has_crown"),
+    [
+        (RoleCode.LEADER, StatusCode.UP, True),
+        (RoleCode.LEADER, StatusCode.CRASHED, False),
+        (RoleCode.CANDIDATE, StatusCode.UP, False),
+    ],
+)
+def test_only_the_label_of_a_running_leader_has_a_crown(role, status, has_crown) -> None:
+    band = Band(1, 0, 400, 2, role, status, 0, 0)
+    (pill,) = pills([band], frozenset(), Lanes(1, 4.0, 44.0, 6.0), 400, PILLS)
+    assert pill.has_crown == has_crown
 
 
 def overlaps(found: Sequence[tuple[str, Box]]) -> list[str]:
