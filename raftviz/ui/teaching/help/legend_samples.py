@@ -130,11 +130,6 @@ SAMPLES: dict[str, Sample] = {
     **DIAGRAM_SAMPLES,
     # Cards
     "card": _card("leader"),
-    "role:candidate": _card("candidate"),
-    "role:pre-candidate": (
-        Piece(CardLook(), _CARD),
-        Piece(TextLook("pre-candidate", 12, "text"), _CARD),
-    ),
     "machine": (
         Piece(MachineLook(MachineView((ValueChip("Bob", seat="2"),), 2), 12), _TILE.grown(12, 0)),
     ),

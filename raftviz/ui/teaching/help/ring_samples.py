@@ -2,6 +2,7 @@
 
 from typing import Any, Literal, get_args
 
+import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.wordings.message_words import MessageWords
@@ -58,6 +59,8 @@ def _alone(**face: Any) -> ClusterPicture:
 def _with_role(role: ClusterRole) -> ClusterPicture:
     if role == "learner":
         return _alone(role=role, radius=23.0, lines=(role,))
+    if role == "leader":  # The crown needs room above the disc.
+        return _cluster(servers=(attrs.evolve(_server(role=role), y=_Y + 6),))
     return _alone(role=role)
 
 

@@ -2,6 +2,8 @@
 
 from typing import get_args
 
+import pytest
+
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.system.class_fields import fields_of
@@ -26,7 +28,7 @@ PLAIN = {
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "text", "font"},
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous", "is_sample"},
-    ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
+    ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity", "has_floor"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "has_heartbeats", "ticks", "arrows", "bands", "known_count"),
         *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
@@ -90,6 +92,12 @@ def test_the_legend_covers_all_fields_of_symbols() -> None:
         assert fields == PLAIN[kind] | set(shown), f"a new field of {kind.__name__}"
         for field, kinds in shown.items():
             assert kinds <= KINDS, f"{kind.__name__}.{field}"
+
+
+@pytest.mark.parametrize("role", get_args(ClusterRole))
+def test_each_role_is_shown_by_the_shape_that_it_has_on_the_ring(role: ClusterRole) -> None:
+    (row,) = (row for row in ROWS if f"role:{role}" in row.kinds)
+    assert [sign.face.role for sign in row.sample.servers] == [role]
 
 
 def test_rows_of_the_logs_are_explained() -> None:

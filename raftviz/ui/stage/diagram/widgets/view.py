@@ -28,6 +28,7 @@ from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, rounded
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
@@ -446,7 +447,7 @@ class DiagramView(QWidget):
                     self._paint_pinned(painter, sheet, drawing)
             paint_primitives(painter, self._row_drawing(margin))
             if self.hasFocus() and not selected:
-                frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), 0)
+                frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), CARD_CORNER_PX)
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
 
     def _paint_pinned(self, painter: QPainter, sheet: DiagramSheet, drawing: Drawing) -> None:
