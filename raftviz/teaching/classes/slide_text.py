@@ -41,7 +41,7 @@ _LONGEST_IN_COLUMN = 330
 _SHORT_TEXT = 200
 """With at most this number of Latin letters, a text and its question fit into a narrow column."""
 
-_NARROW_COLUMN, _COLUMN, _WIDE_COLUMN = 0.22, 0.325, 0.52
+_NARROW_COLUMN, _COLUMN, _WIDE_COLUMN = 0.22, 0.3, 0.52
 """The widths of the column, as fractions of the slide's width."""
 
 _SENTENCE_START = re.compile(rf"{SENTENCE_END.pattern}|(?=\n\n|\n[-*] )")

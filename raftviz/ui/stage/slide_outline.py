@@ -13,7 +13,7 @@ from raftviz.ui.stage.logs.outline import CardsOutline, cards_outline
 from raftviz.ui.stage.model.slide_contents import SlideContents
 from raftviz.ui.stage.model.state import RingOutline
 
-_SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.6, 0.7), (0.66, 0.76), (0.5, 0.6)
+_SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.55, 0.7), (0.62, 0.76), (0.5, 0.6)
 """The parts of the width that the cards can get. They get the second one only if their text would be small."""
 
 _LEAST_SHARE = 0.36
@@ -30,7 +30,7 @@ _WIDE_STAGE = 2
 _WIDEST_RING = 1.15
 """A ring gains nothing from more width than this multiple of its height."""
 
-_BESIDE_COLUMN = 822, 589
+_BESIDE_COLUMN = 854, 589
 """The size of the stage beside the usual column of a slide at 1280×720. Larger screens have its proportions."""
 
 _SMALL_CARDS = 1 / 29

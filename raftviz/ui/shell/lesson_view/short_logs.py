@@ -3,12 +3,14 @@
 from itertools import dropwhile
 
 from raftviz.core.scenario.syntax_tree import OpenBranch
-from raftviz.core.sim.actions.types import ChangeMembers, Request, SetRequests
+from raftviz.core.sim.actions.types import ChangeMembers, Compact, Request, SetRequests
 from raftviz.teaching.lessons.model.blocks import PlayedAction, StatementBlock, Task
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.trials import action_of
 from raftviz.ui.stage.layout import SHORT_LOG
+
+_WIDE_DETAILS = ("sessions", "snapshots")
 
 
 def has_short_logs(run: LessonRun) -> bool:
@@ -26,10 +28,14 @@ def has_short_logs(run: LessonRun) -> bool:
     acts = [*map(action_of, planned)]
     if (
         run.lesson.is_challenge
+        or not step.details.shown.isdisjoint(_WIDE_DETAILS)
         or any(isinstance(placed.statement, OpenBranch) for placed in planned)
-        or any(isinstance(act, SetRequests | ChangeMembers) for act in acts)
+        or any(isinstance(act, SetRequests | ChangeMembers | Compact) for act in acts)
     ):
         return False
     hosts = run.session.history.state_at(start.branch, start.count, int(start.time_us)).hosts
-    longest = max((host.server.log.last_index for host in hosts.values()), default=0)
+    logs = [host.server.log for host in hosts.values()]
+    if any(log.snapshot_index or log.configurations for log in logs):  # These need wide tiles.
+        return False
+    longest = max((log.last_index for log in logs), default=0)
     return longest + sum(isinstance(act, Request) for act in acts) <= SHORT_LOG

@@ -52,6 +52,11 @@ class ProjectedBar(WhatIfBar):
     def _is_used(self) -> bool:
         return not self._audience.votes_elsewhere
 
+    @property
+    def _points(self) -> float:
+        """The text size of the buttons. It grows with the slide's title, but stays smaller."""
+        return 0.8 * self._window.headline.font().pointSizeF()
+
     def _offer_questions(self) -> None:
         text = self._audience.slide_text
         if text and text.hides_picture:  # The teacher needs the picture to choose an action.
@@ -67,12 +72,12 @@ class ProjectedBar(WhatIfBar):
             room.setTopLeft(window.places.column.mapTo(window, QPoint()))
         elif window.below_stage.isVisible():
             room.setTop(window.below_stage.mapTo(window, QPoint()).y())
-        height = card.fit(room.size(), window.headline.font().pointSizeF())
+        height = card.fit(room.size(), self._points)
         room.setTop(min(room.top(), bar.bottom() + 1 - height))
         card.setGeometry(room)
 
     def _follow_text(self) -> None:
-        self.line.set_points(self._window.headline.font().pointSizeF())
+        self.line.set_points(self._points)
         self._show_if_needed()
 
     def _watch_sides(self) -> None:

@@ -273,14 +273,14 @@ class TestIncludedPlans:
         assert (show.number, person.session.playback.playing) == (1, False)
 
     @pytest.mark.parametrize("size", [(1024, 768), (1920, 1080)])
-    def test_the_buttons_are_as_large_as_the_text(self, person: Person, size) -> None:
+    def test_the_buttons_grow_with_the_title(self, person: Person, size) -> None:
         present_slide(person, "Reserve: A booking without a majority")
         resize(person, *size)
         click(person, "what-if")
         QApplication.processEvents()
         bar, text = person.window.findChild(ProjectedBar), person.window.headline.font()
         for button in (bar.buttons["what-if"], *offered(bar)):
-            assert button.font().pointSizeF() == pytest.approx(text.pointSizeF(), abs=0.5)
+            assert button.font().pointSizeF() == pytest.approx(0.8 * text.pointSizeF(), abs=0.5)
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_ticket_leaves_the_crown_of_its_sender_visible(

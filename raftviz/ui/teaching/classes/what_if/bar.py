@@ -97,6 +97,8 @@ class WhatIfBar(QWidget):
             ("back", BACK, detours.leave, "Esc does this, too."),
         )
         self.buttons = {row[0]: small_button(*row) for row in rows}
+        for id_ in ("what-if", "wrong-answer"):  # They are always there, and must not distract.
+            self.buttons[id_].setProperty("link", "true")
         for topic in _TOPICS:
             self.buttons[topic].setCheckable(True)
         self.heading = text_label(tone="accent", bold=True)

@@ -21,14 +21,16 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 SKIPPED = "You have reached the end of this lesson. To finish it, do {steps}, too."
 
 
-def _ending(lesson: LessonIds, store: ProgressStore) -> str:
-    """Return the first sentence of the recap: that the lesson is finished, or what was skipped."""
+def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
+    """Return the first sentence of the recap, and whether the lesson is finished without skipped steps."""
     done = store.standing(lesson).steps
     skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
     if skipped and not store.problem:
-        return SKIPPED.format(steps=f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}")
+        steps = f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}"
+        return SKIPPED.format(steps=steps), False
     ends_course = lesson.name in main_path()[-1:]
-    return f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
+    finished = "the last lesson of the course" if ends_course else "this lesson"
+    return f"You have finished {finished}.", True
 
 
 class RecapCard(StepCard):
@@ -39,7 +41,11 @@ class RecapCard(StepCard):
     ) -> None:
         super().__init__("")
         lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
-        self.add(prose(_ending(lesson.ids, lessons.progress.store)))
+        sentence, is_finished = _ending(lesson.ids, lessons.progress.store)
+        ending = prose(sentence)
+        ending.setProperty("verdict", "true")
+        ending.setProperty("tone", "good" if is_finished else "")
+        self.add(ending)
         if lesson.goals:
             links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
             self.add(prose(f"You have learned about: {', '.join(links)}."))

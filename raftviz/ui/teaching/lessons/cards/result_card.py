@@ -23,8 +23,9 @@ class ResultCard(StepCard):
         self.setAccessibleName("Result")
         self.remove_box()
         self.column.setContentsMargins(0, 0, 0, 0)
-        self.column.setSpacing(2)
+        self.column.setSpacing(6)
         self.headline = text_label(headline, scale=TASK_SCALE, bold=True, tone=tone)
+        self.headline.setProperty("verdict", "true")
         self.add(self.headline)
         if details:
             self.add(text_label(details, scale=READING_SCALE))
