@@ -159,6 +159,11 @@ class MainWindow(WindowParts):
         self.filing.draft_found.connect(self.home.leave)
         RunLimit(context)
 
+    def _fit_key_to_student(self) -> None:
+        from raftviz.teaching.lessons.progress.course import knows_timers
+
+        self.logs.set_timer_explained(explained=not knows_timers(self.progress))
+
     def _connect_controllers(self) -> None:
         from raftviz.ui.panels.selection.commands import open_position
         from raftviz.ui.teaching.classes.commands import list_slides
@@ -180,6 +185,8 @@ class MainWindow(WindowParts):
         self.opener.position_wanted.connect(lambda text: open_position(self.context, text))
         self.opener.rules_wanted.connect(self._open_rules)
         self.lessons.changed.connect(self.update_actions)
+        self.lessons.changed.connect(self._fit_key_to_student)
+        self._fit_key_to_student()
         self.lessons.plan_wanted.connect(self.homework.open_plan)
         self.opener.homework_wanted.connect(self.homework.grade)
         self.class_plans.opened.connect(lambda: list_slides(self.context))

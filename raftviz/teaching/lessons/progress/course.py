@@ -5,6 +5,7 @@ The first frame shows these data, so this module reads only the outlines of the 
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import cache
 from itertools import chain
 from math import ceil
 from pathlib import Path
@@ -28,6 +29,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     lesson_numbers,
     lesson_summary,
     main_path,
+    shipped_files,
     shipped_summaries,
 )
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
@@ -119,6 +121,18 @@ def course_item(
             left = ids.step_index(shown.get(edition_of(data())) or next(iter(shown.values())))
             step = step if left is None else left
     return CourseItem(name or ids.name, title, minutes, ids, progress, step)
+
+
+def knows_timers(store: ProgressStore) -> bool:
+    """Return whether the current student has finished lesson 3, which explains election timers."""
+    ids = _election_lesson()
+    return len(store.standing(ids).steps) == len(ids.steps)
+
+
+@cache
+def _election_lesson() -> LessonIds:
+    (path,) = (path for path in shipped_files() if path.name.startswith("03-"))
+    return lesson_summary(path, path.read_text(encoding="utf-8")).ids
 
 
 def final_test_item(store: ProgressStore, number: int) -> CourseItem:

@@ -69,6 +69,9 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from _progress(share, box, theme)
         case pieces.HeartbeatLook(ink):
             yield from _heartbeat(box, getattr(theme, ink), theme)
+        case pieces.TimerLook(ink):
+            arc = ("move", *box.at(0.5, 0)), ("arc", *box, 90, -250)
+            yield Figure(arc, round_stroke(getattr(theme, ink), 2 * theme.stroke))
         case pieces.FoldLook():
             yield from _fold(look, box, theme, typeface)
         case pieces.BandLook():

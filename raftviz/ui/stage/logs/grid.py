@@ -33,8 +33,11 @@ TEXT_LINE = 1.25
 MENU_BUTTON, MISHAP_ARROW = 1.6, 1.25
 """The width of the button that opens all moves of a row."""
 
-_TWO_LINKS = 50
+_TWO_LINKS = 44
 """The width from which the line below the cards has a second link."""
+
+_WHOLE_KEY = 58
+"""The width from which the key has room for the timer beside both links."""
 
 MARGIN = 2
 """The room for outlines at the left and at the right edge, in pixels."""
@@ -108,6 +111,8 @@ class LogsRoom(NamedTuple):
     has_mishaps: bool = False
     """Whether each move that can go wrong has an arrow that opens its mishaps."""
     facts_ink: Ink = "muted"
+    explains_timer: bool = False
+    """Whether the key explains the arcs on the ring."""
     has_key_of_cards: bool = False
     """Whether the key explains each fill of the tiles, and nothing of the ring."""
     needs: CardNeeds | None = None
@@ -117,6 +122,12 @@ class LogsRoom(NamedTuple):
     def is_open_ended(self) -> bool:
         """Whether the cards are fitted neither to a text nor to known contents, as in free play."""
         return not (self.prefers_entries or self.fits_contents or self.needs)
+
+    @property
+    def has_second_key_line(self) -> bool:
+        """Whether the links leave the key so little width that the timer needs a line below them."""
+        is_narrow = _TWO_LINKS * self.size <= self.width < _WHOLE_KEY * self.size
+        return self.explains_timer and self.has_menus and self.most_links > 1 and is_narrow
 
     @property
     def has_menus(self) -> bool:

@@ -5,6 +5,7 @@ from itertools import chain, product
 
 from msgspec.structs import replace
 
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.bug_badge import rules_mark
@@ -17,21 +18,26 @@ from raftviz.ui.stage.logs.pieces import (
     Piece,
     PointerLook,
     TextLook,
+    TimerLook,
 )
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS
-from raftviz.ui.stage.model.cards.heads import HIDDEN
+from raftviz.ui.stage.model.cards.heads import HIDDEN, HIDDEN_COMMITS
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
 
 _KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
 _OPEN = replace(_KNOWN, commit="open")
 _HIDDEN = replace(_KNOWN, commit="hidden")
-_HIDDEN_THINGS = TextLook("", 12)
+_UNSAVED = replace(_HIDDEN, is_in_memory=True)
+_HIDDEN_THINGS, _HIDDEN_NETWORK = TextLook("", 12), TextLook("", 12, align=-1)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
     _HIDDEN: (HIDDEN.format("known commits"),),
+    _UNSAVED: ("lost in a crash",),
+    _HIDDEN_NETWORK: ("the network is hidden",),
+    TimerLook(): ("election timer", "timer"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
@@ -46,10 +52,12 @@ _SMALLEST_KEY_PX = 14
 _LONG_KEY = 54
 """From this width on, in multiples of the text size, the arrow of the moves has its long explanation."""
 
-_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.6, HeartbeatLook: 0.7}
+_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.66, TimerLook: 0.5, HeartbeatLook: 0.7}
 
 
-def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _KeyGroups:
+def key_symbols(
+    table: LogsTable, *, of_cards: bool, has_ring: bool = True, explains_timer: bool = False
+) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
     groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
@@ -61,7 +69,10 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    words = _KEY_WORDS
+    if any(row.body.durable < NEVER for row in table.rows) and not of_cards:
+        groups.insert(1, (_UNSAVED,))  # Before the others, it moves none of them when it appears.
+    # While the committed log is shown, only what each server knows of it is hidden.
+    words = _KEY_WORDS if table.has_commits else {**_KEY_WORDS, _HIDDEN: (HIDDEN_COMMITS,)}
     things = ["disks"] if table.hides_disks else []
     if known and (values := table.hidden_values):
         things.append(values if values == MACHINE_TITLES["seats"] else "values")
@@ -69,15 +80,23 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups.append((_HIDDEN_THINGS,))
         wordings = HIDDEN.format(" and ".join(things)), HIDDEN.format(things[0])
         words = {**words, _HIDDEN_THINGS: wordings}
-    has_heartbeats = has_ring and table.has_heartbeats and not of_cards
-    if has_heartbeats and table.has_commands and table.has_roles and not table.you:
-        groups.append((HeartbeatLook(),))
+    if has_ring and not of_cards:
+        groups += _ring_symbols(table, explains_timer=explains_timer)
     if is_mixed and any("commit_index" in row.body.unknown for row in table.rows):
         words = {**words, _HIDDEN: ("commits are unknown",)}
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
         stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
         words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
+
+
+def _ring_symbols(table: LogsTable, *, explains_timer: bool) -> Iterator[tuple[Look, ...]]:
+    if table.you:
+        yield (_HIDDEN_NETWORK,)
+    elif table.has_heartbeats and table.has_commands and table.has_roles:
+        yield (HeartbeatLook(),)
+    if explains_timer and table.has_timers:
+        yield (TimerLook(),)
 
 
 def bug_badge(table: LogsTable, grid: LogGrid) -> Piece | None:
@@ -116,6 +135,13 @@ def key_line(
     can_grow = grid.room.needs and grid.room.has_key_of_cards
     largest = min(grid.shape.small, grid.room.size) if can_grow else 0
     room = line._replace(x=left, w=line.x + line.w - left)
+    below = grid.footer.moved(0, line.h)
+    if not grid.room.needs and below.y + below.h <= grid.room.height:
+        # The groups that have no room beside the links take the free line below them.
+        while groups[1:] and sum(_key_widths(_worded(groups, -1), size)) > room.w:
+            rest = _worded(groups[-1:], -1)
+            yield from _key_pieces(rest, below, size)
+            groups, below = groups[:-1], below._replace(w=below.w - sum(_key_widths(rest, size)))
     size, lines = _key_lines(groups, room, size, largest)
     for at, key in enumerate(lines):
         high = room.h / len(lines)
@@ -131,21 +157,22 @@ def _key_lines(
     Its words are never shortened to allow a larger size.
     """
 
-    def worded(part: _KeyGroups, wording: int) -> _KeyLine:
-        return {look: texts[wording] for look, texts in chain(*part)}
-
     def fits(key: _KeyLine, size: int) -> bool:
         return sum(_key_widths(key, size)) <= room.w
 
-    wording = 0 if fits(worded(groups, 0), size) else -1
+    wording = 0 if fits(_worded(groups, 0), size) else -1
     for larger, count in product(range(largest, size - 1, -1), range(len(groups), 0, -1)):
-        lines = [worded(part, wording) for part in (groups[:count], groups[count:]) if part]
+        lines = [_worded(part, wording) for part in (groups[:count], groups[count:]) if part]
         if len(lines) * larger <= room.h and all(fits(key, larger) for key in lines):
             return larger, lines
     for count, wording in product(range(len(groups), 0, -1), (0, -1)):
-        if fits(key := worded(groups[:count], wording), size):
+        if fits(key := _worded(groups[:count], wording), size):
             return size, [key]
     return size, []
+
+
+def _worded(groups: _KeyGroups, wording: int) -> _KeyLine:
+    return {look: texts[wording] for look, texts in chain(*groups)}
 
 
 def _key_widths(key: _KeyLine, size: int) -> list[int]:

@@ -137,6 +137,12 @@ class HeartbeatLook(msgspec.Struct, frozen=True, gc=False):
     ink: Ink = "muted"
 
 
+class TimerLook(msgspec.Struct, frozen=True, gc=False):
+    """The arc of an election timer, in the key."""
+
+    ink: Ink = "muted"
+
+
 BAND_LABEL = "committed", "by a leader"
 
 
@@ -231,6 +237,7 @@ Look = (
     | MachineLook
     | ProgressLook
     | HeartbeatLook
+    | TimerLook
     | FoldLook
     | BandLook
     | CommittedLook

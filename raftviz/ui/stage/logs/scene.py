@@ -79,7 +79,12 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
             side = ScenePart(beside_tiles, (row, deleted, grid, marks[at], changes))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
     room = grid.room
-    symbols = key_symbols(table, has_ring=room.has_ring, of_cards=room.has_key_of_cards)
+    symbols = key_symbols(
+        table,
+        has_ring=room.has_ring,
+        of_cards=room.has_key_of_cards,
+        explains_timer=room.explains_timer,
+    )
     badge = None if room.has_ring else bug_badge(table, grid)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
     return LogsScene((*heading_parts(table, grid), ScenePart(key_line, key)), rows)

@@ -78,7 +78,7 @@ class LogsView(PaintedArea):
         self._slide_zoom: float | None = None
         self.outline: CardsOutline | None = None
         """The room for all stops of a slide. It applies from the next frame on."""
-        self.is_in_lesson = False
+        self.is_in_lesson = self._explains_timer = False
         self._step_needs_mishaps = False
         self._step_needs_moves = True
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, key_of)
@@ -312,6 +312,12 @@ class LogsView(PaintedArea):
             self._step_needs_mishaps = needed
             self._fit()
 
+    def set_timer_explained(self, *, explained: bool) -> None:
+        """Set whether the key explains the arc of an election timer."""
+        if explained != self._explains_timer:
+            self._explains_timer = explained
+            self._fit()
+
     def set_moves_needed(self, *, needed: bool) -> None:
         """Set whether the cards offer moves in the current step of a lesson."""
         if needed != self._step_needs_moves:
@@ -335,7 +341,7 @@ class LogsView(PaintedArea):
         across, size = self.horizontalScrollBar(), self.viewport().size()
         bar = min(across.sizeHint().height(), across.maximumHeight())
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
-        room = room._replace(has_buttons=has_buttons)
+        room = room._replace(has_buttons=has_buttons, explains_timer=self._explains_timer)
         if self.is_in_lesson:
             room = lesson_room(room)
         if self._slide_zoom is not None:

@@ -42,6 +42,7 @@ REWORDED = (
     ("commits are hidden for now", "known commits are hidden"),
     ("known commits hidden", "known commits are hidden"),
     ("hidden: who knows of a commit", "known commits are hidden"),
+    ("known commits are hidden", "commits are hidden"),
     ("committed: hidden", "commits are hidden"),
     ("not shown", "commits are {state}"),
     ("Ask for {server}", "Vote {server}?"),

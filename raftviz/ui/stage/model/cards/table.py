@@ -163,6 +163,7 @@ class LogsTable:
     has_commits: bool = True
     has_roles: bool = True
     has_heartbeats: bool = True
+    has_timers: bool = False
     tells_election: bool = attrs.field(default=False, eq=False)
     receipts: tuple[Receipt, ...] = ()
     selected_check: ConsistencyCheck | None = None
@@ -351,6 +352,7 @@ def logs_table(
         has_commits=has_commits,
         has_roles="roles" in details,
         has_heartbeats="heartbeats" in details,
+        has_timers="timers" in details and not state.is_whiteboard,
         tells_election=election is not None,
         machine_title=title,
         is_machine_topic=bool(title) and is_machine_topic(state),

@@ -1,0 +1,52 @@
+"""The key below the cards names what the stage shows, and what it hides."""
+
+import attrs
+import pytest
+from msgspec.structs import replace
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.course import knows_timers
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.stage.logs.key import key_symbols
+from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
+from raftviz.ui.stage.model.state import stage_state
+from tests.core.sim.whiteboards import COMMITTED, board
+
+
+def words(table: LogsTable, *, explains_timer: bool = False) -> list[str]:
+    groups = key_symbols(table, of_cards=False, explains_timer=explains_timer)
+    return [wordings[-1] for group in groups for _, wordings in group]
+
+
+@pytest.mark.parametrize("is_beginner", [True, False])
+def test_the_timer_is_explained_only_to_a_beginner(*, is_beginner: bool) -> None:
+    table = logs_table(stage_state(Session.of_settings(Settings()).moment))
+    assert ("timer" in words(table, explains_timer=is_beginner)) == is_beginner
+
+
+def test_a_student_knows_timers_after_the_last_step_of_lesson_3() -> None:
+    store, known = ProgressStore(), []
+    ids = next(lesson.ids for lesson in shipped_summaries() if lesson.name == "a-leader-falls")
+    for step in ids.steps:
+        known.append(knows_timers(store))
+        store.step_done(ids.name, step)
+    assert (any(known), knows_timers(store)) == (False, True)
+
+
+def test_a_question_hides_commits() -> None:
+    moment = attrs.evolve(board(COMMITTED).moment, secrecy=OPEN_QUESTION)
+    assert "commits are hidden" in words(logs_table(stage_state(moment)))
+
+
+def test_the_view_of_a_server_hides_the_network() -> None:
+    table = logs_table(stage_state(board(COMMITTED).moment))
+    assert "the network is hidden" in words(attrs.evolve(table, you=1))
+
+
+def test_hatching_is_explained() -> None:
+    table = logs_table(stage_state(board(COMMITTED).moment))
+    rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)
+    assert "lost in a crash" in words(attrs.evolve(table, rows=rows))
