@@ -51,7 +51,7 @@ _DIAGRAM_SIZE = 840, 490
 _HEADINGS_PX, _ROW_PX = 105, 58
 _RING_HEIGHT, _WIDEST = 260, 2400
 
-_SHORT_LOGS_SHARES = {0: 0.5, 1: 0.56}
+_SHORT_LOGS_SHARES = {0: 0.46, 1: 0.54}
 """The part of the width that the rows need without an entry, and with one. The ring has the rest."""
 
 _HEAD = 12

@@ -40,7 +40,7 @@ PAGE_SIZE = (1280, 720)
 
 _MARGIN, _GAP, _TITLE = 44, 28, 62
 _RING_WIDTH, _RING_ZOOM, _TEXT_PX = 620, 1.4, 18
-_DIAGRAM_SHARE = 0.75
+_DIAGRAM_SHARE, _LOGS_SHARE = 0.75, 0.61
 
 _LEAST_STAGE, _BESIDE_TEXTS = 0.6, 0.64
 """The part of the height that the stage keeps above texts, and the part of the width that rows take beside them."""
@@ -115,7 +115,7 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
         _paint_ring(painter, picture, frame, theme)
     else:
         high = max(area.height() - texts.height(area.width(), 27) - 8, _LEAST_STAGE * area.height())
-        areas = stage_layout((area.width(), high))
+        areas = stage_layout((area.width(), high), logs_share=_LOGS_SHARE)
         ring, rows = (QRectF(*box).translated(area.topLeft()) for box in (areas.ring, areas.logs))
         size = _paint_ring(painter, ring, frame, theme)
         frame = attrs.evolve(frame, state=beside_ring(frame.state, size))
