@@ -333,6 +333,7 @@
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
       for (const { lane, head, pen } of lanes) board.put(...head), board.stroke(lane, pen);
+      for (const spot of diagram.lists[valueAt(diagram.sideWords, count)]) board.put(...spot);
       const losses = (!this.point && diagram.waveLosses[this.worded]) || [this.told];
       for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.point?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;

@@ -109,6 +109,7 @@ class DiagramTracks:
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         ground = plan, state.setting, state.sides, state.clients if plan.sides else ()
         self._note("ground", count, ground, self._ground, state)
+        self._note("sideWords", count, ground, self._side_words, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers), self._servers, state)
@@ -141,7 +142,10 @@ class DiagramTracks:
     def _ground(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         picture = still_parts(plan, ring_state(state))
         self.kinds.update(kinds_in(picture))
-        return map(self._symbols.spot, (*shapes.ground(picture), *shapes.side_captions(picture)))
+        return map(self._symbols.spot, shapes.ground(picture))
+
+    def _side_words(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
+        return map(self._symbols.spot, shapes.side_captions(still_parts(plan, ring_state(state))))
 
     def _glide(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Return the start of the last glide, and then from where each server has come."""
