@@ -25,7 +25,7 @@ def test_a_side_says_whether_it_can_commit_only_after_the_answer(tmp_path: Path)
     ring = data["slides"][0]["panes"][0]["diagram"]
     first, *_, last = (
         [data["symbols"][symbol][4] for symbol, *_ in ring["lists"][number]]
-        for number in ring["ground"][1::2]
+        for number in ring["sideWords"][1::2]
     )
     assert ["commit" in words for words in first if words] == [False, False]
     assert ["commit" in words for words in last if words] == [True, True]

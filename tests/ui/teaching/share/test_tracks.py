@@ -142,11 +142,11 @@ def stage_data(stretch, drawings, areas=AREAS):
 
 def ring_of_page(ring, keys, count: int, time_us: int):
     """Return the symbols that stand still, the timers and the messages after ``count`` events."""
-    ground, clients, servers, tallies = (
+    ground, words, clients, servers, tallies = (
         ring["lists"][value_at(ring[layer], count)]
-        for layer in ("ground", "clients", "servers", "tallies")
+        for layer in ("ground", "sideWords", "clients", "servers", "tallies")
     )
-    spots = [*ground, *tallies, *(spot for _, spot, _ in clients)]
+    spots = [*ground, *words, *tallies, *(spot for _, spot, _ in clients)]
     placed = [(keys[symbol], x, y) for symbol, x, y in spots]
     for _, (disc, x, y), _, _, crown, *_ in servers:
         placed += [(keys[disc][0], x, y), *([(keys[crown[0][0]], *crown[0][1:])] if crown else [])]
