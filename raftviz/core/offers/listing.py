@@ -185,8 +185,20 @@ def _mishaps(moment: Moment, server: int) -> Offer:
     return Offer(id_, f"{title}…", title, obstacle, None, partial(mishap_offers, moment, actions))
 
 
+def _crash_and_wipe(moment: Moment, server: int) -> Offer:
+    """Return the way to wipe the disk of a running server, which must crash first."""
+    crash, wipe = server_offer(moment, acts.Crash, server), acts.Wipe(server)
+    title = f"Crash {moment.naming.name(server)} and wipe its disk"
+    obstacle = crash.obstacle or moment.permissions.obstacle(*wipe.needed_permissions)
+    return Offer(
+        "crash-and-wipe", "Crash and wipe", title, obstacle, lambda: wipe, after=(crash.action,)
+    )
+
+
 def _disk_offers(moment: Moment, server: int) -> Iterator[Offer]:
     filling = acts.FreeDisk if moment.state.hosts[server].disk.full else acts.FillDisk
+    if moment.state.hosts[server].status is not CRASHED:
+        yield _crash_and_wipe(moment, server)
     for kind in (
         acts.Wipe,
         acts.Damage,

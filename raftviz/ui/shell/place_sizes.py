@@ -26,7 +26,7 @@ _PRESENTED_COLUMN = 0.325
 _MOST_WIDTH = 0.4
 """With large text, the side column has at most this fraction of the window's width."""
 
-_DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.4
+_DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.36
 """The heights of the drawer, of *What if?*, and of the column's lower card, as fractions of the window."""
 
 _DIAGRAM, _MOST_DIAGRAM = 300, 0.43

@@ -76,6 +76,7 @@ class Places(QWidget):
         self.across = Splitter(Qt.Orientation.Horizontal, self)
         self._left = QWidget(self.across)
         self.beside_column = Splitter(Qt.Orientation.Vertical, self._left)
+        self.beside_column.setObjectName("beside-column")
         self.column = Splitter(Qt.Orientation.Vertical, self.across)
         self.column.setObjectName("side-column")
         self.column.setMinimumWidth(_LEAST_COLUMN_WIDTH)

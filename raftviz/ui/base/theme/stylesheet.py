@@ -51,6 +51,9 @@ QStatusBar QToolButton { background: transparent; color: $accent; border: 1px so
 QStatusBar QToolButton:hover, QStatusBar QToolButton:focus { border: 1px solid $accent;
     padding: 0 6px; }
 QSplitter::handle { background: transparent; }
+QSplitter#side-column::handle:vertical, QSplitter#beside-column::handle:vertical {
+    background: qlineargradient(x1: 0, y1: 0, x2: 0, y2: 1, stop: 0.49 transparent, stop: 0.5 $edge,
+    stop: 0.62 $edge, stop: 0.63 transparent); }
 QTabBar { background: transparent; qproperty-drawBase: 0; qproperty-elideMode: ElideNone;
     qproperty-usesScrollButtons: true; }
 QTabBar::tab { background: transparent; color: $muted; border: none; padding: 3px 10px;
@@ -66,7 +69,8 @@ QToolButton#close-card:hover, QToolButton#close-card:focus { color: $text; borde
 #toolbar QToolButton#type-request { padding-left: 0; padding-right: 0; }
 #toolbar QToolButton:pressed { background: $accent_soft; }
 #toolbar QToolButton#search { color: $muted; }
-QFrame#switch { background: $raised; border: 1px solid $rim; border-radius: 9px; }
+QFrame#switch { background: $tint; border: 1px solid $rim; border-radius: 9px; }
+#toolbar #switch QToolButton { background: transparent; }
 #toolbar #switch QToolButton:!focus:!hover { border-color: transparent; }
 #toolbar #switch QToolButton[current="true"] { color: $accent; background: $accent_soft; }
 #play-bar QToolButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 3px; }
@@ -74,8 +78,9 @@ QFrame#switch { background: $raised; border: 1px solid $rim; border-radius: 9px;
 #play-bar QToolButton[primary="true"] { border: 2px solid $accent; border-radius: 19px; padding: 0; }
 #play-bar QToolButton[primary="true"]:focus { border-color: $text; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
-QFrame[card="true"][frameless="true"] { border-color: transparent; }
+QFrame[card="true"][frameless="true"] { background: transparent; border-color: transparent; }
 QSplitter#side-column[beside="true"] { border: none; border-left: 1px solid $edge; }
+QFrame[card="true"][tinted="true"] { background: $floor; border-color: $rim; border-radius: 20px; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
 QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; padding: 1px 8px;
     font-weight: 600; }
@@ -96,12 +101,12 @@ QLabel[tone="accent"] { color: $accent; font-weight: 600; }
 QLabel[tone="good"] { color: $good; font-weight: 600; }
 QLabel[tone="broken"] { color: $broken; font-weight: 600; }
 QFrame[pointed="true"] { background: $accent_soft; border-radius: 4px; }
-QLabel#note { background: $raised; border: 1px solid $edge; border-radius: 8px; padding: 12px; }
+QLabel#note { background: $raised; border: 1px solid $rim; border-radius: 8px; padding: 12px; }
 QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius: 8px;
     padding: 5px 12px; }
 QLabel#hint[ready="false"] { background: $surface; border-color: $faint; }
 QLabel#hint[ready="true"] { background: $accent; color: $on_accent; }
-QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $rim;
+QPushButton, QToolButton { background: $tint; color: $text; border: 1px solid $rim;
     border-radius: 8px; padding: 6px 12px; }
 QToolButton[compact="true"] { padding: 1px 10px; border-radius: 6px; }
 QToolButton[compact="true"]:focus { padding: 0 9px; }
@@ -112,6 +117,9 @@ QPushButton:disabled, QToolButton:disabled { color: $faint; }
 QPushButton:focus, QToolButton:focus { border: 2px solid $accent; padding: 5px 11px; }
 QPushButton[primary="true"], QToolButton[primary="true"] { background: $accent; color: $on_accent;
     border-color: $accent; font-weight: 600; }
+QPushButton[cell="true"] { padding: 3px 2px; }
+QPushButton[cell="true"]:focus { padding: 2px 1px; }
+QPushButton[usual="true"] { color: $accent; background: $accent_soft; font-weight: 600; }
 QFileDialog QToolButton, QFileDialog QToolButton:focus { padding: 2px; }
 QToolButton#time { font-weight: 600; }
 QToolButton#speed, QToolButton#drawer { color: $muted; }
@@ -129,7 +137,7 @@ QTreeView::item:selected { background: $accent_soft; color: $text; }
 QTreeView:focus { border: 2px solid $accent; border-radius: 4px; }
 QToolButton:checked { border: 2px solid $accent; background: $accent_soft; padding: 5px 11px; }
 QPushButton[primary="true"]:disabled, QToolButton[primary="true"]:disabled { background: $raised;
-    color: $faint; border-color: $edge; }
+    color: $faint; border-color: $rim; }
 QLineEdit, QSpinBox { background: $surface; color: $text; border: 1px solid $edge;
     border-radius: 8px; padding: 6px 10px; }
 QSpinBox { padding: 3px 6px 3px 8px; min-height: 22px; }
@@ -147,7 +155,7 @@ QLineEdit[value="true"]:disabled, QLabel[value="true"]:disabled { color: $faint;
 QPushButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 1px;
     border-radius: 6px; }
 QPushButton[bare="true"]:hover, QPushButton[bare="true"]:focus { border-color: $accent; }
-QComboBox { background: $raised; color: $text; border: 1px solid $edge; border-radius: 8px;
+QComboBox { background: $tint; color: $text; border: 1px solid $rim; border-radius: 8px;
     padding: 3px 8px; }
 QComboBox:hover { border-color: $muted; }
 QComboBox:focus { border: 2px solid $accent; padding: 2px 7px; }
@@ -173,7 +181,8 @@ QRadioButton:disabled { color: $muted; }
 QRadioButton::indicator { width: 10px; height: 10px; border: 2px solid $muted; border-radius: 7px;
     background: $surface; }
 QRadioButton::indicator:checked { background: $accent; border-color: $accent; }
-QListView { background: $surface; color: $text; border: 1px solid $edge; }
+QListView { background: $surface; color: $text; border: 1px solid $edge; border-radius: 8px;
+    selection-background-color: $accent_soft; selection-color: $text; }
 QTableView { background: $surface; color: $text; border: none; }
 QHeaderView, QTableCornerButton::section { background: $surface; border: none; }
 QHeaderView::section { background: $surface; color: $muted; border: none; padding: 1px 8px; }
@@ -190,9 +199,9 @@ QPushButton[row="true"] { text-align: left; background: transparent; padding: 2p
 QPushButton[row="true"]:hover { background: $accent_soft; }
 QPushButton[row="true"]:focus { border: 2px solid $accent; padding: 1px 5px; }
 QPushButton[question="true"] { text-align: left; color: $accent; background: transparent;
-    padding: 2px 4px; border: 2px solid transparent; border-radius: 6px; }
+    padding: 1px 2px; border: 2px solid transparent; border-radius: 6px; }
 QPushButton[question="true"]:hover { background: $accent_soft; }
-QPushButton[question="true"]:checked { color: $on_accent; background: $accent; }
+QPushButton[question="true"]:checked { color: $text; background: $accent_soft; }
 QPushButton[question="true"]:focus { border-color: $text; }
 QPushButton[choice="true"]:disabled { color: $text; }
 QPushButton[choice="true"]:checked { background: $accent_soft; border: 2px solid $accent;
@@ -216,6 +225,7 @@ QPushButton[link="true"] { color: $muted; background: transparent; border-color:
     padding: 6px 5px; }
 #lesson-bar QPushButton[link="true"] { color: $accent; font-weight: 600; }
 QPushButton[inline="true"] { color: $accent; padding-left: 0; }
+QPushButton#why-selected { padding: 0 2px; border-width: 2px; }
 QPushButton#all-lessons { padding-left: 0; }
 QPushButton[link="true"]:hover { color: $accent; }
 QPushButton[link="true"]:disabled { color: $faint; }
@@ -259,7 +269,10 @@ def sheet_of(theme: Theme) -> str:
     good_soft = blend(theme.surface, theme.good, 0.1)
     # A tint alone is too faint for a projector, and for users who need a high contrast.
     rim = theme.edge if theme.stroke > 1 else "transparent"
-    return _SHEET.substitute(attrs.asdict(theme, recurse=False), good_soft=good_soft, rim=rim)
+    # A translucent button stands out on the paper and on a tinted card alike.
+    tint = theme.raised if theme.stroke > 1 else f"#73{theme.edge[1:]}"
+    colors = attrs.asdict(theme, recurse=False)
+    return _SHEET.substitute(colors, good_soft=good_soft, rim=rim, tint=tint)
 
 
 def set_style_property(widget: QWidget, name: str, value: object) -> None:

@@ -135,6 +135,8 @@ class OptionButton(QtWidgets.QPushButton):
 class WrappingButton(OptionButton):
     """A button that can show a long text on several lines."""
 
+    padding_px = BUTTON_PADDING_PX
+
     def __init__(self, text: str) -> None:
         super().__init__(literal(text))
         self._text = text
@@ -162,7 +164,7 @@ class WrappingButton(OptionButton):
             self._wrap()
 
     def _wrap(self) -> None:
-        room = self.width() - BUTTON_PADDING_PX
+        room = self.width() - self.padding_px
         if not self.icon().isNull():
             room -= self.iconSize().width() + _ICON_SPACING_PX
         super().setText(literal("\n".join(self._lines(room))))

@@ -1,5 +1,7 @@
 """A row of buttons or fields that continues on the next line if a panel is too narrow."""
 
+from math import ceil
+
 from PySide6.QtCore import QEvent, QRect, QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
@@ -13,6 +15,9 @@ _HIDDEN_ON_PURPOSE = Qt.WidgetAttribute.WA_WState_ExplicitShowHide
 
 class FlowRow(QWidget):
     """Places widgets from left to right, like the words of a paragraph."""
+
+    cell_letters = 0
+    """If this is not 0, the widgets fill the cells of a grid. A cell has room for about so many letters."""
 
     def __init__(self, *widgets: QWidget, spacing: int = 6) -> None:
         super().__init__()
@@ -33,12 +38,22 @@ class FlowRow(QWidget):
         slots = self._slots()
         high = max((size.height() for _, size in slots), default=0)
         places, x, y = {}, 0, 0
+        pitch = self._pitch(width)
         for widget, size in slots:
-            if x and x + size.width() > width:
+            wide = ceil((size.width() + self._spacing) / pitch) * pitch - self._spacing
+            if x and x + wide > width:
                 x, y = 0, y + high + _LINE_GAP_PX
-            places[widget] = QRect(x, y, min(size.width(), width), high)
-            x += size.width() + self._spacing
+            places[widget] = QRect(x, y, min(wide, width), high)
+            x += wide + self._spacing
         return places
+
+    def _pitch(self, width: int) -> int:
+        """Return the distance in pixels from one column of the grid to the next. Without a grid, it is 1."""
+        if not self.cell_letters:
+            return 1
+        least = self.cell_letters * self.fontMetrics().horizontalAdvance("0") + self._spacing
+        room = width + self._spacing
+        return max(1, room // max(1, room // least))
 
     def _size(self, width: int) -> QSize:
         whole = QRect(0, 0, 0, 0)

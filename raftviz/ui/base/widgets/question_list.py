@@ -15,6 +15,8 @@ _ROWS = 6
 
 
 class _QuestionLink(WrappingButton):
+    padding_px = 14
+
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
         """Let Up and Down move the focus through the list."""
@@ -35,7 +37,7 @@ class QuestionList(QWidget):
         self.setAccessibleName("Questions about this moment")
         self.questions: Sequence[WhyQuestion] = ()
         self.links = [_QuestionLink("") for _ in range(_ROWS)]
-        column_layout(self, *self.links, margins=0, spacing=1)
+        column_layout(self, *self.links, margins=0, spacing=0)
         for row, link in enumerate(self.links):
             link.setProperty("question", "true")
             link.clicked.connect(lambda _=False, row=row: self._ask(row))

@@ -20,6 +20,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.widgets.whole_lines import lines_of, without_cut_lines
 from raftviz.ui.panels.history.rows import HistoryRowKind, Row
 
 _Index = QModelIndex | QPersistentModelIndex
@@ -87,6 +88,12 @@ class _RowDelegate(QStyledItemDelegate):
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.translate(option.rect.topLeft())
+        lines = (
+            *lines_of(text, view.fontMetrics().lineSpacing()),
+            *lines_of(note, QFontMetrics(view.small_font, view).lineSpacing()),
+        )
+        shown = without_cut_lines(view.viewport().rect().translated(-option.rect.topLeft()), lines)
+        painter.setClipRect(shown if shown.bottom() > text.top() else QRect())
         bar = theme.term(row.term).line if row.term else theme.faint
         painter.fillRect(QRect(0, whole.top(), _BAR, whole.height()), QColor(bar))
         box = whole.adjusted(_BAR + 3, 0, -1, 0)
@@ -217,6 +224,12 @@ class HistoryList(QListWidget):
         is_too_high = self.isVisible() and self.sizeHintForRow(at) > self.viewport().height()
         self.setVerticalScrollMode(modes.ScrollPerPixel if is_too_high else modes.ScrollPerItem)
         self.scrollToItem(self.item(at))
+
+    @guarded
+    def scrollContentsBy(self, dx: int, dy: int) -> None:
+        """Paint all rows again, because the edges cut other lines."""
+        super().scrollContentsBy(dx, dy)
+        self.viewport().update()
 
     def _name_items(self, old: list[Row]) -> None:
         """Give each row an item with its text for screen readers."""

@@ -18,6 +18,7 @@ from raftviz.core.session.waves import Wave
 from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -61,19 +62,19 @@ class HistoryView(View):
         self.list.why_wanted.connect(self._ask_why)
         self.list.edit_wanted.connect(self._edit)
         self.list.delete_wanted.connect(self._delete)
-        self.branch_name = text_label(tone="muted", scale=0.9)
+        self.branch_name = text_label(tone="muted")
         self.branch_name.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.empty = text_label(EMPTY, tone="muted")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.heading = text_label(
-            panel_title(PanelId.HISTORY).upper(), tone="muted", scale=0.8, bold=True, wraps=False
+            panel_title(PanelId.HISTORY), scale=ROLE_PX / DETAIL_PX, bold=True, wraps=False
         )
         parts = (
             row_layout(None, self.heading, 8, (self.branch_name, 1), margins=(0, 0, 6, 2)),
             (self.empty, 1),
             (self.list, 1),
         )
-        column_layout(self, *parts, margins=(14, 10, 6, 6), spacing=4)
+        column_layout(self, *parts, margins=(14, 6, 0, 0), spacing=4)
         self.setFocusProxy(self.list)
         self._connect(context)
 

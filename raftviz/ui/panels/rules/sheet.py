@@ -49,6 +49,7 @@ class RuleSheet(QFrame):
     def __init__(self, parent: QWidget, is_solved: Callable[[Changes], bool]) -> None:
         super().__init__(parent)
         self.setProperty("card", "true")
+        self.setProperty("frameless", "true")
         self._is_solved, self._theme = is_solved, LIGHT
         self._changes: Changes = ()
         self._sections = {section.title: _SectionView(section) for section in SECTIONS}

@@ -6,12 +6,18 @@ from raftviz.core.sim.actions.types import Decide
 from raftviz.core.sim.host import CRASHED
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.stage.offer_row import OfferRow
+
+_USUAL = frozenset({"crash", "restart", "resume-server", "timeout", "request-to", "send"})
+"""The ids of the offers that most users want. Their buttons stand out."""
 
 
 class ActionRow(OfferRow):
     """Adds *Take over* and *State machine*, which change the panel instead of the cluster."""
+
+    cell_letters = 10
 
     def __init__(self, context: AppContext) -> None:
         self._commands = context.actions
@@ -23,7 +29,7 @@ class ActionRow(OfferRow):
             button.setToolTip(context.actions[command].statusTip())
             button.clicked.connect(context.actions[command].trigger)
         for button in (*self.buttons, self.more):
-            button.setProperty("small", "true")
+            button.setProperty("cell", "true")
 
     def omit(self, ids: frozenset[str]) -> None:
         """Keep the offers and commands of a server with these ids behind “…”."""
@@ -38,6 +44,8 @@ class ActionRow(OfferRow):
 
     def _show_buttons(self) -> None:
         super()._show_buttons()
+        for button, offer in zip(self._of_offers, self._offers, strict=False):
+            set_style_property(button, "usual", offer.id in _USUAL)
         controller, session = self._controller, self._controller.session
         host, secrecy = controller.selected_host, session.spoilers.secrecy
         is_free = not (secrecy.precedes_terms or secrecy.hides_explanations)

@@ -36,10 +36,18 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
         SelectionRow(
             "leader" if len(leaders) < 2 else "leaders",
             joined(" and ", (_leader_words(host, moment.naming) for host in leaders)) or no_leader,
+            comes_first=True,
         ),
-        SelectionRow("highest term", needing("terms", str(max(terms))) if terms else UNKNOWN),
         SelectionRow(
-            "committed", _committed_words(hosts, moment.committed.last_index), tells_commits=True
+            "highest term",
+            needing("terms", str(max(terms))) if terms else UNKNOWN,
+            comes_first=True,
+        ),
+        SelectionRow(
+            "committed",
+            _committed_words(hosts, moment.committed.last_index),
+            tells_commits=True,
+            comes_first=True,
         ),
         SelectionRow("messages in flight", f"{len(state.flights):,}"),
         SelectionRow("seed", UNKNOWN if untold else str(moment.history.settings.seed)),

@@ -6,7 +6,7 @@ If the user clicks a value, raftviz explains which event set the value.
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QFont, QMoveEvent
+from PySide6.QtGui import QMoveEvent
 from PySide6.QtWidgets import (
     QStackedLayout,
     QWidget,
@@ -20,6 +20,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.question_source import question_source
+from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, link_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
@@ -27,6 +28,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.question_list import QuestionList
+from raftviz.ui.base.widgets.whole_lines import WholeLinesArea
 from raftviz.ui.panels.selection.action_row import ActionRow
 from raftviz.ui.panels.selection.inspection import Inspection, shown_inspection
 from raftviz.ui.panels.selection.model import inspect
@@ -135,7 +137,7 @@ class SelectionView(View):
             self._guest.close()
 
 
-class SelectionPage(PageArea):
+class SelectionPage(WholeLinesArea):
     """Shows an ``Inspection``, with the actions of the selected object."""
 
     field_asked = Signal(object)
@@ -146,13 +148,12 @@ class SelectionPage(PageArea):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self.setAccessibleName(panel_title(PanelId.SELECTION))
-        self._kind = text_label(tone="muted", scale=0.85, bold=True)
-        capitals = self._kind.font()
-        capitals.setCapitalization(QFont.Capitalization.AllUppercase)
-        self._kind.setFont(capitals)
-        self._title = text_label(scale=1.2, bold=True)
+        self._kind = text_label(tone="muted")
+        self._title = text_label(scale=ROLE_PX / DETAIL_PX, bold=True)
         why = context.actions["why"]
         self.why = link_button("Why?", why.trigger, tip=why.toolTip())
+        self.why.setProperty("accent", "true")
+        self.why.setObjectName("why-selected")
         self.questions = QuestionList()
         self.questions.asked.connect(self.field_asked)
         self.questions.hide()
@@ -170,23 +171,24 @@ class SelectionPage(PageArea):
         self._last.setWordWrap(True)
         self._last.setProperty("tone", "muted")
         self._last.word_wanted.connect(self.word_wanted)
-        names = column_layout(None, self._kind, self._title, margins=0, spacing=0)
+        head = row_layout(None, (self._title, 1), self.why, margins=0)
         page, left = QWidget(), Qt.AlignmentFlag.AlignLeft
-        self._facts = column_layout(None, self.values, margins=0, spacing=3)
+        self._answers = column_layout(None, margins=0)
         self._column = column_layout(
             page,
-            row_layout(None, (names, 1), (self.why, 0, Qt.AlignmentFlag.AlignTop), margins=0),
-            self._facts,
+            column_layout(None, head, self._kind, margins=0, spacing=0),
+            self.values,
             self.actions_row,
             self.read_methods,
             self.questions,
+            self._answers,
             self.followers,
             self.other_values,
             (self.how_likely, 0, left),
             (self.ask, 0, left),
             self._last,
             None,
-            margins=(14, 10, 12, 10),
+            margins=(14, 6, 6, 10),
             spacing=8,
         )
         self.setWidget(page)
@@ -194,8 +196,8 @@ class SelectionPage(PageArea):
         self._shown: tuple[Inspection, bool, bool] | None = None
 
     def add_answers(self, answers: QWidget) -> None:
-        """Put the answers about the logs below the first fields."""
-        self._facts.addWidget(answers)
+        """Put the answers about the logs below the questions."""
+        self._answers.addWidget(answers)
 
     def show_questions(self, questions: list[WhyQuestion]) -> None:
         """Show the questions about the object."""
@@ -213,11 +215,17 @@ class SelectionPage(PageArea):
         if self._shown is None or inspection.title != self._shown[0].title:
             self.verticalScrollBar().setValue(0)
         self._shown = inspection, has_position, can_ask
-        self._kind.setText("position" if has_position else str(inspection.subtitle))
-        self._title.setText(str(inspection.title))
-        self._title.setVisible(not has_position)
-        self.values.show_rows([row for row in inspection.rows if row.comes_first])
-        self.other_values.show_rows([row for row in inspection.rows if not row.comes_first])
+        self._title.setText("Position" if has_position else str(inspection.title))
+        self._kind.setText(str(inspection.subtitle))
+        self._kind.setVisible(not (has_position or inspection.is_cluster))
+        first = [row for row in inspection.rows if row.comes_first and not has_position]
+        self.values.show_rows(first)
+        self.other_values.show_rows([row for row in inspection.rows if row not in first])
+        # A position is the subject of the whiteboard, so its answers stand before the questions.
+        self._column.removeWidget(self.questions)
+        self._column.insertWidget(
+            self._column.indexOf(self._answers) + has_position, self.questions
+        )
         self.followers.show_followers(inspection.followers)
         self.actions_row.setVisible(not inspection.is_cluster)
         self._last.say(str(inspection.last))
@@ -226,6 +234,7 @@ class SelectionPage(PageArea):
         self.ask.setVisible(can_ask)
         # Update the layout now. Otherwise, Qt would paint the next frame with the old layout.
         self._column.activate()
+        self.clip_lines()
 
 
 class _PointerAnchor(QObject):

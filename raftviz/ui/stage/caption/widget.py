@@ -26,6 +26,7 @@ from raftviz.ui.base.qt.accessibility import ANNOUNCED
 from raftviz.ui.base.qt.announcements import set_spoken_description
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.text_wrap import shortened_to_fit
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
@@ -34,17 +35,20 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.caption.decision_line import DecisionLine
 
-_SCALE = 1.3
-"""The text size of the headline, as a factor of the size of the quiet line."""
+_SCALE, _SLIDE_SCALE = CAPTION_PX / DETAIL_PX, 1.3
+"""The text size of the headline, as a factor of that of the quiet line. On a slide, all text is large."""
 
 _LEAST_HEIGHT = 64
 """The height in pixels at the normal text size."""
 
-_SIDE, _TOP, _GAP = 16, 3, 14
+_SIDE, _TOP, _GAP = 8, 3, 14
 """The space in pixels beside the texts, above them, and between them."""
 
-_SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
-"""The text sizes to try for the words of an author, which should not be cut off. 1 is the usual size."""
+_SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75, 0.7, 0.65, 0.6)
+"""The text sizes to try for a headline that would be cut off. 1 is the usual size."""
+
+_SMALLEST_OF_EVENT, _SMALLEST_OF_AUTHOR = 1.24, 0.95
+"""The least text size of a headline, as a factor of that of the quiet line."""
 
 
 def _height(label: QLabel, text: str, width: int) -> int:
@@ -114,9 +118,13 @@ class Caption(QFrame):
         self._fit()
         self._mark(is_violation=False)
 
+    @property
+    def _scale(self) -> float:
+        return _SLIDE_SCALE if self._is_on_slide else _SCALE
+
     def headline_font(self, factor: float = 1.0) -> QFont:
         """Return the font of the headline, with a factor for its size."""
-        font = changed_font(self.rest.font(), _SCALE * factor)
+        font = changed_font(self.rest.font(), self._scale * factor)
         font.setWeight(QFont.Weight.DemiBold)
         return font
 
@@ -139,6 +147,7 @@ class Caption(QFrame):
         """Set whether the caption has only its sentences, without steps and “Why?”."""
         if on_slide != self._is_on_slide:
             self._is_on_slide = on_slide
+            self._fit()
             self._name_section(self._section)
             self._say()
 
@@ -253,8 +262,11 @@ class Caption(QFrame):
             if not part.isHidden()
         ]
         spare = area.bottom() - max(part.geometry().bottom() for part in parts)
+        # The headline keeps its place when a quiet line comes or goes.
+        half_line = QFontMetrics(self.headline_font(), self).height() // 2
+        shift = spare // 2 if self._is_on_slide else min(spare, half_line)
         for part in parts:
-            part.move(part.x(), part.y() + spare // 2)
+            part.move(part.x(), part.y() + shift)
         omitted = others[count:] if is_whole else [first, *others[count:]]
         if omitted != self.omitted:
             self.omitted = omitted
@@ -276,7 +288,8 @@ class Caption(QFrame):
             hint = _height(self.hint, self.hint.text(), area.width())
             area = area.adjusted(0, 0, 0, -min(hint, 2 * self.hint.fontMetrics().height()))
         is_by_author = self._has_caption and self.point and self.point.phrase == as_phrase(first)
-        for factor in _SMALLER if is_by_author else (1.0,):
+        least = _SMALLEST_OF_AUTHOR if is_by_author else _SMALLEST_OF_EVENT
+        for factor in (factor for factor in _SMALLER if factor * self._scale >= least):
             label.setFont(self.headline_font(factor))
             if _fits(label, text, area):
                 break

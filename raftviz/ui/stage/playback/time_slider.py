@@ -32,7 +32,6 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
-from raftviz.ui.base.theme.icons import shape_path
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.playback.slider_model import (
     SliderScale,
@@ -44,8 +43,10 @@ from raftviz.ui.stage.playback.slider_model import (
     named_places,
 )
 
-_MARGIN, _MARK, _TRACK = 6.0, 4.5, 18.0
-"""In pixels at the normal text size: the room at both ends, the radius of a mark, and the track's height."""
+_MARGIN, _MARK, _TRACK = 6.0, 4.5, 20.0
+"""In pixels at the normal text size: the room at both ends, the height of a mark, and the track's height."""
+
+_CORNER = 6.0
 
 _WIDEST_NAME = 110.0
 """The width in pixels at the normal text size above which the name of a bookmark is shortened."""
@@ -301,7 +302,7 @@ class TimeSlider(QWidget):
 
     @property
     def _font(self) -> QFont:
-        return changed_font(self.font(), 0.9, bold=True)
+        return changed_font(self.font(), bold=True)
 
     def _bookmark_at(self, at: QPointF) -> Bookmark | None:
         return next((bookmark for box, _, bookmark in self.labels() if box.contains(at)), None)
@@ -329,7 +330,8 @@ class TimeSlider(QWidget):
         """Paint the track, the marks and the handle. The track is a thin line where nothing is known yet."""
         theme, scale, y = self._theme, word_scale(), self.height() / 2
         top, radius = y - _TRACK * scale / 2, _MARK * scale
-        handle = QRectF(self._handle_x - 1.5 * scale, 3, 3 * scale, self.height() - 6)
+        knob = QPointF(self._handle_x, max(radius + 1, top - radius + 1))
+        handle = QRectF(knob.x() - scale, knob.y(), 2 * scale, 2 * y - top + 2 - knob.y())
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(theme.edge), 2))
@@ -341,22 +343,29 @@ class TimeSlider(QWidget):
             words = self._paint_terms(p, top, [box for box, _, _ in labels], handle)
             p.setBrush(QColor(theme.surface))
             for box, name, _ in labels:
-                p.setPen(QColor(theme.edge))
-                p.drawRoundedRect(box, 5, 5)
+                p.setPen(QColor(theme.link))
+                p.drawRoundedRect(box, _CORNER, _CORNER)
                 p.setPen(QColor(theme.text))
                 p.drawText(box, Qt.AlignmentFlag.AlignCenter, name)
             p.setPen(Qt.PenStyle.NoPen)
-            for x, mark in self.marks():
-                is_harm = mark.weight is Weight.VIOLATION
-                p.setBrush(QColor(theme.broken if is_harm else theme.text))
-                p.drawPath(shape_path("diamond", x, max(radius, top - radius), 0.8 * radius))
+            self._paint_marks(p, min(2 * y - top + 3, self.height() - radius))
             p.setBrush(QColor(theme.accent))
+            p.drawEllipse(knob, radius + 0.5, radius + 0.5)
             for piece in handle_pieces(handle, [*words, *(box for box, _, _ in labels)]):
-                p.drawRoundedRect(piece, 1.5, 1.5)
+                p.drawRoundedRect(piece, 1, 1)
             if self.hasFocus():
                 p.setPen(QPen(QColor(theme.accent), 2))
                 p.setBrush(Qt.BrushStyle.NoBrush)
                 p.drawRoundedRect(QRectF(self.rect()).adjusted(1, 1, -1, -1), 8, 8)
+
+    def _paint_marks(self, painter: QPainter, top: float) -> None:
+        """Paint the marks like the ticks of a ruler. That of a violation is red and wide."""
+        theme, height = self._theme, _MARK * word_scale()
+        for x, mark in self.marks():
+            is_harm = mark.weight is Weight.VIOLATION
+            width = 1.5 * height if is_harm else 1.5 * theme.stroke
+            painter.setBrush(QColor(theme.broken if is_harm else theme.timer))
+            painter.drawRoundedRect(QRectF(x - width / 2, top, width, height), 1, 1)
 
     def _paint_terms(
         self, painter: QPainter, top: float, taken: list[QRectF], handle: QRectF
@@ -368,9 +377,11 @@ class TimeSlider(QWidget):
         for term, group in groupby(all_parts, key=itemgetter(2)):
             parts, color = [*group], self._theme.term(term)
             left, width = parts[0][0], parts[-1][1] - parts[0][0]
-            painter.setPen(QPen(Qt.PenStyle.NoPen) if term else QPen(QColor(self._theme.edge)))
-            painter.setBrush(QColor(color.fill))
-            painter.drawRoundedRect(QRectF(left, top, max(width - 2, width / 2), height), 5, 5)
+            has_rim = self._theme.stroke > 1
+            painter.setPen(QPen(QColor(color.line)) if has_rim else QPen(Qt.PenStyle.NoPen))
+            painter.setBrush(QColor(color.fill if term else self._theme.grid))
+            part = QRectF(left, top, max(width - 2, width / 2), height)
+            painter.drawRoundedRect(part, _CORNER, _CORNER)
             painter.setPen(QColor(color.on_fill))
             for start, end, _, texts in parts:
                 room = QRectF(start + 7, top, end - start - 12, height)
