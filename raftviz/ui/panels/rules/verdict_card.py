@@ -59,7 +59,7 @@ class RuleVerdictCard(QFrame):
     def __init__(self, parent: QWidget, *footer: QWidget) -> None:
         super().__init__(parent)
         self.setProperty("card", "true")
-        self.setProperty("tinted", "true")
+        self.setProperty("ruled", "true")
         self.division, self.division_button = text_label(), OptionButton()
         self.division_button.setProperty("small", "true")
         self._division_box = QFrame()

@@ -254,7 +254,8 @@ class Caption(QFrame):
         first, *others = self._sentences(area.width())
         is_whole = self._place_headline(first, area)
         area.setTop(self.headline.geometry().bottom() + 1)
-        self.hint.setGeometry(area)
+        hint_height = min(area.height(), _height(self.hint, self.hint.text(), area.width()))
+        self.hint.setGeometry(area.x(), area.y(), area.width(), hint_height)
         count = self._place_quiet_line(others, area if self.hint.isHidden() else QRect())
         parts = [
             part

@@ -16,6 +16,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.reasons import FOLLOWER_COMMITS, REFUSE_VOTE_LOG_BEHIND
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.sizes import CAPTION_PX, ROLE_PX
 from raftviz.ui.stage.caption.widget import Caption
 from tests.core.explain.moments import first, outdated_candidate
 from tests.core.properties.sticky_follower import sticky_run
@@ -80,9 +81,9 @@ def test_the_long_sentence_of_an_author_is_smaller_instead_of_shorter(qtbot: QtB
     assert band.headline.font() == usual
 
 
-def test_a_generated_sentence_never_shrinks(qtbot: QtBot) -> None:
+def test_a_generated_sentence_never_shrinks_below_the_size_of_a_role(qtbot: QtBot) -> None:
     band = band_with(qtbot, say("{words}.", words="word " * 100))
-    assert band.headline.font() == band.headline_font()
+    assert band.headline.font() == band.headline_font(ROLE_PX / CAPTION_PX)
 
 
 def test_a_reason_without_room_in_the_headline_moves_to_the_quiet_line(qtbot: QtBot) -> None:
@@ -190,3 +191,15 @@ def test_the_caption_says_that_a_follower_protects_its_leader(qtbot: QtBot) -> N
     band.show_silence(end)
     assert (note := str(blocked_election(end)))
     assert note in band.accessibleDescription()
+
+
+def test_the_headline_keeps_its_place_when_a_hint_comes(qtbot: QtBot) -> None:
+    band = Caption()
+    qtbot.addWidget(band)
+    band.resize(3_000, band.height())
+    band.show()
+    seen = world(until_ms=500)
+    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+    top = band.headline.y()
+    band.show_hint("Click a server.")
+    assert band.headline.y() == top

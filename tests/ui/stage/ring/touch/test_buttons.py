@@ -218,3 +218,23 @@ def test_the_buttons_stay_under_the_pointer_when_fields_above_them_go(person: Pe
         clicked.click()
         after = button_places(person)[clicked]
     assert after.topLeft() == before.topLeft()
+
+
+def test_a_running_server_can_crash_and_lose_its_disk_in_one_step(person: Person) -> None:
+    person.click_server(server := followers(person)[0])
+    person.inspector.actions_row.more.click()
+    by_id(QApplication.activePopupWidget().actions())["crash-and-wipe"].trigger()
+    host = person.state.hosts[server]
+    assert (host.is_up, host.disk.durable.current_term) == (False, 0)
+
+
+def test_only_the_usual_actions_of_a_server_stand_out(person: Person) -> None:
+    person.click_server(person.leader().id)
+    buttons = selection_buttons(person.window)
+    usual = {id_ for id_, button in buttons.items() if button.property("usual")}
+    assert usual == {"crash", "timeout", "request-to"}
+
+
+def test_the_cluster_begins_with_leader_term_and_commit(person: Person) -> None:
+    names = [name.words for name, _ in person.inspector.values.rows if not name.isHidden()]
+    assert names == ["leader", "highest term", "committed"]
