@@ -239,8 +239,16 @@ QPushButton[link="true"][accent="true"] { color: $accent; font-weight: 600; }
 #folded-lines QPushButton:checked { color: $accent; background: $accent_soft; }
 #folded-lines QPushButton:focus { border-color: $accent; }
 QPushButton[tile="true"] { background: $surface; border-radius: 10px; }
+QPushButton[tile="true"]:!focus { border-color: $edge; }
 QPushButton[tile="true"]:hover { border-color: $accent; }
 QPushButton[tile="true"]:pressed { background: $accent_soft; }
+QPushButton[pictured="true"] { background: transparent; border-radius: 15px; }
+QPushButton[pictured="true"]:!focus { border-color: transparent; }
+QPushButton[pictured="true"]:hover { background: $accent_soft; }
+QPushButton[invites="true"] { color: $accent; background: $accent_soft; border-radius: 12px;
+    font-weight: 600; }
+QPushButton[invites="true"]:!focus:!hover { border-color: transparent; }
+QPushButton[invites="true"]:disabled { color: $faint; background: $raised; }
 QPushButton[tile="true"]:disabled { background: transparent; }
 QPushButton[row="true"]:!focus:!hover { border-color: transparent; }
 QPushButton[next="true"] { background: $accent_soft; }

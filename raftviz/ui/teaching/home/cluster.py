@@ -25,7 +25,8 @@ from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.base.theme.fonts import word_scale
+from raftviz.ui.base.theme.fonts import sized_font, word_scale
+from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
@@ -37,6 +38,7 @@ from raftviz.ui.stage.ring.planned_partition import PlannedPartition
 from raftviz.ui.stage.ring.touch.controller import connect_pointer
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.home.sheet import text_button
+from raftviz.ui.teaching.home.tiles import NOTE_PX
 
 _FIRST_WRITES_MS = (240, 330, 420)
 """The times of the writes with which the run begins. The cluster has a leader before the first one."""
@@ -44,7 +46,7 @@ _FIRST_WRITES_MS = (240, 330, 420)
 _START_MS = 560
 """A crash or a partition at this time leads to an election without a split vote."""
 
-_LOGS_SHARE = 0.6
+_LOGS_SHARE = 0.55
 """The part of the stage's width for the logs, which are short here."""
 
 _MOST_IDLE_EVENTS = 10_000
@@ -73,8 +75,8 @@ class HomeCluster(QWidget):
         self.stage = stage = Stage()
         stage.rests_slowly, stage.logs_share = True, _LOGS_SHARE
         stage.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
-        self.sentence = text_label(scale=1.2, bold=True)
-        self.sentence.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self.sentence = text_label()
+        self.sentence.setAlignment(Qt.AlignmentFlag.AlignVCenter)
         self._lay_out(open_tools)
         controller.is_view_calm = stage.is_calm
         connect_pointer(controller, stage.canvas)
@@ -100,6 +102,7 @@ class HomeCluster(QWidget):
         self.tools = text_button("tools", "Open with all tools ›", open_tools)
         for id_ in ("crash", "write", "split", "restart"):
             getattr(self, id_).setObjectName(id_)
+            getattr(self, id_).setProperty("invites", "true")
         for link in (self.play, self.tools):
             link.setProperty("accent", "true")
         head, foot = row_layout(None, (self.sentence, 1)), row_layout(None)
@@ -111,15 +114,19 @@ class HomeCluster(QWidget):
         row.hide()
         # In the place of the usual buttons, a second click on *Drop* would crash the leader.
         head.addWidget(row, 1)
-        head.addWidget(self.play, 0, Qt.AlignmentFlag.AlignTop)
+        head.addWidget(self.play, 0, Qt.AlignmentFlag.AlignVCenter)
         foot.addWidget(usual, 1)
         foot.addWidget(self.tools, 0, Qt.AlignmentFlag.AlignBottom)
-        column_layout(self, head, (self.stage, 1), foot, margins=(20, 16, 16, 14), spacing=4)
+        column_layout(self, head, (self.stage, 1), foot, margins=0, spacing=4)
 
-    def set_look(self, theme: Theme, *, reduced_motion: bool) -> None:
-        """Apply a theme and the current text size. With reduced motion, wait for *Play*."""
+    def set_look(self, theme: Theme, zoom: float, *, reduced_motion: bool) -> None:
+        """Apply a theme, the text size and the zoom of the page. With reduced motion, wait for *Play*."""
         self.stage.set_theme(theme)
-        self.stage.set_text_scale(word_scale())
+        self.stage.logs.setFont(sized_font(round(DETAIL_PX * max(1, zoom))))
+        self.stage.set_text_scale(word_scale() * max(1, zoom))
+        self.sentence.setFont(sized_font(max(NOTE_PX, round(ROLE_PX * zoom)), bold=True))
+        for button in (self.crash, self.write, self.split, self.restart, self.play, self.tools):
+            button.setFont(sized_font(max(DETAIL_PX, round(NOTE_PX * zoom))))
         self.sentence.setFixedHeight(2 * self.sentence.fontMetrics().lineSpacing() + 2)
         self.message_actions.setMinimumHeight(self.sentence.height())
         if reduced_motion != self._has_reduced_motion:

@@ -174,9 +174,7 @@ class HomeController(QObject):
         elif id_ in ENTRANCES:
             from raftviz.ui.teaching.home.job_sheets import job_sheet
 
-            page.show_sheet(
-                job_sheet(id_, self._context, page.wanted, self._start_cluster, lambda: self._theme)
-            )
+            page.show_sheet(job_sheet(id_, self._context, page.wanted, self._start_cluster))
         else:
             page.show_sheet(self._lesson_sheets.sheet(id_))
 

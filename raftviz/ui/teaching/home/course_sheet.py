@@ -15,7 +15,7 @@ from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened
-from raftviz.ui.teaching.home.tiles import CHECK_MARK, GAP, Tile
+from raftviz.ui.teaching.home.tiles import CHECK_MARK, GAP, Tile, heading_label
 
 _ONE_ROW = 960
 """The width of the window that the title and all buttons need, in pixels at the normal text size."""
@@ -64,7 +64,7 @@ def chapter_card(title: str, lessons: Sequence[Tile], challenges: Sequence[Tile]
     card = QFrame()
     card.setProperty("card", "true")
     card.setAccessibleName(title)
-    heading = text_label(title, scale=1.4, bold=True)
+    heading = heading_label(title)
     heading.setContentsMargins(6, 0, 0, 4)
     divider = text_label("Challenges", tone="muted", scale=1.08, bold=True)
     divider.setObjectName("divider")

@@ -9,7 +9,6 @@ from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.system.plurals import counted
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_of
-from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, MORE, TEACH
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
 from raftviz.ui.teaching.home.thumbnail import ScenarioThumbnail
@@ -39,7 +38,7 @@ WHITEBOARDS = {
 """The same for the scenarios that begin on the whiteboard."""
 
 
-def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
+def command_tile(action: QAction, wanted: HomeRequests, *, is_large: bool = False) -> Tile:
     """Return the tile of a command. If the command cannot run now, the tile says what to do first."""
     id_, title = action.objectName(), action.text().replace("&&", "&")
     obstacle = "" if action.isEnabled() else obstacle_of(action)
@@ -47,7 +46,7 @@ def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
     tile.setEnabled(action.isEnabled())
     tile.title.setProperty("tone", None if action.isEnabled() else "muted")
     tile.setToolTip(action.toolTip())
-    return tile.arrange()
+    return tile.arrange_below() if is_large else tile.arrange()
 
 
 def job_sheet(
@@ -55,7 +54,6 @@ def job_sheet(
     context: AppContext,
     wanted: HomeRequests,
     start_cluster: Callable[[int], object],
-    theme: Callable[[], Theme],
 ) -> HomeSheet:
     """Return the sheet of an entrance. ``start_cluster`` receives a number of servers."""
     entrance = ENTRANCES[id_]
@@ -63,16 +61,16 @@ def job_sheet(
     sheet = HomeSheet(id_, entrance.title, entrance.about, wanted, up)
     if id_ == EXPLORE:
         sizes = [_cluster_tile(size, start_cluster) for size in _SIZES]
-        other = command_tile(context.actions["new"], wanted)
+        other = command_tile(context.actions["new"], wanted, is_large=True)
         sheet.add_section("Start a cluster", [*sizes, other], narrowest=215, most=4)
         sheet.main_button = sizes[_SIZES.index(5)]
         boards = [
-            command_tile(context.actions["new-whiteboard"], wanted),
-            command_tile(context.actions["analyze"], wanted),
-            *_scenario_tiles(WHITEBOARDS, wanted, theme),
+            command_tile(context.actions["new-whiteboard"], wanted, is_large=True),
+            command_tile(context.actions["analyze"], wanted, is_large=True),
+            *_scenario_tiles(WHITEBOARDS, wanted),
         ]
         sheet.add_section("Make moves on the whiteboard", boards, narrowest=215, most=4)
-        scenarios = _scenario_tiles(SCENARIOS, wanted, theme)
+        scenarios = _scenario_tiles(SCENARIOS, wanted)
         sheet.add_section("Watch a scenario", scenarios, narrowest=270, most=4)
     for heading, commands in entrance.sections.items():
         # The commands of an extra exist only with this extra.
@@ -85,16 +83,14 @@ def job_sheet(
 def _cluster_tile(size: int, start: Callable[[int], object]) -> Tile:
     about = f"Tolerate {counted(size // 2, 'crash')}"
     tile = Tile(f"servers-{size}", f"{size} servers", about, partial(start, size))
-    return tile.arrange()
+    return tile.arrange_below()
 
 
-def _scenario_tiles(
-    scenarios: dict[str, tuple[str, str]], wanted: HomeRequests, theme: Callable[[], Theme]
-) -> list[Tile]:
+def _scenario_tiles(scenarios: dict[str, tuple[str, str]], wanted: HomeRequests) -> list[Tile]:
     files = shipped_scenarios()
     return [
-        Tile(name, *texts, partial(wanted.file.emit, str(files[name]))).arrange(
-            ScenarioThumbnail(name, theme)
+        Tile(name, *texts, partial(wanted.file.emit, str(files[name]))).arrange_below(
+            ScenarioThumbnail(name)
         )
         for name, texts in scenarios.items()
     ]

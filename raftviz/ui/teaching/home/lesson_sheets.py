@@ -28,14 +28,15 @@ from raftviz.teaching.practice.schedule import Mastery, standings
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.course_sheet import CourseSheet, chapter_card, course_row
 from raftviz.ui.teaching.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TESTS
 from raftviz.ui.teaching.home.job_sheets import command_tile
+from raftviz.ui.teaching.home.pictures import MOTIFS, Motif
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, text_button
-from raftviz.ui.teaching.home.tiles import ProgressDots, Tile
+from raftviz.ui.teaching.home.tiles import CourseProgress, Tile
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
 from raftviz.ui.teaching.lessons.menus.students import Students
@@ -171,7 +172,7 @@ class LessonSheets:
         test = _with_progress(Tile("test", title, about, partial(open_final_test, context)), item)
         about = "Start a test with new questions, or with the same questions as your class."
         other = Tile("final-test", "Other test…", about, partial(wanted.command.emit, "final-test"))
-        weekly = self._tile(read_file(weekly_bug_source(weekly_bug.today())))
+        weekly = self._tile(read_file(weekly_bug_source(weekly_bug.today())), MOTIFS["weekly-bug"])
         weekly.about.setText(context.actions["weekly-bug"].statusTip())
         sheet.add_section("", [test, other.arrange(), weekly])
         sheet.add_section("From your teacher", self._commands("homework", "hand-in"))
@@ -206,7 +207,7 @@ class LessonSheets:
     def _commands(self, *ids: str) -> list[Tile]:
         return [command_tile(self._context.actions[id_], self._wanted) for id_ in ids]
 
-    def _tile(self, lesson: Lesson) -> Tile:
+    def _tile(self, lesson: Lesson, motif: Motif | None = None) -> Tile:
         store, rules = self._progress.store, lesson.rules
         item = course_item(
             store, lesson.ids, lesson.title, lesson.minutes, data=lambda: lesson.data
@@ -215,6 +216,7 @@ class LessonSheets:
         topics = as_sentence(", ".join(lesson.goals)) if lesson.goals else ""
         start = partial(self._wanted.lesson.emit, lesson.name)
         tile = Tile(lesson.name, item.title, lesson.about or topics, start)
+        tile.motif = motif
         self._offer_reset(tile, item, lambda: lesson)
         if not item.progress.best:
             return _with_progress(tile, item)
@@ -249,7 +251,7 @@ def _progress_text(items: list[CourseItem]) -> str:
 def _with_progress(tile: Tile, item: CourseItem, *buttons: QWidget) -> Tile:
     """Arrange a tile with the student's progress at its bottom, and return it."""
     state = text_label(item.state, tone="accent" if item.done else "muted")
-    foot = row_layout(None, ProgressDots([item]), (state, 1), *buttons, spacing=4)
-    column_layout(tile, tile.title, tile.about, None, 6, foot, margins=(18, 14, 16, 12), spacing=3)
+    bar = [CourseProgress([item])] if item.done or item.is_finished else []
+    tile.arrange(row_layout(None, (state, 1), *buttons, margins=(0, 4, 0, 0), spacing=4), *bar)
     tile.setAccessibleDescription(item.state)
     return tile

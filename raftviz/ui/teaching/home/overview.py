@@ -1,23 +1,26 @@
-"""The first sheet of the home page: the place of the running cluster, the four entrances and the recent files."""
+"""The first sheet of the home page: a headline beside the running cluster, four entrances and the recent files."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QFrame, QLayout, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QLayout, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.fonts import changed_font, word_scale
+from raftviz.ui.base.theme.fonts import sized_font, word_scale
+from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX, HEADLINE_PX, ROLE_PX
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
-from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.base.widgets.plain_text import literal, set_html
 from raftviz.ui.teaching.home.entrances import (
     ENTRANCES,
     EXPLORE,
@@ -26,33 +29,50 @@ from raftviz.ui.teaching.home.entrances import (
     PRACTICE,
     TEACH,
 )
+from raftviz.ui.teaching.home.pictures import TilePicture
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, text_button
-from raftviz.ui.teaching.home.tiles import GAP, ProgressDots, Tile, note_label
+from raftviz.ui.teaching.home.tiles import NOTE_PX, CourseProgress, Tile, note_label
 
-_PURPOSE = "Raft keeps five servers in agreement, also when some fail. Try it."
+_HEADLINE, _INVITATION = "Raft keeps five servers in agreement,", "also when some fail. Try it."
 
 _RECENT_FILES = 3
 
-_LOW, _HIGHEST = 690, 900
-"""Two heights of the window in pixels, at the normal text size.
+_USUAL_WIDTH, _USUAL_HEIGHT = 1366, 768
+"""The window in which all parts have their normal size, in pixels at the normal text size."""
 
-A lower window shows only the titles of the entrances. A higher window leaves room around the sheet.
-"""
+_LEAST_ZOOM, _MOST_ZOOM = 0.5, 1.4
+
+_WIDE_BUTTON_ZOOM = 0.9
+"""In a smaller window, *Start* is narrow, so that its links stay beside it."""
+
+_DETAILS_ZOOM = 0.7
+"""In a smaller window, the entrances show only their pictures and titles."""
+
+_SIDE_PX, _LEAST_SIDE_PX = 322, 206
+"""The width of the column with the headline."""
 
 
 class Overview(HomeSheet):
-    """Shows the progress of the current student at the time of its creation."""
+    """Shows the progress of the current student at the time of its creation. It grows with the window."""
+
+    zoomed = Signal()
+    widest = 1840
 
     def __init__(
         self, preferences: Preferences, store: ProgressStore, wanted: HomeRequests
     ) -> None:
-        super().__init__("", "raftviz", _PURPOSE, wanted)
+        super().__init__("", "raftviz", "", wanted)
         self._wanted = wanted
-        self._details: list[QWidget] = []
-        """The texts that a low window hides."""
-        card = QFrame()
-        card.setProperty("card", "true")
-        self.cluster_place = column_layout(card, margins=1)
+        self.zoom = 1.0
+        """The factor by which the parts have grown with the window."""
+        self._sizes: dict[QWidget, int] = {self.title: CAPTION_PX}
+        """The normal sizes of the texts, in pixels."""
+        self._fitted: tuple[float, float] | None = None
+        """The zoom and the text size for which the fonts were chosen."""
+        self.title.setIndent(4)
+        place = QWidget()
+        place.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
+        self.cluster_place = column_layout(place, margins=0)
         change = partial(wanted.command.emit, "variants")
         about = "Is it still safe? If not, watch what goes wrong"
         tiles = [self._entrance(EXPLORE), Tile("variants", "Change a rule", about, change)]
@@ -64,20 +84,18 @@ class Overview(HomeSheet):
             show = partial(wanted.command.emit, "homework")
             self.homework = Tile("homework", "Your homework", Path(preferences.homework).name, show)
             tiles.insert(0, self.homework)
-        side = QWidget()
-        learn = self._learn(Course(store, preferences.lesson_folders), preferences.last_opened)
-        self._side = column_layout(side, learn, margins=0, spacing=GAP)
+        self._tiles = [tile.arrange() for tile in tiles]
+        self._side = self._learn(Course(store, preferences.lesson_folders), preferences.last_opened)
+        body = row_layout(None, self._side, (place, 1), spacing=22)
+        entrances = row_layout(None, *[(tile, 1) for tile in tiles], spacing=6)
+        self.column.setSpacing(2)
+        add_items(self.column, (body, 1), 12, entrances, self._foot(preferences, store.student))
+        for button in self.findChildren(QAbstractButton):
+            self._sizes.setdefault(button, NOTE_PX)
         for tile in tiles:
-            column_layout(
-                tile, None, tile.title, tile.about, None, margins=(20, 4, 16, 4), spacing=3
-            )
-            self._side.addWidget(tile, 1)
-            self._details.append(tile.about)
-        card.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        body = row_layout(None, (card, 2), (side, 1), spacing=GAP)
-        add_items(self.column, (body, 1), self._foot(preferences, store.student))
+            self._sizes |= {tile.title: CAPTION_PX - 2, tile.about: NOTE_PX}
 
-    def _learn(self, course: Course, last_opened: str) -> QFrame:
+    def _learn(self, course: Course, last_opened: str) -> QWidget:
         lessons, challenges = course.lessons, course.challenges
         item = course.next_step(last_opened) or lessons[0]
         word = "Continue" if item.done and not item.is_finished else "Start"
@@ -89,20 +107,23 @@ class Overview(HomeSheet):
         links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
         for link in links:
             link.setProperty("accent", "true")
-        rows = {_count(lessons, "lesson"): lessons, _count(challenges, "challenge"): challenges}
-        dots = [ProgressDots(items, name, len(lessons)) for name, items in rows.items()]
-        about = note_label(" · ".join(rows))
-        about.setContentsMargins(0, 0, 0, 14)
-        title, state = ElidedLabel(), note_label(item.state)
-        title.setFont(changed_font(title.font(), 1.2, bold=True))
+        counts = f"{_count(lessons, 'lesson')} · {_count(challenges, 'challenge')}"
+        bar, count = CourseProgress([*lessons, *challenges], counts), note_label(counts)
+        title, state = ElidedLabel(), note_label(f"Learn Raft · {item.state}")
+        title.setFont(sized_font(CAPTION_PX, bold=True))
         title.show_text(item.numbered_title)
-        self._details += about, state
-        card = QFrame()
-        card.setProperty("card", "true")
-        texts = text_label("Learn Raft", scale=1.3, bold=True), about, title, state
-        parts = *texts, 6, FlowRow(button, *links, spacing=4), 4
-        column_layout(card, *parts, *dots, margins=(20, 12, 12, 10), spacing=3)
-        return card
+        headline, invitation = text_label(bold=True), text_label(_INVITATION, tone="muted")
+        set_html(headline, f'<p style="line-height: 84%">{_HEADLINE}</p>')
+        headline.setAccessibleName(_HEADLINE)
+        headline.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self._headline = headline
+        self._sizes |= {headline: HEADLINE_PX, invitation: CAPTION_PX, title: CAPTION_PX}
+        self._sizes |= dict.fromkeys((state, count), NOTE_PX)
+        self._sizes |= dict.fromkeys((button, *links), ROLE_PX)
+        side, buttons = QWidget(), FlowRow(button, *links, spacing=4)
+        parts = headline, invitation, None, state, title, 8, buttons, 14, bar, 4, count
+        column_layout(side, None, None, *parts, None, None, margins=(4, 0, 0, 0), spacing=2)
+        return side
 
     def _entrance(self, id_: str) -> Tile:
         entrance = ENTRANCES[id_]
@@ -137,14 +158,34 @@ class Overview(HomeSheet):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Choose the texts and the margins for the size of the window."""
         super().resizeEvent(event)
-        height, scale = self.window().height(), word_scale()
-        spare, is_low = max(0, height - round(_HIGHEST * scale)), height < _LOW * scale
+        self.fit()
+
+    def fit(self) -> None:
+        """Choose the sizes of all parts for the size of the window and of its text."""
+        window, scale = self.window(), word_scale()
+        room = min(window.width() / _USUAL_WIDTH, window.height() / _USUAL_HEIGHT) / scale
+        self.zoom = zoom = max(_LEAST_ZOOM, min(_MOST_ZOOM, round(room, 2)))
+        spare = max(0, window.height() - round(_MOST_ZOOM * _USUAL_HEIGHT * scale))
         self.column.setContentsMargins(0, spare // 3, 0, spare - spare // 3)
-        self._side.setSpacing(GAP // 2 if is_low else GAP)
-        for detail in self._details:
-            detail.setHidden(is_low)
+        if self._fitted != (zoom, scale):
+            self._fitted = zoom, scale
+            self._side.setFixedWidth(round(max(_LEAST_SIDE_PX, _SIDE_PX * zoom) * scale))
+            for widget, pixels in self._sizes.items():
+                size = max(DETAIL_PX + (pixels > ROLE_PX), round(pixels * zoom))
+                widget.setFont(sized_font(size, bold=widget.font().bold()))
+            # Qt cuts off the lowest part of the last line if the lines are close together.
+            headline = self._headline
+            headline.setMinimumHeight(0)
+            lines = headline.heightForWidth(self._side.width() - self.title.indent())
+            headline.setMinimumHeight(lines + headline.fontMetrics().descent() // 2)
+            for picture in self.findChildren(TilePicture):
+                picture.set_zoom(zoom * scale * 4 / len(self._tiles))
+            assert self.main_button is not None
+            set_style_property(self.main_button, "compact", zoom < _WIDE_BUTTON_ZOOM)
+            for tile in self._tiles:
+                tile.about.setHidden(zoom < _DETAILS_ZOOM)
+            self.zoomed.emit()
         needed = self._files.sizeHint().width() + self._jobs.sizeHint().width()
         directions = self._foot_row.Direction
         fits = needed <= self.contents_width

@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
-from raftviz.ui.base.qt.accessibility import WindowCover
 from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
@@ -23,6 +22,7 @@ from raftviz.ui.base.widgets import plain_text
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout
 from raftviz.ui.teaching.home.overview import Overview
+from raftviz.ui.teaching.home.pictures import ThemedCover
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ _FORWARD = {
 }
 
 
-class HomePage(WindowCover):
+class HomePage(ThemedCover):
     """Shows one sheet at a time, at first the overview. ``wanted`` has the signals for the user's clicks."""
 
     sheet_shown = Signal()
@@ -80,8 +80,14 @@ class HomePage(WindowCover):
         if theme is not self.theme:
             self.theme = theme
             self.update()
-        if self.cluster is not None:
-            self.cluster.set_look(theme, reduced_motion=self._preferences.reduced_motion)
+        if self._overview is not None:
+            self._overview.fit()
+        self._fit_cluster()
+
+    def _fit_cluster(self) -> None:
+        if self.cluster is not None and self._overview is not None:
+            is_reduced = self._preferences.reduced_motion
+            self.cluster.set_look(self.theme, self._overview.zoom, reduced_motion=is_reduced)
 
     def _place_cluster(self) -> None:
         if self.cluster is not None and self._overview is not None:
@@ -95,6 +101,7 @@ class HomePage(WindowCover):
             self._overview.deleteLater()
         with self.store.reading():
             self._overview = Overview(self._preferences, self.store, self.wanted)
+        self._overview.zoomed.connect(self._fit_cluster)
         self._overview.is_kept = True  # It holds the cluster while other sheets are shown.
         self.show_sheet(self._overview)
 

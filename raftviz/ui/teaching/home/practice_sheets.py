@@ -19,13 +19,14 @@ from raftviz.teaching.rounds.topics import BOXES, FURTHER_BOXES, TOPICS
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.theme.fonts import changed_font, word_scale
+from raftviz.ui.base.theme.fonts import changed_font, sized_font, word_scale
+from raftviz.ui.base.theme.sizes import CAPTION_PX, ROLE_PX
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.teaching.home.entrances import PRACTICE
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
-from raftviz.ui.teaching.home.tiles import CHECK_MARK, Tile, note_label
+from raftviz.ui.teaching.home.tiles import CHECK_MARK, Tile, heading_label, note_label
 from raftviz.ui.teaching.practice.controller import PracticeController
 
 _ABOUT = "You are the server: decide, and see what your answer causes"
@@ -52,7 +53,7 @@ class PracticeSheets:
         title, about = _summary(summary) if summary else _invitation([*self._rules.values()])
         word = "Practice again" if summary else "Start"
         _add_main_card(sheet, title, about, word, self._practice.start)
-        sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=200, most=4)
+        sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=225, most=4)
         self._add_suspected_rules(sheet, [*self._rules.values()])
         boxes = [self._box(box) for box in BOXES]
         sheet.add_section("The rules in Figure 2 of the Raft paper", boxes, narrowest=380, most=2)
@@ -95,7 +96,7 @@ class PracticeSheets:
             for standing in self._rules.values()
             if TOPICS[standing.topic].place.box == title
         )
-        heading = text_label(title, scale=1.3, bold=True)
+        heading = heading_label(title)
         heading.setContentsMargins(10, 0, 0, 4)
         column_layout(box, heading, *map(self._row, rules), None, margins=(8, 12, 8, 8), spacing=0)
         return box
@@ -141,8 +142,8 @@ def _add_main_card(
     button.setObjectName("main")
     button.setAccessibleDescription(f"{title}. {about}")
     button.setProperty("primary", "true")
-    button.setFont(changed_font(button.font(), 1.3, bold=True))
-    texts = text_label(title, scale=1.5, bold=True), note_label(about)
+    button.setFont(sized_font(ROLE_PX, bold=True))
+    texts = heading_label(title, CAPTION_PX), note_label(about)
     card = QFrame()
     card.setProperty("card", "true")
     column = column_layout(None, *texts, spacing=2)

@@ -7,14 +7,12 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX, ROLE_PX, TITLE_PX
 from raftviz.ui.base.widgets.buttons import OptionButton, option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.teaching.home.tiles import GAP, TileGrid
-
-_WIDEST = 1400
-"""The maximum width of the contents in pixels."""
+from raftviz.ui.teaching.home.tiles import GAP, TileGrid, heading_label
 
 _MARGIN = 40
 
@@ -58,6 +56,9 @@ class HomeSheet(QWidget):
     ``up`` has the id and the title of the sheet that leads to this one.
     """
 
+    widest = 1400
+    """The maximum width of the contents in pixels."""
+
     def __init__(
         self,
         id_: str,
@@ -76,7 +77,8 @@ class HomeSheet(QWidget):
         self.way_back = option_button("", wanted.way_back.emit)
         self.way_back.setObjectName("way-back")
         self.way_back.setToolTip("Return to what is open.   Esc")
-        heading = row_layout(None, (text_label(title, scale=2.2, bold=True), 1), spacing=GAP)
+        self.title = heading_label(title, TITLE_PX)
+        heading = row_layout(None, (self.title, 1), spacing=GAP)
         if id_:
             back = option_button(f"‹ {up_title}", partial(wanted.sheet.emit, self.up_id), up_title)
             back.setObjectName("overview")
@@ -89,19 +91,17 @@ class HomeSheet(QWidget):
         heading.addWidget(search, 0, Qt.AlignmentFlag.AlignVCenter)
         heading.addWidget(self.way_back, 0, Qt.AlignmentFlag.AlignVCenter)
         contents = QWidget()
-        contents.setMaximumWidth(_WIDEST)
+        contents.setMaximumWidth(self.widest)
         self.head = column_layout(None, heading, spacing=2)
         if about:
-            self.head.addWidget(text_label(about, tone="muted", scale=1.2))
+            self.head.addWidget(text_label(about, tone="muted", scale=ROLE_PX / DETAIL_PX))
         self.column = column_layout(contents, self.head, margins=0, spacing=GAP)
-        row_layout(
-            self, None, (contents, 1000), None, margins=(_MARGIN, 22, _MARGIN, 14), spacing=0
-        )
+        row_layout(self, None, (contents, 1000), None, margins=(_MARGIN, 14, _MARGIN, 8), spacing=0)
 
     @property
     def contents_width(self) -> int:
         """The width of ``column`` in pixels."""
-        return min(self.width() - 2 * _MARGIN, _WIDEST)
+        return min(self.width() - 2 * _MARGIN, self.widest)
 
     def offer_way_back(self, title: str) -> None:
         """Show the button that leads back to the open lesson or cluster with this title."""
@@ -115,8 +115,8 @@ class HomeSheet(QWidget):
     ) -> None:
         """Add a grid of tiles below a heading, which can be empty."""
         if heading:
-            label = text_label(heading, tone="muted", scale=1.15, bold=True)
-            label.setContentsMargins(0, 6, 0, 0)
+            label = heading_label(heading, CAPTION_PX)
+            label.setContentsMargins(0, 10, 0, 0)
             add_items(self.column, label)
         add_items(self.column, TileGrid(tiles, narrowest, most))
         buttons = (

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QFrame
+from PySide6.QtWidgets import QWidget
 
 from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.files.scenario_files import path_exists
@@ -12,13 +12,13 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.theme.sizes import CAPTION_PX
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.home.entrances import CLASSES, ENTRANCES, MORE, TEACH
 from raftviz.ui.teaching.home.job_sheets import command_tile
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, text_button
-from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, note_label
+from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, heading_label, note_label
 
 PLANS = {
     "class-of-45-minutes": ("First class", "How Raft works, for a single lecture."),
@@ -34,12 +34,13 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     """Return the sheet with a tile for each job of a teacher, and the recent files beside them."""
     entrance = ENTRANCES[TEACH]
     sheet = HomeSheet(TEACH, entrance.title, entrance.about, wanted)
-    jobs = [command_tile(context.actions[id_], wanted) for id_ in entrance.sections[""]]
+    jobs = [
+        command_tile(context.actions[id_], wanted, is_large=True) for id_ in entrance.sections[""]
+    ]
     sheet.main_button = jobs[0]
-    card = QFrame()
-    card.setProperty("card", "true")
-    heading = text_label("Recent files", scale=1.3, bold=True)
-    files = column_layout(card, heading, margins=(18, 14, 16, 12), spacing=3)
+    card = QWidget()
+    heading = heading_label("Recent files", CAPTION_PX)
+    files = column_layout(card, heading, margins=(18, 4, 0, 12), spacing=3)
     for path in _recent(context, DocumentKind.CLASS_PLAN, DocumentKind.EXAM):
         show = partial(_open, context, wanted, path)
         button = text_button("recent", shortened(path.name), show, str(path))

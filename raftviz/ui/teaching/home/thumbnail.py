@@ -4,19 +4,18 @@ Simulating all scenarios would delay the page, so the diagrams are generated SVG
 colors, as in ``$text`` or ``$fill3``, so that one file serves all themes.
 """
 
-from collections.abc import Callable
 from pathlib import Path
 from string import Template
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtSvg import QSvgRenderer
 from PySide6.QtWidgets import QWidget
 
 from raftviz.resources import asset_path
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.teaching.home.pictures import paint_floor, theme_around
 
 WIDTH, HEIGHT = 256, 92
 
@@ -36,16 +35,17 @@ def colored(svg: str, theme: Theme) -> str:
 
 
 class ScenarioThumbnail(QWidget):
-    """Shows the diagram of a scenario. ``theme`` returns the current theme."""
+    """Shows the diagram of a scenario."""
 
-    def __init__(self, scenario: str, theme: Callable[[], Theme]) -> None:
+    def __init__(self, scenario: str) -> None:
         super().__init__()
-        self._svg, self._theme = thumbnail_path(scenario).read_text(encoding="utf-8"), theme
-        self.setFixedHeight(round(HEIGHT * word_scale()))
+        self._svg = thumbnail_path(scenario).read_text(encoding="utf-8")
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
-        renderer = QSvgRenderer(colored(self._svg, self._theme()).encode())
+        theme = theme_around(self)
+        renderer = QSvgRenderer(colored(self._svg, theme).encode())
         renderer.setAspectRatioMode(Qt.AspectRatioMode.KeepAspectRatio)
         with QPainter(self) as painter:
-            renderer.render(painter, self.rect())
+            paint_floor(painter, self, theme)
+            renderer.render(painter, QRectF(self.rect()).adjusted(12, 12, -12, -12))

@@ -1,17 +1,19 @@
-"""The parts of the home page: tiles, their grid, and dots for progress."""
+"""The parts of the home page: tiles, their grid, and a bar for progress."""
 
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QPointF, QRectF, QSize, Qt
-from PySide6.QtGui import QPainter, QPaintEvent, QPen, QResizeEvent
+from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QLayout, QSizePolicy, QWidget
 
 from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
+from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.teaching.home.pictures import HEIGHT, MOTIFS, Motif, TilePicture
 
 GAP = 14
 """The distance between two tiles in pixels."""
@@ -19,12 +21,20 @@ GAP = 14
 CHECK_MARK = [QPointF(6.2, 10.2), QPointF(9, 13), QPointF(13.8, 7.4)]
 """The points of a check mark in a square of 20 by 20."""
 
-_DOT_PITCH = 18
+NOTE_PX = DETAIL_PX + 1
+"""The size of the sentence below a title."""
+
+_BAR_PX = 8
+
+
+def heading_label(text: str, pixels: int = ROLE_PX) -> QLabel:
+    """Return a bold label in one of the sizes in ``sizes.py``."""
+    return text_label(text, scale=pixels / DETAIL_PX, bold=True)
 
 
 def note_label(text: str) -> QLabel:
     """Return a label for the sentence below a title."""
-    return text_label(text, tone="muted", scale=1.08)
+    return text_label(text, tone="muted", scale=NOTE_PX / DETAIL_PX)
 
 
 class Tile(OptionButton):
@@ -38,13 +48,33 @@ class Tile(OptionButton):
         self.setAccessibleDescription(about)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        self.title, self.about = text_label(title, scale=1.3, bold=True), note_label(about)
+        self.title, self.about = heading_label(title), note_label(about)
+        self.motif: Motif | None = MOTIFS.get(id_)
+        """What the picture shows. Set it before the tile is arranged."""
         self.clicked.connect(lambda _=False: run())
 
-    def arrange(self, *below: QWidget) -> "Tile":
-        """Place the texts at the top, and other widgets at the bottom. Return the tile."""
-        parts = self.title, self.about, None, *below
-        column_layout(self, *parts, margins=(18, 14, 16, 12), spacing=3)
+    def arrange(self, *below: QWidget | QLayout) -> "Tile":
+        """Place the texts and other parts beside the picture, or in a frame if there is none. Return the tile."""
+        if self.motif is None:
+            parts = self.title, self.about, None, *below
+            column_layout(self, *parts, margins=(18, 14, 16, 12), spacing=3)
+            return self
+        picture = TilePicture(self.motif)
+        picture.set_zoom(0.8)
+        texts = column_layout(None, None, self.title, self.about, *below, None, spacing=2)
+        row_layout(self, picture, (texts, 1), margins=4, spacing=GAP - 2)
+        self.setProperty("pictured", "true")
+        return self
+
+    def arrange_below(self, picture: QWidget | None = None, zoom: float = 1.3) -> "Tile":
+        """Place the texts below a picture that is as wide as the tile. Return the tile."""
+        if picture is None:
+            assert self.motif is not None
+            picture = TilePicture(self.motif)
+        picture.setFixedHeight(round(HEIGHT * zoom * word_scale()))
+        texts = column_layout(None, self.title, self.about, margins=(4, 0, 4, 4), spacing=2)
+        column_layout(self, picture, texts, None, margins=4, spacing=8)
+        self.setProperty("pictured", "true")
         return self
 
     @guarded(default=QSize())
@@ -90,36 +120,25 @@ class TileGrid(QWidget):
         self._arrange(max(1, min(fitting, self._most)))
 
 
-class ProgressDots(QWidget):
-    """A dot for each lesson and a square for each challenge, filled as far as the student has come.
+class CourseProgress(QWidget):
+    """One bar for some lessons and challenges. It is filled as far as the student has come, step by step."""
 
-    Rows with the same number of ``columns`` line up.
-    """
-
-    def __init__(self, items: Sequence[CourseItem], name: str = "", columns: int = 1) -> None:
+    def __init__(self, items: Sequence[CourseItem], name: str = "") -> None:
         super().__init__()
-        self._items, self._columns = items, max(columns, len(items))
+        parts = [1 if item.is_finished else item.done / len(item.ids.steps) for item in items]
+        self.part = sum(parts) / len(parts)
         self.setAccessibleName(name)
         self.setToolTip(name)
-        self.setFixedHeight(_DOT_PITCH)
-        self.setMinimumWidth(_DOT_PITCH)
+        self.setFixedHeight(_BAR_PX)
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
-        pitch, palette = min(_DOT_PITCH, self.width() / self._columns), self.palette()
-        accent, empty = palette.link().color(), palette.placeholderText().color()
-        empty.setAlphaF(0.75)
-        size = 0.72 * pitch
+        track, accent = self.palette().placeholderText().color(), self.palette().link().color()
+        track.setAlphaF(0.18)
+        filled = max(_BAR_PX, self.part * self.width()) if self.part else 0
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
-            for at, item in enumerate(self._items):
-                part = 1 if item.is_finished else item.done / len(item.ids.steps)
-                dot = QRectF(at * pitch + 1, (self.height() - size) / 2, size, size)
-                p.setPen(Qt.PenStyle.NoPen)
-                p.setBrush(accent)
-                p.drawPie(dot, 90 * 16, -round(360 * 16 * part))
-                p.setPen(QPen(accent if part else empty, 1.3))
-                if not item.is_finished:
-                    p.setBrush(Qt.BrushStyle.NoBrush)
-                radius = size / 5 if item.is_challenge else size / 2
-                p.drawRoundedRect(dot, radius, radius)
+            p.setPen(Qt.PenStyle.NoPen)
+            for color, width in ((track, self.width()), (accent, filled)):
+                p.setBrush(color)
+                p.drawRoundedRect(QRectF(0, 0, width, _BAR_PX), _BAR_PX / 2, _BAR_PX / 2)

@@ -161,9 +161,23 @@ def test_with_reduced_motion_the_cluster_waits_for_play(person: Person) -> None:
     assert person.window.home.is_playing
 
 
-def test_the_overview_fits_a_small_window_with_large_text(person: Person) -> None:
-    person.window.resize(1024, 700)
-    person.window.looks.choose_text_scale(1.5)
+@pytest.mark.parametrize(("size", "zoom"), [((1366, 768), 1), ((2560, 1440), 1.4)])
+def test_the_overview_grows_with_the_window_up_to_a_limit(
+    person: Person, size: tuple[int, int], zoom: float
+) -> None:
+    person.home()
+    person.window.resize(*size)
+    QApplication.processEvents()
+    assert person.window.home.page.sheet.zoom == zoom
+
+
+@pytest.mark.parametrize("scale", [1.0, 1.5])
+@pytest.mark.parametrize("size", [(1024, 700), (1280, 720)])
+def test_the_overview_fits_a_small_window(
+    person: Person, size: tuple[int, int], scale: float
+) -> None:
+    person.window.resize(*size)
+    person.window.looks.choose_text_scale(scale)
     person.home()
     QApplication.processEvents()
     area = person.window.home.page.area

@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_s
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.ui.shell.lesson_view.bars import LessonBar
-from raftviz.ui.teaching.home.tiles import ProgressDots
+from raftviz.ui.teaching.home.tiles import CourseProgress
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 
@@ -118,9 +118,9 @@ def test_practice_shows_its_puzzles_without_scrolling(person: Person) -> None:
 def test_home_counts_the_solved_challenges(person: Person) -> None:
     person.window.lessons.progress.store.challenge_done("repair", 3, "")
     person.home()
-    _, challenges = person.window.home.page.sheet.findChildren(ProgressDots)
+    bar = person.window.home.page.sheet.findChild(CourseProgress)
     total = sum(found.is_challenge for found in shipped_summaries())
-    assert challenges.accessibleName() == f"1 of {total} challenges"
+    assert bar.accessibleName().endswith(f" · 1 of {total} challenges")
 
 
 @pytest.mark.long

@@ -17,6 +17,7 @@ from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog
 from raftviz.ui.teaching.home.controller import STAYING
 from raftviz.ui.teaching.home.entrances import ENTRANCES
 from raftviz.ui.teaching.home.job_sheets import SCENARIOS, WHITEBOARDS
+from raftviz.ui.teaching.home.pictures import MOTIFS
 from raftviz.ui.teaching.home.teacher_sheets import PLANS
 from raftviz.ui.teaching.home.tiles import Tile
 from tests.teaching.lessons.sample_lessons import complete_steps
@@ -48,6 +49,11 @@ def test_a_tile_opens_a_shipped_class_plan(person: Person, name: str) -> None:
     person.home("classes")[name].click()
     assert person.window.class_plans.path.name == f"{name}.plan.md"
     assert not person.window.home.is_shown
+
+
+def test_each_command_of_an_entrance_has_a_picture() -> None:
+    sections = (ids for entrance in ENTRANCES.values() for ids in entrance.sections.values())
+    assert {id_ for ids in sections for id_ in ids} <= MOTIFS.keys()
 
 
 def test_teach_shows_four_jobs(person: Person) -> None:

@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.rounds.topics import TOPICS
-from raftviz.ui.teaching.home.tiles import ProgressDots
+from raftviz.ui.teaching.home.tiles import CourseProgress
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 
@@ -97,8 +97,8 @@ def test_no_case_and_no_topic_of_practice_needs_an_optional_lesson():
 def test_the_main_path_alone_completes_the_count(person):
     finish(person.window.lessons.progress.store, 1, 2, 3, 4, *range(6, 19))
     person.home("")
-    dots = person.window.home.page.sheet.findChild(ProgressDots)
-    assert dots.accessibleName() == "17 of 17 lessons"
+    bar = person.window.home.page.sheet.findChild(CourseProgress)
+    assert bar.accessibleName().startswith("17 of 17 lessons · ")
 
 
 @pytest.mark.long
