@@ -129,7 +129,7 @@ def _paint_pill(painter: QPainter, box: QRectF, *, pill: Pill, style: Style) -> 
         high, half = box.height(), 0.36 * box.height()
         middle = QPointF(box.left() + 0.68 * high, box.center().y())
         colored(painter, pen(theme.gold_edge, 0.8), theme.gold)
-        painter.drawPolygon([middle + half * QPointF(*corner) for corner in CROWN])
+        painter.drawPolygon([middle + QPointF(x, y) * half for x, y in CROWN])
         box = box.adjusted(high, 0, 0, 0)
     write(painter, box, pill.text, style.small, ink)
 
