@@ -258,6 +258,7 @@ class Stage(QWidget):
             state = self._beside_ring(
                 frame.state, self.canvas.diagram_size, self._text_scale * self._zoom
             )
+            self.logs.reserve.is_smooth = self.rests_slowly and not self._has_reduced_motion
             self.logs.show_frame(
                 frame if state is frame.state else attrs.evolve(frame, state=state)
             )

@@ -126,6 +126,7 @@ class LessonView(QObject):
         self.bar.course.setText(self._lessons.up_text)
         if self._divided_for != (start := (step.line, run.current.student_start)):
             self._divided_for = start
+            window.stage.logs.reserve.release()
             window.stage.set_short_logs(short=has_short_logs(run))
         window.play_bar.show_tools(step_needs.tools_of(lesson, step))
         window.stage.logs.set_mishaps_needed(needed=step_needs.needs_mishaps(lesson, step))

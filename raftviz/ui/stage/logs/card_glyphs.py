@@ -1,12 +1,10 @@
-"""Draws the parts of a card around its log: the border, the head, the two lines and the state machine.
+"""Draws the parts of a card around its log: the tint, the two lines and the state machine.
 
 If a text has too little room, a shorter wording replaces it, or whole parts are left out. Only what a user
 wrote ends in an ellipsis.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-
-from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -17,17 +15,14 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
     rounded,
 )
-from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.grid import TEXT_LINE
-from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineLook, NoteLook
-from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, MachineLook, NoteLook
 from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip
 
 _SEPARATOR = " · "
-
-_NAME_SIZE = 1.3
 
 _SEAT_HEIGHT, _CHIP_LINE, _CHIP_GAP = 2.3, 1.45, 0.2
 """In a state machine: the least heights of a seat with two lines and of a row of values, and the gap between values.
@@ -46,16 +41,22 @@ def first_fitting(
     return next((text for text in texts if typeface.width(text, size, bold=bold) <= width), "")
 
 
-def draw_border(look: CardLook, box: Box, theme: Theme) -> Drawing:
-    """Draw the border of a card, and the tint of its side."""
-    stroke = Stroke(blend(theme.edge, theme.muted, 0.25), theme.stroke)
+def card_corner(box: Box) -> float:
+    """Return the radius of the corners of a card."""
+    return min(box.h / 4, CARD_CORNER_PX)
+
+
+def draw_card(look: CardLook, box: Box, theme: Theme) -> Drawing:
+    """Draw the tint of a card. Only a leader and a crashed server have a border, except in themes with strong lines."""
+    stroke = Stroke(theme.edge, 1) if theme.stroke > 1 else None
     if look.is_crashed:
         stroke = round_stroke(theme.muted, 1.4 * theme.stroke, 0.1, 3)
     elif look.term:
         stroke = Stroke(theme.term(look.term).line, 1.6 * theme.stroke)
-    tint = theme.side(look.side) if look.side else None
-    inner = box.grown(-stroke.width / 2, -stroke.width / 2)
-    yield Figure(rounded(inner, min(box.h / 6, 10)), stroke, tint)
+    tint = theme.surface if look.is_crashed else theme.raised
+    inset = stroke.width / 2 if stroke else 0
+    contour = rounded(box.grown(-inset, -inset), card_corner(box) - inset)
+    yield Figure(contour, stroke, theme.side(look.side) if look.side else tint)
 
 
 def stripes(words: Box, theme: Theme) -> Drawing:
@@ -63,56 +64,6 @@ def stripes(words: Box, theme: Theme) -> Drawing:
     contour = rounded(words.grown(2, 0), 3)
     yield Figure(contour, fill=blend(theme.surface, theme.muted, 0.24), has_stripes=True)
     yield Figure(contour, Stroke(theme.muted, theme.stroke))
-
-
-def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw the name and the role, and below them the term and the vote. A low card has only one line."""
-    head, size, large = look.head, look.size, round(_NAME_SIZE * look.size)
-    ink = theme.muted if head.is_crashed else theme.text
-    line, label, roles = box, head.label, [head.role]
-    if head.stored and box.h >= 2.35 * size:
-        line = box._replace(h=0.54 * box.h)
-        lower = box._replace(y=box.y + line.h, h=box.h - line.h)
-        if wide := _lower_label_width(head, size, box.w, typeface):
-            yield typeface.in_box(label, lower, size, theme.accent, bold=True, align=-1)
-            lower, label = lower._replace(x=lower.x + wide, w=lower.w - wide), ""
-        if not all(_fits_vote(other, size, box.w, typeface) for other in (head, *look.crowded)):
-            head = replace(head, vote="")
-        stored = first_fitting(head.stored_wordings, size, lower.w, typeface)
-        if look.is_unsaved:
-            yield from stripes(lower._replace(w=typeface.width(stored, size)), theme)
-        yield typeface.in_box(
-            stored, lower, size, ink if look.is_unsaved else theme.muted, align=-1
-        )
-    elif head.term_text:
-        term, large = short_terms(f"t{head.term_text}"), size
-        roles = [f"{head.role} {term}".strip(), head.role, term]
-    name_ink = theme.broken if head.is_broken else ink
-    yield (name := typeface.in_box(head.name, line, large, name_ink, bold=True, align=-1))
-    x, right = name.x + name.width + 0.4 * size, line.x + line.w
-    line = line.moved(0, 0.35 * (large - size))
-    if label and right - x >= 2 * size:
-        room = line._replace(x=x, w=right - x)
-        yield (words := typeface.in_box(label, room, size, theme.accent, bold=True, align=-1))
-        x += words.width + 0.4 * size
-    if role := first_fitting(roles, size, right - x, typeface, bold=head.is_leader):
-        room = line._replace(x=x, w=right - x)
-        yield typeface.in_box(role, room, size, ink, bold=head.is_leader, align=-1)
-
-
-def _lower_label_width(head: RowHead, size: int, width: float, typeface: Typeface) -> float:
-    """Return the width that a label takes before the term, or 0 if it fits beside the name."""
-    if not head.label:
-        return 0
-    label = typeface.width(head.label, size, bold=True)
-    name = typeface.width(head.name, round(_NAME_SIZE * size), bold=True)
-    role = typeface.width(head.role, size, bold=head.is_leader)
-    return label + 0.4 * size if name + label + role + 0.8 * size > width else 0
-
-
-def _fits_vote(head: RowHead, size: int, width: float, typeface: Typeface) -> bool:
-    free = width - _lower_label_width(head, size, width, typeface)
-    return typeface.width(head.stored_wordings[-1], size) <= free
 
 
 def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
@@ -199,7 +150,7 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
     for value, (title, text), chip in chips:
         # With a border, a value would look like an entry that is not known as committed.
-        stroke, fill, ink = None, blend(theme.surface, theme.muted, 0.13), theme.text
+        stroke, fill, ink = None, blend(theme.surface, theme.muted, 0.2 * theme.dark), theme.text
         if value.is_harmed:
             stroke, fill, ink = Stroke(theme.broken, 2 * theme.stroke), theme.surface, theme.broken
         yield Figure(rounded(chip.grown(0, -1), min(chip.h / 3, 0.7 * size)), stroke, fill)

@@ -1,9 +1,9 @@
-"""Draws the band of the committed log, and its tiles."""
+"""Draws the label of the committed log, and its tiles."""
 
-from raftviz.ui.base.theme.entry_tile import corner_of
+from raftviz.ui.base.theme.entry_tile import corner_of, tile_line
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded
-from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.logs.card_glyphs import first_fitting
 from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook
 
@@ -12,9 +12,8 @@ _TWO_LINES, _SHORTENED = 2.0, 2.2
 
 
 def draw_band(look: BandLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw the gray band. A low one has its label in one line."""
+    """Draw the label of the committed log. A low row has it in one line."""
     size, (title, rest) = look.size, look.label
-    yield Figure(rounded(box, size / 2), fill=blend(theme.surface, theme.muted, 0.12))
     indent = round(0.6 * size)
     room = box._replace(x=box.x + indent, w=look.head - indent + 2)
     is_bold = True
@@ -45,18 +44,19 @@ def draw_committed(look: CommittedLook, box: Box, theme: Theme, typeface: Typefa
     indexes = f"#{number}", number, f"…{number[-3:]}", number[-2:]
     index = first_fitting(indexes, size, room.w, typeface)
     if box.h < _TWO_LINES * size:
-        yield typeface.in_box(_one_line(look, index, room.w, typeface), room, size, ink)
+        text = _one_line(look, index, room.w, typeface)
+        yield from tile_line(text, room, size, ink, typeface, has_padlock=not look.is_disputed)
         return
     first, second = _two_lines(room, size)
     text = _text(look, room.w, typeface)
     is_command = look.is_command and text == look.text
     is_bold = is_command and typeface.width(text, size, bold=True) <= room.w - 2
-    yield typeface.in_box(index, first, size, ink)
+    yield from tile_line(index, first, size, ink, typeface, has_padlock=not look.is_disputed)
     yield typeface.in_box(text, second, size, ink, bold=is_bold)
 
 
 def _two_lines(room: Box, size: int) -> tuple[Box, Box]:
-    high = min(1.2 * size, room.h / 2 - 0.5)
+    high = min(1.3 * size, room.h / 2 - 0.5)
     first = room._replace(y=room.y + room.h / 2 - high, h=high)
     return first, first.moved(0, high)
 

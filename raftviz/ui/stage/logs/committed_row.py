@@ -1,4 +1,4 @@
-"""Arranges the committed log: a band above the cards, with a tile for each committed entry."""
+"""Arranges the committed log: a row above the cards, with a tile for each committed entry."""
 
 from collections.abc import Iterator
 
@@ -24,7 +24,7 @@ def committed_pieces(
     label: tuple[str, str],
     changes: CommittedChanges = (),
 ) -> Iterator[Piece]:
-    """Yield the band with its label, and the tiles and folds on it."""
+    """Yield the label, the tiles and the folds."""
     shape, size = grid.shape, grid.shape.small
     columns = [column for column in shape.columns if column.first <= committed.last_index]
     if not columns:

@@ -3,6 +3,7 @@
 from itertools import starmap
 
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_glyph
+from raftviz.ui.base.theme.cluster_symbols import ticket, ticket_ink
 from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, fill_and_ink, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -16,11 +17,12 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
     rounded,
 )
-from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.bug_badge import RulesMark, draw_rules_mark
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
+from raftviz.ui.stage.logs.head_glyphs import draw_head
 from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
 from raftviz.ui.stage.model.cards.notes import wordings
 
@@ -54,7 +56,7 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
                 RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5)
             )
         case pieces.HeadLook():
-            yield from cards.draw_head(look, box, theme, typeface)
+            yield from draw_head(look, box, theme, typeface)
         case pieces.ShelfLook() | pieces.SavingLook() | pieces.QueueLook():
             yield from draw_shelf_part(look, box, theme, typeface)
         case pieces.NoteLook():
@@ -64,7 +66,7 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
         case pieces.MachineLook():
             yield from cards.draw_machine(look, box, theme, typeface)
         case pieces.CardLook():
-            yield from cards.draw_border(look, box, theme)
+            yield from cards.draw_card(look, box, theme)
         case pieces.ProgressLook(share):
             yield from _progress(share, box, theme)
         case pieces.HeartbeatLook(ink):
@@ -134,19 +136,23 @@ def _capsule(look: pieces.CapsuleLook, box: Box, theme: Theme, typeface: Typefac
     if look.kind == "link":
         yield typeface.in_box(look.lines[0], box, look.size, theme.accent, bold=True, align=-1)
         return
+    if look.kind in ("receipt", "harm"):
+        is_broken = look.kind == "harm"
+        yield ticket(box.grown(-1, -0.5), theme, is_broken=is_broken)
+        ink = ticket_ink(theme, is_broken=is_broken)
+        yield from _lines(look.lines, box, look.size, ink, typeface, bold=is_broken)
+        return
     line, fill, ink = {
-        "receipt": (theme.edge, theme.window, theme.text),
-        "harm": (theme.broken, theme.broken, theme.surface),
         "conflict": (theme.broken, theme.surface, theme.broken),
-        "button": (theme.edge, theme.surface, theme.text),
+        "button": (blend(theme.edge, theme.muted, 0.2), theme.surface, theme.text),
         "slot": (theme.accent, theme.surface, theme.accent),
         "offer": (theme.accent, theme.surface, theme.accent),
         "pointed": (theme.accent, theme.accent_soft, theme.accent),
     }[look.kind]
-    corner = min(box.h / 2 - 1, look.size if look.kind in ("receipt", "harm") else 6)
+    corner = min(box.h / 2 - 1, 6)
     outline = Stroke(line, theme.stroke, (4.0, 3.0) if look.kind == "slot" else ())
     yield Figure(rounded(box.grown(-0.5, -0.5), corner), outline, fill)
-    yield from _lines(look.lines, box, look.size, ink, typeface, bold=look.kind == "harm")
+    yield from _lines(look.lines, box, look.size, ink, typeface)
 
 
 def _lines(

@@ -24,8 +24,11 @@ _SMALL_TEXT, _LARGEST_TEXT = 1 / 26, 1 / 16
 HEADING_LINE = 1.5
 """The height of a line above the cards."""
 
-INDENT = 0.6
+INDENT = 0.7
 """The distance between the border of a card and its name."""
+
+SYMBOL, _HEAD_HEIGHT = 2.7, 3.7
+"""The largest diameter of a server's symbol, and the largest height of a card's head."""
 
 TEXT_LINE = 1.25
 """The height of a line of text."""
@@ -117,6 +120,8 @@ class LogsRoom(NamedTuple):
     """Whether the key explains each fill of the tiles, and nothing of the ring."""
     needs: CardNeeds | None = None
     """What the cards will show, if this is known in advance. They then keep no other room."""
+    used_lines: float = 2
+    """The number of lines below the tiles for which the cards keep room. It is a fraction while they grow."""
 
     @property
     def is_open_ended(self) -> bool:
@@ -249,7 +254,9 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
         """Return the rectangle of the name, the role, the term and the vote in the row ``at``."""
         size, places = self.shape.small, self.places
         x, high = MARGIN + round(INDENT * size), places.high
-        box = Box(x, places.tops[at], self.shape.left - x - 2, min(high, round(2.6 * size)))
+        box = Box(
+            x, places.tops[at], self.shape.left - x - 2, min(high, round(_HEAD_HEIGHT * size))
+        )
         has_menu = self.room.has_menus and not places.lines
         return box._replace(w=box.w - MENU_BUTTON * size) if has_menu else box
 

@@ -1,6 +1,6 @@
 """Calculates the places of the cards and of the columns.
 
-The size of a card depends on the room and on the number of servers, so no card moves while a run plays.
+The size of a card depends on the room, on the number of servers, and on the lines that it keeps room for.
 """
 
 from collections.abc import Iterator
@@ -45,8 +45,8 @@ _LOWEST, _WITH_BUTTONS = 1.8, 4.8
 """The least heights of cards. These and the following lengths are multiples of the text size."""
 
 _ROOMY, _HIGHEST = 6.9, 10.0
-_LOW_TILE, _HIGH_TILE = 2.4, 4.2
-_HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
+_LOW_TILE, _HIGH_TILE = 2.4, 3.5
+_HEAD, _PLAIN_HEAD = 12.8, 11.0
 _COMMAND, _TERM_ONLY, _MACHINE, _TWO_SEATS = 3.55, 2.6, 10.0, 9.0
 _AROUND_VALUE, _BEFORE_VALUES, _TORN_TICKET = 0.7, 1.3, 4.1
 _LEAST_NOTE, _SHORT_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 11, 16, 26, 40
@@ -66,6 +66,9 @@ _CARD, _SHORT_CARD = 69, 47
 
 _LEAST_CARD = 32
 """The text shrinks to keep a card this wide. A narrower card has no row of buttons."""
+
+_PADDING, _BUTTON_ROW = 0.55, 1.9
+"""The largest distance between two cards, and the height that buttons need below the tiles."""
 
 _LEAST_PADDING, _NO_SHELVES = 2, (0, 0)
 
@@ -187,7 +190,9 @@ def _second_line(room: LogsRoom, places: RowPlaces, size: int, left: float, end:
     if room.width < _NARROW_CARD * size and not places.has_buttons:
         # In a narrow card, the lines begin below the name.
         start = MARGIN + round((INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * size)
-    return Box(start, places.high + min(places.gap - line, line + size // 2), end - start, line)
+    return Box(
+        start, places.high + min(max(0, places.gap - line), line + size // 2), end - start, line
+    )
 
 
 def _harm_width(table: LogsTable, places: RowPlaces, size: int) -> float:
@@ -365,7 +370,7 @@ def _end_widths(
 
 
 def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -> int:
-    """Return the size of the smallest texts. Only in still pictures does it depend on the width of the logs."""
+    """Return the size of the smallest texts. In free play, it does not depend on the width of the logs."""
     rows = len(table.rows)
     if needs := room.needs:
         across = room.width / needs.width_in(room.width, room.height, rows)
@@ -380,7 +385,10 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
     else:
         across = room.width / (_SHORT_CARD if rows <= FEW_SERVERS else _CARD)
         if table.you:  # The logs of a decision do not grow.
-            across = room.width / max(_NARROW_ROOM, _HEAD + 2 + log_width)
+            across = room.width / max(_LEAST_CARD, _HEAD + 2 + log_width)
+        elif room.prefers_entries:
+            logs = max(log_width, _LEAST_COLUMNS * _COMMAND) + _machine_width(table)
+            across = max(across, room.width / (_HEAD + 2 + logs))
         wanted = max(room.size, min(across, room.height / (_ROOMY * rows + 7), _LARGEST_PX))
         wanted = min(wanted, room.width / _LEAST_CARD)
     if lines:  # The second line needs room beside the tiles, or else below them.
@@ -396,8 +404,9 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
         return round(room.needs.head * size)
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
-    has_buttons = room.has_menus and room.width >= _LEAST_CARD * size
-    wide = max(_HEAD if has_buttons else _PLAIN_HEAD, room.least_head)
+    has_votes = table.has_commands or table.you
+    has_room = room.width >= _LEAST_CARD * size and (room.has_menus or has_votes)
+    wide = max(_HEAD if has_room else _PLAIN_HEAD, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 
@@ -424,14 +433,21 @@ def _places(
     if pitch >= _ROOMY * size:
         lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.
     lines = min(lines, (pitch >= ONE_LINE_BELOW * size) + (pitch >= TWO_LINES_BELOW * size))
-    texts = lines * round(TEXT_LINE * size)
+    used = min(lines, max(room.used_lines, bool(shelf)))
+    texts = round(min(lines, max(1, used)) * round(TEXT_LINE * size))
     spare = pitch - texts - _LOW_TILE * size
-    padding = round(min(max(spare / 5, _LEAST_PADDING), 0.7 * size))
+    padding = round(min(max(spare / 5, _LEAST_PADDING), _PADDING * size))
     inner = pitch - 3 * padding
     # Signs and labels reach beyond the lower edge of a tile.
-    overhang = size // (2 * max(1, lines)) if room.has_notes else 2
+    overhang = round(size // 2 / max(1, used)) if room.has_notes else 2
     high = min(inner - texts - overhang, round(_HIGH_TILE * size))
     high = max(high, round(_LOW_TILE * size)) if lines else inner
+    if lines:
+        begun = min(used, 1)
+        below = used * round(TEXT_LINE * size) + begun * (size // 4)
+        below = max(below, begun * _BUTTON_ROW * size * room.has_menus)
+        inner, lines = min(inner, high + round(below)), max(1, ceil(used))
+        pitch = inner + 3 * padding
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2
     pitch += title + shelf

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.stage.logs.grid import CardNeeds, LogGrid, LogsRoom
+from raftviz.ui.stage.logs.head_glyphs import LONGEST_NAME
 from raftviz.ui.stage.logs.key import key_symbols
 from raftviz.ui.stage.logs.layout import FEW_SERVERS, content_width, grid_for, least_machine_width
 from raftviz.ui.stage.logs.pieces import BAND_LABEL
@@ -16,7 +17,10 @@ from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
 _MEASURED_PX = 20
 """The size in which texts are measured."""
 
-_LONGEST_LINE, _WIDEST_HEAD = 22, 16
+_SLIDE_SYMBOL = 2.4
+"""The width of a server's symbol beside the low tiles of a slide, as a multiple of the text size."""
+
+_LONGEST_LINE, _WIDEST_HEAD = 22, 17
 """The most room that a line below a log and a head can ask for, as multiples of the text size."""
 
 
@@ -130,8 +134,10 @@ def _width(text: str) -> float:
 def _head_width(head: RowHead) -> float:
     # Between two stops, a server can be a candidate.
     role = max(_width(head.role), _width("candidate")) if head.role else 0
-    first = 1.4 * _width(head.name) + (_width(f"{head.label} ") if head.label else 0) + role
-    return max(first, _width(head.stored), _width("tickets")) + 0.8
+    name = 1.1 * _width(f"{head.name} ") if head.name[LONGEST_NAME:] else 0
+    first = name + 1.1 * role + (1.1 * _width(f"{head.label} ") if head.label else 0)
+    symbol = _SLIDE_SYMBOL if head.form else 0
+    return max(symbol + max(first, _width(head.stored)), _width("tickets")) + 0.8
 
 
 def _lines_below(row: LogRow) -> int:

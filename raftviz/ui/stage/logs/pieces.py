@@ -91,7 +91,7 @@ class QueueLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class CardLook(msgspec.Struct, frozen=True, gc=False):
-    """The border of a card. That of a leader has the color of its ``term``, which is 0 for other servers."""
+    """A tinted card. The border of a leader has the color of its ``term``, which is 0 for other servers."""
 
     term: int = 0
     is_crashed: bool = False
@@ -147,7 +147,7 @@ BAND_LABEL = "committed", "by a leader"
 
 
 class BandLook(msgspec.Struct, frozen=True, gc=False):
-    """The band behind the committed log. Its label stands in the first ``head`` pixels."""
+    """The row of the committed log. Its label stands in the first ``head`` pixels."""
 
     size: int
     head: float

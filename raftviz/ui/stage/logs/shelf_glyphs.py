@@ -4,6 +4,7 @@ from raftviz.ui.base.theme.entry_tile import corner_of
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, polygon, rounded
 from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.card_glyphs import first_fitting, stripes
 from raftviz.ui.stage.logs.pieces import QueueLook, SavingLook, ShelfLook
@@ -24,9 +25,11 @@ def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
     """Draw “memory” or “disk” above the term and the vote. The disk also gets a background."""
     size, (term, vote) = look.size, look.values
     if look.head:
-        ground = blend(theme.surface, theme.muted, 0.12)
-        yield Figure(rounded(box.grown(-0.5, -0.5), 6), Stroke(theme.muted, theme.stroke), ground)
+        ground = blend(theme.raised, theme.muted, 0.13)
+        edge = Stroke(theme.edge, 1) if theme.stroke > 1 else None
+        yield Figure(rounded(box.grown(-0.5, -0.5), CARD_CORNER_PX - 3), edge, ground)
         box = box.grown(0, -2)._replace(x=box.x + look.indent, w=look.head)
+    box = box.grown(0, min(0, 1.3 * size - box.h / 2))
     upper = box._replace(h=box.h / 2)
     yield typeface.in_box(look.title, upper, size, theme.text, bold=True, align=-1)
     line = upper.moved(0, upper.h)

@@ -41,6 +41,7 @@ from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.contents import CardContents, key_of
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
+from raftviz.ui.stage.logs.line_reserve import LineReserve, needed_lines
 from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
@@ -79,6 +80,7 @@ class LogsView(PaintedArea):
         self.outline: CardsOutline | None = None
         """The room for all stops of a slide. It applies from the next frame on."""
         self.is_in_lesson = self._explains_timer = False
+        self.reserve = LineReserve(self, self._fit)
         self._step_needs_mishaps = False
         self._step_needs_moves = True
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, key_of)
@@ -136,6 +138,7 @@ class LogsView(PaintedArea):
         before, self._frame = self._frame, frame
         if before is None or frame.state.moment.history is not before.state.moment.history:
             self._follows = True
+            self.reserve.clear()
         if before is None or before.state is not frame.state or before.subject != frame.subject:
             self._read(frame)
         if self.table and self.table.at_time(frame.time_us) is not self.table:
@@ -342,6 +345,8 @@ class LogsView(PaintedArea):
         bar = min(across.sizeHint().height(), across.maximumHeight())
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
         room = room._replace(has_buttons=has_buttons, explains_timer=self._explains_timer)
+        if not self.outline:  # The outline of a slide already has the lines of all its stops.
+            room = room._replace(used_lines=self.reserve.lines)
         if self.is_in_lesson:
             room = lesson_room(room)
         if self._slide_zoom is not None:
@@ -408,6 +413,8 @@ class LogsView(PaintedArea):
             if placed is None or placed.basis != (offers, table, grid):
                 placed = MoveOffers(offers, table, grid)
             self.moves.model, self.moves.offers = model, placed
+        has_buttons = bool(self.moves.offers and self.moves.offers.needs_line)
+        self.reserve.keep(max(needed_lines(table, grid), has_buttons))
 
     def _scrolled(self, value: int) -> None:
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""

@@ -23,7 +23,9 @@ def paint_part(
     if isinstance(part, PuzzlePart):
         rows = {}
         for server, terms in enumerate(part.logs, 1):
-            head = RowHead(standard_name(server), "crashed" if server in part.down else "")
+            head = RowHead(standard_name(server))
+            if server in part.down:
+                head = RowHead(head.name, "crashed", is_crashed=True, form="crashed")
             rows[head] = Log.of_terms(*terms)
         paper.pieces(box.left() + _INDENT, box.top(), printed_rows(rows))
         box = box.adjusted(_INDENT + _LOGS + _GAP, 0, 0, 0)

@@ -11,6 +11,7 @@ import numpy as np
 
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
+from raftviz.ui.base.theme.cluster_symbols import BodyForm
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
@@ -69,9 +70,9 @@ def _marked_tile(look: Look, x: float, y: float, half: float = 5.0) -> LogsSampl
     return _tile(), Piece(look, Box.around(_X + x, _Y + y, half, half))
 
 
-def _card(role: str) -> LogsSample:
+def _card(role: BodyForm) -> LogsSample:
     """Return the beginning of the card of a server with this role."""
-    head = RowHead("S3", role, 2, "2", is_leader=role == "leader")
+    head = RowHead("S3", role, 2, "2", is_leader=role == "leader", form=role)
     border = CardLook(head.term * head.is_leader)
     return Piece(border, _CARD), Piece(HeadLook(head, 12), _CARD.grown(-5, -4))
 

@@ -68,9 +68,14 @@ def test_a_growing_log_moves_no_card_and_resizes_no_tile(servers):
     assert grids[0].machine == grids[1].machine
 
 
-def test_three_cards_use_most_of_the_height():
-    places = grid_for(table_with(3, 2), LogsRoom(620, 510)).places
-    assert places.bottom - places.top > 0.75 * 510
+def test_spare_height_does_not_stretch_the_cards():
+    cards = {grid_for(table_with(3, 2), LogsRoom(620, high)).card(0).h for high in (510, 900)}
+    assert len(cards) == 1
+
+
+def test_a_card_without_lines_is_as_high_as_its_tiles_and_its_padding():
+    grid = grid_for(table_with(5, 2), ROOM._replace(used_lines=0))
+    assert grid.card(0).h == grid.places.high + 2 * grid.places.padding
 
 
 @pytest.mark.parametrize("has_facts", [False, True])

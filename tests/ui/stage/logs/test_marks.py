@@ -72,7 +72,12 @@ def test_an_entry_is_pale_until_its_own_server_knows_of_the_commit():
 def test_a_commit_that_no_server_knows_stands_only_above_its_column():
     table = after(f"{COMMITTED}; crash S1")
     assert drawn(table, BandLook)
-    assert {tile.look.commit for tile in drawn(table, TileLook)} == {"open"}
+    assert "known" not in {tile.look.commit for tile in drawn(table, TileLook)}
+
+
+def test_the_tiles_of_a_crashed_server_are_neutral():
+    tiles = drawn(after(f"{COMMITTED}; crash S1"), TileLook)
+    assert [tile.look.commit for tile in tiles] == ["hidden", "open", "open"]
 
 
 def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it():

@@ -20,7 +20,7 @@ from raftviz.core.sim.staging import (
 from raftviz.system.generators import result_of
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.panels.history.rows import move_rows
-from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.grid import ONE_LINE_BELOW, LogsRoom
 from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.moves.offers import with_buttons
@@ -169,7 +169,7 @@ def test_a_wipe_is_told_by_its_result_without_terms():
 @pytest.mark.parametrize("room", [ROOM, LogsRoom(1900, 880, 18, 18)])
 def test_all_rows_fit_and_fill_most_of_the_height_unless_they_have_their_full_size(servers, room):
     places = offers_of(board(cluster=str(servers)), room).grid.places
-    full_size = servers * 6 * room.size
+    full_size = servers * ONE_LINE_BELOW * room.size
     assert len(places.visible) == servers
     assert min(0.8 * room.height, full_size) <= places.bottom - places.top <= room.height
 

@@ -32,11 +32,14 @@ from raftviz.ui.stage.model.cards.offers import (
 )
 from raftviz.ui.stage.model.cards.table import LogsTable
 
-_BUTTONS = (4.1, 5.9, MENU_BUTTON)
+_BUTTONS = (4.4, 5.6, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
 
 _BUTTONS_WITH_ARROW = (3.3, 7.2, 1.5)
 """The widths in the row of a leader, whose first button is never the longer “Restart”."""
+
+_IN_FIRST_ROW = "slot", "write", "server"
+"""The places of the offers that lie on a card's tiles or on its head."""
 
 _GAP = 4
 """The distance between a button and the next button or text, in pixels."""
@@ -85,6 +88,8 @@ class MoveOffers:
         self._arrow = round(MISHAP_ARROW * self._size) if grid.room.has_mishaps else 0
         self._senders = {it.server for it in offers if it.spot == "button" and it.mishaps}
         self._cells = {(it.server, it.number) for it in offers if it.spot in ("slot", "write")}
+        self.needs_line = any(it.server and it.spot not in _IN_FIRST_ROW for it in offers)
+        """Whether a button stands below the tiles."""
         self.all = [part for offer in offers for part in self._parts(offer)]
 
     def _parts(self, offer: CardOffer) -> Iterator[MoveOffer]:
@@ -180,7 +185,7 @@ class MoveOffers:
         """Return the top and the height of buttons at the bottom of a card, below the ``taken`` height."""
         places = self.grid.places
         bottom = places.high + places.gap
-        high = min(round(1.75 * self._size), bottom - (taken + 1 if places.lines else 0))
+        high = min(round(1.55 * self._size), bottom - (taken + 1 if places.lines else 0))
         return places.tops[at] + bottom - high, high
 
     def _slot(self, offer: CardOffer, at: int) -> MoveOffer | None:

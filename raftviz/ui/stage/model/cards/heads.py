@@ -6,6 +6,8 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.secrecy.viewpoint import asked_flight, named_index
 from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
+from raftviz.ui.base.theme.cluster_symbols import BodyForm
+from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
 
 HIDDEN = "{} are hidden"
@@ -17,7 +19,7 @@ HIDDEN_COMMITS, HIDDEN_VOTE = HIDDEN.format("commits"), HIDDEN.format("votes")
 class RowHead(msgspec.Struct, frozen=True, gc=False):
     """A server in words. Hidden values are empty, and a value that a recording lacks says so.
 
-    ``role`` is the status of a server that does not run. The bar has the color of ``term``, and is gray for 0.
+    ``role`` is the status of a server that does not run. The symbol has the color of ``term``, and is gray for 0.
     """
 
     name: str
@@ -30,6 +32,8 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
     is_broken: bool = False
     is_leader: bool = False
     side: int = 0
+    form: BodyForm | None = "blank"
+    """The form of the server's symbol. The row of a request has none."""
 
     @property
     def stored(self) -> str:
@@ -64,7 +68,16 @@ def head_of(state: StageState, host: Host) -> RowHead:
         host.id in state.harm.servers,
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,
         side=0 if state.setting.is_planned else state.setting.side_number(host.id),
+        form=_form(shown),
     )
+
+
+def _form(shown: ServerState) -> BodyForm:
+    if shown.status is CRASHED:
+        return "crashed"
+    if shown.role == "learner":
+        return "follower"
+    return "blank" if shown.role == "not a member" else shown.role
 
 
 def _seen_head(state: StageState, host: Host) -> RowHead:
@@ -76,7 +89,7 @@ def _seen_head(state: StageState, host: Host) -> RowHead:
     term = host.server.current_term
     if named_index(flight) is None and not isinstance(flight.message, InstallSnapshotRequest):
         return RowHead(name, "responds", term, str(term), label=label)
-    return RowHead("The request", "", term, str(term), f"from {name}")
+    return RowHead("The request", "", term, str(term), f"from {name}", form=None)
 
 
 def _vote_words(moment: Moment, host: Host) -> str:
