@@ -37,7 +37,7 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     name = "" if has_name else head.name
     if not (head.stored and box.h >= _TWO_LINES * size):
         term = short_terms(f"t{head.term_text}") if head.term_text else ""
-        yield from _title(look, name, term, box, theme, typeface)
+        yield from _title(look, name, term, box, theme, typeface, is_low=box.h < _TWO_LINES * size)
         return
     lower = box
     if name or head.label or head.role:
@@ -77,7 +77,7 @@ def _symbol(
     if head.is_broken:
         outline = round_stroke(theme.broken, 2.5 * theme.stroke)
         yield Figure(body_contour((x, y), reach, form), outline)
-    if form == "leader":
+    if form == "leader" and box.h >= _TWO_LINES * look.size:
         half = max(0.56 * radius, 0.42 * look.size)
         yield crown((x, max(y - radius - 0.2 * half, box.y - 3 + 0.68 * half)), half, theme)
     if has_name:
@@ -88,9 +88,19 @@ def _symbol(
 
 
 def _title(
-    look: HeadLook, name: str, term: str, line: Box, theme: Theme, typeface: Typeface
+    look: HeadLook,
+    name: str,
+    term: str,
+    line: Box,
+    theme: Theme,
+    typeface: Typeface,
+    *,
+    is_low: bool = False,
 ) -> Drawing:
-    """Draw a name, the label, the role and a short term in one line, as far as they fit."""
+    """Draw a name, the label, the role and a short term in one line, as far as they fit.
+
+    A low card has no room above its symbol, so its crown follows the words.
+    """
     head, small = look.head, look.size
     words = " ".join(filter(None, (name, head.label, head.role, term)))
     size = round(small * ROLE_PX / DETAIL_PX)
@@ -111,10 +121,12 @@ def _title(
     elif first_fitting((head.role,), size, line.w, typeface):
         yield (drawn := typeface.in_box(head.role, line, size, theme.text, bold=is_bold, align=-1))
         line = _after(line, drawn.width + _SPACE * small)
-    if first_fitting((term,), small, line.w, typeface):
-        yield typeface.in_box(
-            term, line.moved(0, 0.35 * (size - small)), small, theme.muted, align=-1
-        )
+    if term and typeface.width(term, small) <= line.w:
+        base = line.moved(0, 0.35 * (size - small))
+        yield (drawn := typeface.in_box(term, base, small, theme.muted, align=-1))
+        line = _after(line, drawn.width + _SPACE * small)
+    if is_low and head.form == "leader" and line.w >= 1.1 * small:
+        yield crown((line.x + 0.55 * small, line.y + line.h / 2), 0.55 * small, theme)
 
 
 def _after(line: Box, taken: float) -> Box:

@@ -46,7 +46,7 @@ _LOWEST, _WITH_BUTTONS = 1.8, 4.8
 
 _ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE = 2.4, 3.5
-_HEAD, _PLAIN_HEAD = 12.8, 11.0
+_HEAD, _BUTTONS_HEAD, _PLAIN_HEAD = 12.8, 12.4, 11.0
 _COMMAND, _TERM_ONLY, _MACHINE, _TWO_SEATS = 3.55, 2.6, 10.0, 9.0
 _AROUND_VALUE, _BEFORE_VALUES, _TORN_TICKET = 0.7, 1.3, 4.1
 _LEAST_NOTE, _SHORT_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 11, 16, 26, 40
@@ -404,9 +404,14 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
         return round(room.needs.head * size)
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
-    has_votes = table.has_commands or table.you
-    has_room = room.width >= _LEAST_CARD * size and (room.has_menus or has_votes)
-    wide = max(_HEAD if has_room else _PLAIN_HEAD, room.least_head)
+    has_buttons = room.has_menus and room.width >= _LEAST_CARD * size
+    wide = _BUTTONS_HEAD if has_buttons else _PLAIN_HEAD
+    is_wide = room.width >= _NARROW_CARD * size or (
+        not room.is_open_ended and room.width >= _LEAST_CARD * size
+    )
+    if table.you or (is_wide and (has_buttons or table.has_commands)):
+        wide = _HEAD
+    wide = max(wide, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 
@@ -434,7 +439,7 @@ def _places(
         lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.
     lines = min(lines, (pitch >= ONE_LINE_BELOW * size) + (pitch >= TWO_LINES_BELOW * size))
     used = min(lines, max(room.used_lines, bool(shelf)))
-    texts = round(min(lines, max(1, used)) * round(TEXT_LINE * size))
+    texts = round(used * round(TEXT_LINE * size))
     spare = pitch - texts - _LOW_TILE * size
     padding = round(min(max(spare / 5, _LEAST_PADDING), _PADDING * size))
     inner = pitch - 3 * padding

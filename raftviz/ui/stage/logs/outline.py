@@ -20,7 +20,10 @@ _MEASURED_PX = 20
 _SLIDE_SYMBOL = 2.4
 """The width of a server's symbol beside the low tiles of a slide, as a multiple of the text size."""
 
-_LONGEST_LINE, _WIDEST_HEAD = 22, 17
+_LONG_LOGS = 22
+"""Beside wider logs, a head has room only for “t2” instead of “term 2”. In multiples of the text size."""
+
+_LONGEST_LINE, _WIDEST_HEAD = 22, 16
 """The most room that a line below a log and a head can ask for, as multiples of the text size."""
 
 
@@ -73,7 +76,8 @@ class CardsOutline:
 def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -> CardsOutline:
     """Return the outline of the tables of all stops. It has at least the room of ``least``."""
     whole, rows = _whole(tables), [row for table in tables for row in table.rows]
-    head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
+    is_short = content_width(whole, has_machine=False) > _LONG_LOGS
+    head = min(max(_head_width(row.head, is_short=is_short) for row in rows), _WIDEST_HEAD)
     has_band = _needs_band(tables)
     if has_band:
         head = max(head, *[_width(words) + 1 for words in BAND_LABEL])
@@ -131,13 +135,16 @@ def _width(text: str) -> float:
     return text_width(text, _MEASURED_PX) / _MEASURED_PX
 
 
-def _head_width(head: RowHead) -> float:
+def _head_width(head: RowHead, *, is_short: bool) -> float:
     # Between two stops, a server can be a candidate.
     role = max(_width(head.role), _width("candidate")) if head.role else 0
     name = 1.1 * _width(f"{head.name} ") if head.name[LONGEST_NAME:] else 0
-    first = name + 1.1 * role + (1.1 * _width(f"{head.label} ") if head.label else 0)
+    first = name + (role + (_width(f"{head.label} ") if head.label else 0)) * (
+        1 if is_short else 1.1
+    )
+    stored = head.stored_wordings[-1] if is_short else head.stored
     symbol = _SLIDE_SYMBOL if head.form else 0
-    return max(symbol + max(first, _width(head.stored)), _width("tickets")) + 0.8
+    return max(symbol + max(first, _width(stored)), _width("tickets")) + 0.8
 
 
 def _lines_below(row: LogRow) -> int:

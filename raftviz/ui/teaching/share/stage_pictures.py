@@ -54,7 +54,7 @@ _RING_HEIGHT, _WIDEST = 260, 2400
 _SHORT_LOGS_SHARES = {0: 0.46, 1: 0.54}
 """The part of the width that the rows need without an entry, and with one. The ring has the rest."""
 
-_HEAD = 12
+_HEAD = 14.5
 """A page has no tooltips, so each row has room for its role, term and vote. In multiples of the text size."""
 
 _ENDING_WIDTH = 360

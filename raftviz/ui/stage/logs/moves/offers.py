@@ -32,7 +32,7 @@ from raftviz.ui.stage.model.cards.offers import (
 )
 from raftviz.ui.stage.model.cards.table import LogsTable
 
-_BUTTONS = (4.4, 5.6, MENU_BUTTON)
+_BUTTONS = (4.2, 5.8, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
 
 _BUTTONS_WITH_ARROW = (3.3, 7.2, 1.5)
