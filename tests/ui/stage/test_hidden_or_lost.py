@@ -91,16 +91,21 @@ def test_a_value_lacks_the_border_of_a_tile():
     assert first_figure(pieces_of(board(COMMITTED), MachineLook)[0]).stroke is None
 
 
-def test_the_key_has_the_fills_of_real_tiles():
-    key = [piece for piece in pieces_of(board(COMMITTED), TileLook) if not piece.look.term]
-    assert [first_figure(piece).fill for piece in key] == [LIGHT.term(1).solid, LIGHT.term(1).fill]
+def swatches() -> list[Piece]:
+    return [piece for piece in pieces_of(board(COMMITTED), TileLook) if piece.look.is_sample]
 
 
-def test_the_key_shows_that_a_solid_tile_can_have_several_colors():
-    known, _ = (piece for piece in pieces_of(board(COMMITTED), TileLook) if piece.look.is_sample)
-    drawing = tile(known.box, known.look, LIGHT, QtTypeface(""))
-    fills = {part.fill for part in drawing if isinstance(part, Figure)}
-    assert fills >= {LIGHT.term(1).solid, LIGHT.term(2).solid}
+def test_the_swatches_of_the_key_have_the_color_of_no_term():
+    colors = {
+        color for term in range(1, 7) for color in (LIGHT.term(term).solid, LIGHT.term(term).fill)
+    }
+    assert [first_figure(piece).fill in colors for piece in swatches()] == [False, False]
+
+
+def test_the_swatches_of_the_key_are_solid_and_pale():
+    known, unknown = (contrast(first_figure(it).fill, LIGHT.surface) for it in swatches())
+    assert known > 4.5
+    assert unknown < 1.5
 
 
 @pytest.mark.parametrize("term", range(1, 7))

@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
 )
 from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
-from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.theme import CONTRAST, Theme, blend
 from raftviz.ui.stage.logs.grid import TEXT_LINE
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, MachineLook, NoteLook
 from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
@@ -47,8 +47,8 @@ def card_corner(box: Box) -> float:
 
 
 def draw_card(look: CardLook, box: Box, theme: Theme) -> Drawing:
-    """Draw the tint of a card. Only a leader and a crashed server have a border, except in themes with strong lines."""
-    stroke = Stroke(theme.edge, 1) if theme.stroke > 1 else None
+    """Draw the tint of a card. Only a leader and a crashed server have a border, except at high contrast."""
+    stroke = Stroke(theme.edge, 1) if theme.name == CONTRAST.name else None
     if look.is_crashed:
         stroke = round_stroke(theme.muted, 1.4 * theme.stroke, 0.1, 3)
     elif look.term:

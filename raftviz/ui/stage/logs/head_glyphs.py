@@ -22,6 +22,9 @@ from raftviz.ui.stage.model.cards.heads import RowHead
 _TWO_LINES, _SPACE, _NAMELESS = 2.35, 0.4, 0.55
 """In text sizes: the least height of two lines, the gap between words, and the radius of a symbol without a name."""
 
+_LOW_LINE = 1.8
+"""In text sizes: the least height of a card of one line whose role is larger than its term."""
+
 LONGEST_NAME = 3
 """A name with more characters stands beside its symbol."""
 
@@ -61,7 +64,7 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
 
 def _radius(look: HeadLook, box: Box, typeface: Typeface) -> tuple[float, bool]:
     """Return the radius of the symbol, and whether the name stands in it. Neither depends on the role."""
-    name, size = look.head.name, look.size
+    name, size = look.longest_name or look.head.name, look.size
     radius = min(SYMBOL * size / 2, max(0.4 * box.h, min(0.85 * size, box.h / 2 + 1)))
     fits = len(name) <= LONGEST_NAME and typeface.width(name, size, bold=True) <= 2 * radius
     return (radius, True) if fits and look.head.form else (_NAMELESS * size, False)
@@ -104,7 +107,10 @@ def _title(
     head, small = look.head, look.size
     words = " ".join(filter(None, (name, head.label, head.role, term)))
     size = round(small * ROLE_PX / DETAIL_PX)
-    if line.h < size or typeface.width(words, size, bold=True) > line.w:
+    if (
+        line.h < (_LOW_LINE * small if is_low else size)
+        or typeface.width(words, size, bold=True) > line.w
+    ):
         size = small
     name_ink = theme.broken if head.is_broken else theme.text
     for text, ink in ((name, name_ink), (head.label, theme.accent)):

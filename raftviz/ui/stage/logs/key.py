@@ -137,11 +137,12 @@ def key_line(
     room = line._replace(x=left, w=line.x + line.w - left)
     below = grid.footer.moved(0, line.h)
     if not grid.room.needs and below.y + below.h <= grid.room.height:
-        # The groups that have no room beside the links take the free line below them.
-        while groups[1:] and sum(_key_widths(_worded(groups, -1), size)) > room.w:
-            rest = _worded(groups[-1:], -1)
-            yield from _key_pieces(rest, below, size)
-            groups, below = groups[:-1], below._replace(w=below.w - sum(_key_widths(rest, size)))
+        # A key that has no room beside the links takes the free line below them, as far as it fits there.
+        tails = [_worded(groups[at:], -1) for at in range(len(groups) + 1)]
+        if sum(_key_widths(tails[0], size)) > room.w:
+            kept = next(at for at, it in enumerate(tails) if sum(_key_widths(it, size)) <= below.w)
+            yield from _key_pieces(tails[kept], below, size)
+            groups = groups[:kept]
     size, lines = _key_lines(groups, room, size, largest)
     for at, key in enumerate(lines):
         high = room.h / len(lines)

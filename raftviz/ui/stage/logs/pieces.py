@@ -54,6 +54,8 @@ class HeadLook(msgspec.Struct, frozen=True, gc=False):
     crowded: tuple[RowHead, ...] = ()
     is_unsaved: bool = False
     """Whether the term and the vote are hatched, because they are not on disk yet."""
+    longest_name: str = ""
+    """The longest name in the table. If it has no room in a symbol, all names stand beside their symbols."""
 
 
 class ShelfLook(msgspec.Struct, frozen=True, gc=False):
@@ -211,7 +213,9 @@ class CapsuleLook:
     """A few lines of text, with the outline of their ``kind``. Moves are dashed: a ``slot``, or an empty ``frame``."""
 
     lines: tuple[str, ...]
-    kind: Literal["receipt", "harm", "conflict", "button", "link", "slot", "offer", "pointed"]
+    kind: Literal[
+        "receipt", "harm", "conflict", "fate", "button", "link", "slot", "offer", "pointed"
+    ]
     size: int = 12
 
 

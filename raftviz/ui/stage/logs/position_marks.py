@@ -43,7 +43,7 @@ def fate_pieces(
                     place = place._replace(
                         y=min(place.y + 0.2 * size, box.y + grid.note.y - place.h - 0.5)
                     )
-                labels.append(Piece(CapsuleLook((word,), "receipt", size), place))
+                labels.append(Piece(CapsuleLook((word,), "fate", size), place))
     for server, index in sorted(argued):
         if box := grid.cell(index + answers.skipped, server - 1):
             yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE))

@@ -56,6 +56,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     if fullest and not fullest.values[0].seat:
         fullest = None
     crowded = tuple([row.head for row in table.rows if _is_crowded(row.head, shape.small, box.w)])
+    longest = max([row.head.name for row in table.rows if row.head.form], key=len, default="")
     for at in places.visible:
         row = table.rows[at]
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
@@ -65,7 +66,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
             row = _in_memory(row, row.disk.saving)
         else:
             is_unsaved = bool(row.disk and any(row.disk.unsaved))
-            frame.append(Piece(HeadLook(row.head, shape.small, crowded, is_unsaved), box))
+            frame.append(Piece(HeadLook(row.head, shape.small, crowded, is_unsaved, longest), box))
         if row.machine and grid.machine:
             ahead = fullest if row.machine.count and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))

@@ -31,6 +31,7 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     status = _status(sign, whole.w - 4 - ends, typeface) if whole.h >= 2.2 * size else ""
     # The words matter more than a large figure.
     needed = 0 if sign.button else typeface.width(status, size) + ends
+    padded = needed + 0.6 * size * bool(ends)
     indent = sign.indent if needed <= whole.w - sign.indent - 4 else 0
     upper, lower = sign.lines(indent)
     if not (status or sign.button):
@@ -45,7 +46,7 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
         yield from client_figure(figure, theme.figure)
     else:
         small = 1.05 * size * (used + 1.05 * size <= upper.w)
-        slack = max(0.0, min(0.5 * size, (upper.w - max(needed, used + small)) / 2))
+        slack = max(0.0, min(0.5 * size, (upper.w - max(padded, used + small)) / 2))
         if small:
             figure = Box(upper.x + slack, upper.at(0, 0.5)[1] - size / 2, 0.8 * size, size)
             yield from client_figure(figure, theme.figure)
@@ -57,7 +58,9 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
         line = segment((name.x - 2, y), (name.x + name.width + 1, y))
         yield Figure(line, round_stroke(theme.text, 0.1 * size))
     place = upper.moved(name.width + 0.3 * size, 0) if sign.button else lower.moved(slack, 0)
-    wide = min(typeface.width(status, size) + 2.5 * ends, lower.w - 2 * slack)
+    wide = min(
+        typeface.width(status, size) + max(2.5 * ends, padded - needed + ends), lower.w - 2 * slack
+    )
     place, ink = place._replace(w=wide), theme.muted
     if status and ends:
         yield ticket(place, theme, is_broken=state.is_broken)

@@ -3,11 +3,12 @@
 from itertools import pairwise
 
 import pytest
+from msgspec.structs import replace
 from PySide6.QtCore import QVariantAnimation
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Figure, Label
-from raftviz.ui.base.theme.theme import DARK, LIGHT
+from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.pieces import CapsuleLook, CardLook, CommittedLook, HeadLook
 from raftviz.ui.stage.logs.widget import LogsView
@@ -28,7 +29,7 @@ def head(form, role="", name="S1"):
     return HeadLook(RowHead(name, role, 1, "1", is_crashed=form == "crashed", form=form), 12)
 
 
-@pytest.mark.parametrize("theme", [LIGHT, DARK])
+@pytest.mark.parametrize("theme", [LIGHT, DARK, PROJECTOR])
 def test_only_a_leader_and_a_crashed_server_have_a_border(theme):
     looks = CardLook(), CardLook(side=1), CardLook(term=1), CardLook(is_crashed=True)
     strokes = [bool(drawn(look, HEAD, theme=theme)[0].stroke) for look in looks]
@@ -59,6 +60,12 @@ def test_a_change_of_the_role_moves_neither_the_name_nor_the_role():
 
 def test_a_long_name_stands_beside_the_symbol():
     assert drawn(head("follower", name="etcd-east"), HEAD, Label)[0].text == "etcd-east"
+
+
+def test_a_short_name_stands_where_the_longest_name_does():
+    short = replace(head("follower"), longest_name="etcd-east")
+    looks = short, head("follower", name="etcd-east")
+    assert len({drawn(look, HEAD, Label)[0].x for look in looks}) == 1
 
 
 def test_a_receipt_is_a_yellow_ticket():
