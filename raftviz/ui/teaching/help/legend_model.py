@@ -136,7 +136,7 @@ cell:known | Known as committed | A solid tile with a padlock: this server knows
 cell:open | Not known as committed | A pale tile: the entry is not committed, or its server does not
     know of the commit.
 cell:hidden | Commits are hidden | An empty tile: the picture does not show whether this server knows
-    of a commit, for example during a question.
+    of a commit, for example during a question. A crashed server and a disk know of none.
 cell:no-op | No-op | An entry without a command. Each leader begins its term with one. In a narrow
     column, it shows only its term.
 cell:members | New members | “+S4” adds a voter, and “−S2” removes one. “learner S4” or “(+S4)” adds a

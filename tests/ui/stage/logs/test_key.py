@@ -10,7 +10,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.course import knows_timers
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.stage.logs.key import key_symbols
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.key import key_line, key_symbols
+from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.pieces import TextLook
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
@@ -50,3 +53,13 @@ def test_hatching_is_explained() -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
     rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)
     assert "lost in a crash" in words(attrs.evolve(table, rows=rows))
+
+
+@pytest.mark.parametrize("width", range(450, 900, 50))
+def test_the_key_stays_in_one_line_beside_or_below_the_links(width: int) -> None:
+    table = logs_table(stage_state(board(COMMITTED).moment))
+    table = attrs.evolve(table, has_heartbeats=True, has_timers=True)
+    groups = key_symbols(table, of_cards=False, explains_timer=True)
+    grid = grid_for(table, LogsRoom(width, 700, 12, 12, has_buttons=True))
+    lines = [it.box.y for it in key_line(grid, groups, "", None) if isinstance(it.look, TextLook)]
+    assert lines == lines[:1] * 4

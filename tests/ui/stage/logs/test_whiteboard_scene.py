@@ -367,6 +367,12 @@ def test_tiles_have_labels_unless_all_fates_are_unknown(logs, has_labels):
     assert any(isinstance(piece.look, CapsuleLook) for piece in pieces) is has_labels
 
 
+def test_the_label_of_a_fate_is_no_ticket():
+    answers = result_of(answers_about(read_position("1 | 1 | 1")))
+    pieces = fate_pieces(answers, offers_of(board(COMMITTED)).grid, (0, 0))
+    assert {piece.look.kind for piece in pieces if isinstance(piece.look, CapsuleLook)} == {"fate"}
+
+
 def test_a_waiting_message_does_not_hide_who_can_win():
     session = board(REFUSED)
     table = with_answers(session)
