@@ -25,7 +25,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small_font
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, bar_font, line_height, small_font
 
 OUTLINE_GAP = 3.2
 """The distance in pixels between a server and the middle of its outline."""
@@ -61,10 +61,11 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
 
 def _write_in_server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
     """Write the name and the lines below it. A crashed server has a bar behind its word, or else its name."""
-    ink, small = cluster_symbols.body_ink(face.form, face.color, theme), small_font(face.font)
+    ink = cluster_symbols.body_ink(face.form, face.color, theme)
     has_name, is_crashed = face.radius >= 0.6 * SMALLEST_FONT, face.form == "crashed"
+    small = bar_font(face.font, face.radius) if is_crashed else small_font(face.font)
     if is_crashed and not face.lines:
-        bar = Box.around(0, 0, face.radius + 1, min(0.6 * face.radius, 0.7 * face.font))
+        bar = Box.around(0, 0, face.radius + 1, min(0.7 * face.radius, 0.7 * face.font))
         yield Figure(rounded(bar, bar.h / 5), fill=theme.text)
         ink = theme.surface
     if not has_name:

@@ -6,7 +6,7 @@ member instead, and bands lead around the other servers.
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise, product, starmap
+from itertools import pairwise, permutations, product, starmap
 from math import cos, dist, pi, sin
 
 import attrs
@@ -24,7 +24,8 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout, body_radius
+from raftviz.ui.stage.ring.lanes import Lane, lane_of
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout, body_radius, token_font
 from raftviz.ui.stage.ring.symbol_data import TallySign
 
 _DIRECTIONS = [(cos(step * pi / 36), sin(step * pi / 36)) for step in range(72)]
@@ -80,6 +81,8 @@ def groups_sign(
     names: list[tuple[str, Box, int | None]] = []
     # Beside a tally, a name would read as its caption.
     near_tallies = [sign.box.grown(4 * font, 4 * font) for sign in tallies]
+    pairs = permutations(plan.servers, 2) if plan.has_labels else ()
+    lanes = [lane_of(plan, *pair) for pair in pairs]
     for text, servers, term in wanted:
         whole = text_width(text, font, bold=True)
         halves = {(min(whole, most * font) / 2, 0.7 * font) for most in _NAME_WIDTHS}
@@ -89,10 +92,19 @@ def groups_sign(
             for half in halves
             for cost, box in _places(plan, servers, half, taken)
         )
-        if found := min(boxes, default=None):
-            names.append((text, found[-1], term))
+        if ranked := [box for *_, box in sorted(boxes)]:
+            names.append((text, _off_lanes(ranked, lanes, token_font(plan)), term))
     members = tuple((group.name, group.servers) for group in groups)
     return GroupsSign(areas, tuple(names), font, body_radius(plan.radius) + 2, members)
+
+
+def _off_lanes(boxes: Sequence[Box], lanes: Sequence[Lane], font: float) -> Box:
+    """Return the first box that tokens on these lanes pass: those with words if possible, or else small ones."""
+    for room in ((2.4 * font, 0.8 * font), (0.8 * font, 0.8 * font), (0, 0)):
+        for box in boxes:
+            if not any(lane.meets(box.grown(*room)) for lane in lanes):
+                return box
+    return boxes[0]
 
 
 def _area(plan: RingLayout, servers: frozenset[int], radius: float, term: int) -> GroupArea:
@@ -142,14 +154,15 @@ def _places(
     """Yield the free boxes beside one of these servers, with their costs. The outside of the ring is best."""
     for server, (dx, dy) in product(servers, _DIRECTIONS[::2]):
         x, y, out_x, out_y = plan.servers[server]
-        for away in (plan.reach + _PADDINGS[0] + 2, plan.reach + 1):
+        for rank, gap in enumerate((_PADDINGS[0] + 2, 1, 2 * plan.font, 3 * plan.font)):
+            away = plan.reach + gap
             across, down = (
                 side * max(-1, min(1, 4 * part)) for side, part in zip(half, (dx, dy), strict=True)
             )
             box = Box.around(x + away * dx + across, y + away * dy + down, *half)
             nearest = min(plan.servers, key=lambda at: dist(box.at(0.5, 0.5), plan.center(at)))
             if nearest in servers and plan.is_free(box) and not any(map(box.touches, taken)):
-                yield (away < plan.reach + 2) - dx * out_x - dy * out_y + abs(dx), box
+                yield rank - dx * out_x - dy * out_y + abs(dx), box
 
 
 def draw_groups(sign: GroupsSign, theme: Theme, typeface: Typeface) -> Drawing:

@@ -159,6 +159,8 @@ def _with_ring(
     plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios
 ) -> RingLayout:
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
+    if len(servers) > 3:  # In a small ring, the words of tokens need the room.
+        wanted = min(wanted, max(_RADII[-1] * plan.font, min(plan.width, plan.height) / 12))
     radius = _largest_radius(len(servers), room, wanted, share, ratios)
     ring, spots = _on_ring(len(servers), room, radius, ratios)
     return attrs.evolve(
@@ -208,7 +210,7 @@ def _largest_radius(count: int, box: Box, radius: float, share: float, ratios: _
         spots = _on_ring(count, box, radius, ratios)[1]
         nearest = min((hypot(p.x - q.x, p.y - q.y) for p, q in pairwise(spots)), default=1e9)
         has_room = 2 * (radius + rim_room(radius)) <= min(box.w, box.h) + 6
-        return has_room and radius <= min(share, 0.32) * nearest
+        return has_room and radius <= min(share, 0.4) * nearest
 
     while radius > 5 and not fits():
         radius *= 0.96

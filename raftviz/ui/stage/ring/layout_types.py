@@ -25,6 +25,11 @@ def small_font(font: float) -> float:
     return SMALLEST_FONT if font <= SMALLEST_FONT + 1 else font
 
 
+def bar_font(font: float, radius: float) -> float:
+    """Return the size of the word on the bar of a crashed server. It shrinks rather than vanishes."""
+    return max(SMALLEST_FONT, min(small_font(font), int(0.45 * radius)))
+
+
 def body_radius(radius: float) -> float:
     """Return the radius of a server's shape. Its outline and its timer fit between this and its reach."""
     return radius - min(3.0, max(0.0, 0.15 * radius - 2))

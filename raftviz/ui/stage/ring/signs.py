@@ -14,7 +14,7 @@ from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.label_layout import with_server_labels
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.layout import layout, outline_layout
-from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
+from raftviz.ui.stage.ring.layout_types import RingLayout, bar_font, small_font
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     LinkSign,
@@ -60,8 +60,10 @@ def server_sign(plan: RingLayout, ring: RingState, server: ServerState) -> Serve
 
 @lru_cache(maxsize=128)
 def _server_sign(plan: RingLayout, server: ServerState, *, is_own: bool) -> ServerSign:
+    # In a crowd, the usual names are wider than the discs.
+    is_crowded = len(plan.servers) > 9 and plan.radius < 1.1 * plan.font
     face = ServerFace(
-        server.name,
+        str(server.id) if is_crowded and server.name == f"S{server.id}" else server.name,
         first_with_color(server.term),
         server.role,
         server.status,
@@ -75,20 +77,22 @@ def _server_sign(plan: RingLayout, server: ServerState, *, is_own: bool) -> Serv
 
 def _lines(plan: RingLayout, server: ServerState, *, is_own: bool) -> tuple[str, ...]:
     """Return the first texts that fit below the name of a server: its word, or its term."""
-    room, term = plan.radius / plan.font, short_terms(server.term_text)
+    term = short_terms(server.term_text)
     choices: list[tuple[str, ...]] = []
     # In an election, the term matters most. The card says the role.
     if server.word and not (server.status is Status.UP and server.role in _CANDIDATES):
         choices.append((server.word,))
     is_crashed = server.status is Status.CRASHED
-    # The bar of a crashed server can reach beyond its disc.
-    most = 2 * plan.radius + 14 if is_crashed else 1.7 * plan.radius
     if term and not is_crashed and server.is_seen:
         choices += (f"term {term}",), (f"t{term}",)
     if is_own:
         choices = [*((*lines, "you") for lines in choices), *choices, ("you",)]
+    # The bar of a crashed server can reach beyond its disc.
+    size = bar_font(plan.font, plan.radius) if is_crashed else small_font(plan.font)
+    most = 2 * plan.radius + 14 if is_crashed else 1.7 * plan.radius
+    room = plan.radius / (size if is_crashed else plan.font)
     for lines in choices:
-        widest = max(text_width(line, small_font(plan.font)) for line in lines)
+        widest = max(text_width(line, size) for line in lines)
         if widest <= most and room >= 0.85 + 0.55 * len(lines):
             return lines
     return ()

@@ -149,7 +149,7 @@ def message_look(
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)
-    barred = tuple([plan.crown_room(end) for end in link if end > 0])
+    barred = tuple([plan.crown_room(end) for end in link if min(link) < 0 < end])
     near = lane.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
     stretch = free_stretch(plan, lane, face.half_w, face.half_h, barred, area)

@@ -1,7 +1,7 @@
 """The areas and the names of the two groups of an argument."""
 
 import random
-from itertools import combinations
+from itertools import combinations, permutations
 
 import pytest
 from PySide6.QtCore import QPointF
@@ -17,6 +17,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.group_areas import draw_groups, groups_sign
+from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.symbol_data import TallySign
 from tests.core.explain.moments import REFUSED
@@ -115,3 +116,16 @@ def test_the_name_of_a_booking_has_room_for_all_its_letters():
     sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), MajorityArgument(groups, 3, say("")))
     widths = {text: box.w for text, box, _ in sign.names}
     assert widths[name] == pytest.approx(text_width(name, sign.font, bold=True))
+
+
+@pytest.mark.parametrize("size", [SIZE, (435, 540)])
+@pytest.mark.parametrize("first", range(7))
+def test_no_token_of_seven_servers_passes_over_a_name(size, first):
+    plan = layout(size, tuple(range(1, 8)))
+    old, new = (frozenset((first + at + step) % 7 + 1 for at in range(4)) for step in (0, 3))
+    groups = ServerGroup(old, "have x=B", 2), ServerGroup(new, "voted for S1", 3)
+    sign = groups_sign(plan, MajorityArgument(groups, min(old & new), say("")))
+    lanes = [lane_of(plan, *ends) for ends in permutations(plan.servers, 2)]
+    assert len(sign.names) == 3
+    for _, box, _ in sign.names:
+        assert not any(lane.meets(box.grown(plan.token, plan.token)) for lane in lanes)

@@ -1,0 +1,44 @@
+"""The floor, and the shapes of servers and of what belongs to them."""
+
+from math import dist
+
+import pytest
+
+from raftviz.core.sim.host import Status
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
+from tests.core.sim.worlds import played
+from tests.ui.fixed_typeface import FixedTypeface
+from tests.ui.worlds import picture
+
+
+def election():
+    return picture(played("cluster 5\nwhiteboard on\nelect S1 with S2").world)
+
+
+def drawn(placed):
+    return [*placed[0].draw(LIGHT, FixedTypeface())]
+
+
+def test_the_floor_lies_below_everything():
+    assert drawn(next(shapes.whole(election())))[0].fill == LIGHT.floor
+
+
+@pytest.mark.parametrize("role", ["follower", "candidate", "leader"])
+def test_an_outline_has_the_shape_of_its_server(role):
+    sign = ServerSign(1, ServerFace("S1", 1, role, Status.UP, 36, 13), 0, 0)
+    body, outline = drawn(shapes.server(sign))[0], drawn(shapes.outline(sign))[0]
+    assert [step[0] for step in outline.contour] == [step[0] for step in body.contour]
+
+
+def test_a_tally_touches_its_server():
+    shown = election()
+    (sign,) = shown.tallies
+    assert dist(sign.tail[2:], shown.plan.center(1)) == pytest.approx(shown.server(1).face.body)
+
+
+def test_tallies_are_painted_last():
+    shown = election()
+    keys = [shape.key for shape, _, _ in shapes.tallies(shown.tallies)]
+    assert [shape.key for shape, _, _ in shapes.whole(shown)][-len(keys) :] == keys
