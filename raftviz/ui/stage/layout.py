@@ -10,11 +10,11 @@ from raftviz.ui.base.theme.geometry import Box
 _LOGS_WIDTH = 600
 """The width in pixels of a card with seven entries and its state machine, at normal text size."""
 
-_SHORT_LOGS_WIDTH, SHORT_LOG = 500, 4
+_SHORT_LOGS_WIDTH, SHORT_LOG = 470, 4
 """The same for short logs, and the most entries that they have."""
 
-_LEAST_SHARE, _MOST_SHARE = 0.55, 0.64
-"""The limits for the width of the logs, as fractions of the stage's width. The ring gives way first."""
+_SHARES, _SHORT_SHARES = (0.55, 0.64), (0.5, 0.58)
+"""The limits for the width of the logs, and of short logs, as fractions of the stage's width."""
 
 _GUTTER = 12
 """The gap in pixels between the ring and the logs."""
@@ -61,7 +61,8 @@ def stage_layout(
             Box(0, 0, width, max(0, top - _GUTTER)), Box(0, top, width, height - top)
         )
     wanted = _SHORT_LOGS_WIDTH if has_short_logs else _LOGS_WIDTH
-    logs = min(max(wanted * text_scale, _LEAST_SHARE * width), _MOST_SHARE * width)
+    least, most = _SHORT_SHARES if has_short_logs and text_scale <= 1 else _SHARES
+    logs = min(max(wanted * text_scale, least * width), most * width)
     left = round(width - (logs if logs_share is None else logs_share * width))
     return StageLayout(
         Box(0, 0, max(0, left - _GUTTER), height), Box(left, 0, width - left, height)

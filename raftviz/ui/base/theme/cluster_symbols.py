@@ -22,6 +22,9 @@ from raftviz.ui.base.theme.theme import Theme, blend
 BodyForm = Literal["follower", "pre-candidate", "candidate", "leader", "crashed", "blank"]
 """The look of a server. It is blank if its state is unknown, or if it is not a member."""
 
+HEXAGONS = "candidate", "pre-candidate"
+"""The forms of the servers that ask for votes."""
+
 CROWN = (-0.8, 0.6), (-1, -0.42), (-0.45, 0.05), (0, -0.68), (0.45, 0.05), (1, -0.42), (0.8, 0.6)
 """The corners of a crown, in multiples of half its width."""
 
@@ -30,7 +33,7 @@ _HEXAGON = (0, -1), (0.866, -0.5), (0.866, 0.5), (0, 1), (-0.866, 0.5), (-0.866,
 
 def body_contour(at: Point, radius: float, form: BodyForm) -> Contour:
     """Return the outline of a server: a hexagon while it asks for votes, and otherwise a circle."""
-    if form in ("candidate", "pre-candidate"):
+    if form in HEXAGONS:
         return polygon(_HEXAGON, radius, at)
     return circle(*at, radius)
 
@@ -48,7 +51,8 @@ def server_body(at: Point, radius: float, form: BodyForm, term: int, theme: Them
     elif form == "leader":
         fill, outline = colors.solid, round_stroke(colors.line, width)
     elif form == "candidate":
-        fill, outline = blend(fill, colors.solid, 0.12), round_stroke(colors.line, 1.6 * width)
+        fill = blend(fill, colors.solid, 0.12)
+        outline = round_stroke(colors.line, max(1.6 * width, 0.07 * radius))
     elif form == "pre-candidate":
         outline = round_stroke(colors.line, width)
     return Figure(body_contour(at, radius, form), outline, fill)

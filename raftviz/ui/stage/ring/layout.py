@@ -7,7 +7,7 @@ The clients stand in a row above the ring, which has its room from the start.
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import accumulate, chain, pairwise
-from math import cos, hypot, pi, sin
+from math import cos, hypot, pi, sin, sqrt
 
 import attrs
 
@@ -160,7 +160,7 @@ def _with_ring(
 ) -> RingLayout:
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
     if len(servers) > 3:  # In a small ring, the words of tokens need the room.
-        wanted = min(wanted, max(_RADII[-1] * plan.font, min(plan.width, plan.height) / 12))
+        wanted = min(wanted, max(_RADII[-1] * plan.font, sqrt(plan.width * plan.height) / 13.5))
     radius = _largest_radius(len(servers), room, wanted, share, ratios)
     ring, spots = _on_ring(len(servers), room, radius, ratios)
     return attrs.evolve(

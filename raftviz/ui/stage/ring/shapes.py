@@ -23,7 +23,7 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
     rounded,
 )
-from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.bug_badge import draw_rules_mark
 from raftviz.ui.stage.model.tallies import SO_FAR
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
@@ -110,17 +110,23 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     """Return the radius of a server's timer, its arc, and the round end of the arc. ``left`` is from 1 to 0."""
-    thick = max(1.4, min(3.0, 0.065 * face.radius))
+    # A strong circle around a hexagon would make it look like a disc.
+    is_faint = face.form in cluster_symbols.HEXAGONS
+    thick = max(1.4, min(1.6 if is_faint else 3.0, 0.065 * face.radius))
     radius = face.radius + min(3.5, 0.07 * face.radius + 1.2)
 
+    def color(theme: Theme) -> str:
+        return blend(theme.term(face.color).line, theme.floor, 0.5 * is_faint)
+
     def rest(theme: Theme, _: Typeface) -> Drawing:
-        stroke = round_stroke(theme.term(face.color).line, thick * min(theme.stroke, 1.3))
+        stroke = round_stroke(color(theme), thick * min(theme.stroke, 1.3))
         yield Figure(arc(Box.around(0, 0, radius, radius), 90, -360 * left), stroke)
 
     def knob(theme: Theme, _: Typeface) -> Drawing:
-        yield Figure(circle(0, 0, 0.55 * thick), fill=theme.term(face.color).line)
+        yield Figure(circle(0, 0, 0.55 * thick), fill=color(theme))
 
-    outer, small, key = 2 * (radius + thick + 1), 2.9 * thick + 2, (face.color, radius, thick)
+    outer, small = 2 * (radius + thick + 1), 2.9 * thick + 2
+    key = face.color, radius, thick, is_faint
     return (
         radius,
         Shape(("timer", *key, left), outer, outer, rest),
