@@ -13,7 +13,7 @@ from raftviz.ui.stage.logs.outline import CardsOutline, cards_outline
 from raftviz.ui.stage.model.slide_contents import SlideContents
 from raftviz.ui.stage.model.state import RingOutline
 
-_SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.55, 0.7), (0.62, 0.76), (0.5, 0.6)
+_SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.55, 0.62), (0.62, 0.76), (0.5, 0.6)
 """The parts of the width that the cards can get. They get the second one only if their text would be small."""
 
 _LEAST_SHARE = 0.36

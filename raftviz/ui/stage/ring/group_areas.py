@@ -160,6 +160,7 @@ def _places(
                 side * max(-1, min(1, 4 * part)) for side, part in zip(half, (dx, dy), strict=True)
             )
             box = Box.around(x + away * dx + across, y + away * dy + down, *half)
+            box = box._replace(x=max(4, min(box.x, plan.width - box.w - 4)))
             nearest = min(plan.servers, key=lambda at: dist(box.at(0.5, 0.5), plan.center(at)))
             if nearest in servers and plan.is_free(box) and not any(map(box.touches, taken)):
                 yield rank - dx * out_x - dy * out_y + abs(dx), box
