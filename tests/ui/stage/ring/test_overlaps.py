@@ -39,7 +39,7 @@ def test_in_the_pauses_of_a_long_run_nothing_overlaps(seed):
 
 def lanes_below_tally(plan, tally, client=None):
     """Return the ends of each lane that passes behind a tally, which must have a place."""
-    servers = [SimpleNamespace(term=1)] * len(plan.servers)
+    servers = [SimpleNamespace(term=1, role="candidate")] * len(plan.servers)
     (sign,) = tally_signs(plan, (tally,), servers, (client,) if client else ())
     links = permutations((client.id, client.contact) if client else plan.servers, 2)
     return [ends for ends in links if any(starmap(sign.box.contains, _points(plan, ends)))]
