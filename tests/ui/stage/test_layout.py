@@ -27,3 +27,7 @@ def test_the_ring_is_about_450_pixels_wide_on_a_laptop() -> None:
 
 def test_short_logs_leave_the_ring_more_room() -> None:
     assert stage_layout((900, 600), has_short_logs=True).ring.w > stage_layout((900, 600)).ring.w
+
+
+def test_short_logs_leave_two_fifths_of_a_small_stage_to_the_ring() -> None:
+    assert stage_layout((610, 570), has_short_logs=True).ring.w >= 0.4 * 610

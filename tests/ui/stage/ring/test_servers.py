@@ -7,6 +7,7 @@ import pytest
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
 from tests.core.sim.worlds import played
 from tests.ui.fixed_typeface import FixedTypeface
@@ -42,3 +43,14 @@ def test_tallies_are_painted_last():
     shown = election()
     keys = [shape.key for shape, _, _ in shapes.tallies(shown.tallies)]
     assert [shape.key for shape, _, _ in shapes.whole(shown)][-len(keys) :] == keys
+
+
+def test_a_full_timer_is_weaker_than_the_outline_of_a_candidate():
+    sign = ServerSign(1, ServerFace("S1", 1, "candidate", Status.UP, 36, 13), 0, 0)
+    body, timer = drawn(shapes.server(sign))[0], drawn(shapes.timer(sign.face)[1:])[0]
+    assert timer.stroke.width < 0.75 * body.stroke.width
+
+
+def test_a_taller_floor_has_larger_servers():
+    low, tall = (layout((400, height), (1, 2, 3, 4, 5)) for height in (420, 620))
+    assert tall.radius > low.radius
