@@ -70,7 +70,8 @@ def _write_in_server(face: symbol_data.ServerFace, theme: Theme, typeface: Typef
         ink = theme.surface
     if not has_name:
         return
-    size = max(face.font, int((0.44 if face.lines[1:] else 0.56) * face.radius))
+    least = min(face.font, max(SMALLEST_FONT, int(1.2 * face.radius)))
+    size = max(least, int((0.44 if face.lines[1:] else 0.56) * face.radius))
     name, most = face.name, (1.5 if face.lines[1:] else 1.7) * face.radius
     # The names in recordings can be long.
     if (wide := typeface.width(name, size, bold=True)) > most:

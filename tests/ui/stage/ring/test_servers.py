@@ -54,3 +54,9 @@ def test_a_full_timer_is_weaker_than_the_outline_of_a_candidate():
 def test_a_taller_floor_has_larger_servers():
     low, tall = (layout((400, height), (1, 2, 3, 4, 5)) for height in (420, 620))
     assert tall.radius > low.radius
+
+
+def test_in_a_crowd_with_large_text_all_numbers_have_one_size():
+    faces = (ServerFace(name, 1, "follower", Status.UP, 8, 18) for name in ("1", "11"))
+    short, long = (drawn(shapes.server(ServerSign(1, face, 0, 0)))[-1] for face in faces)
+    assert short.size == long.size
