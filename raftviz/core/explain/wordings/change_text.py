@@ -315,6 +315,8 @@ class ChangeText:
             return self.worded("")
         result = self._message.result if isinstance(self._message, ClientResponse) else None
         template = "{me} got the response{result} to {command} after {took}."
+        if result == "":
+            template = "{me} got an empty response to {command} after {took}."
         if result and ticket_holder(text, result):
             template = "{me} got the ticket{result}{whose} after {took}."
         machine = self._moment.history.settings.options.blank.machine

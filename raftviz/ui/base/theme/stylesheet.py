@@ -238,8 +238,7 @@ QPushButton[link="true"][accent="true"] { color: $accent; font-weight: 600; }
 #folded-lines QPushButton:hover { color: $accent; }
 #folded-lines QPushButton:checked { color: $accent; background: $accent_soft; }
 #folded-lines QPushButton:focus { border-color: $accent; }
-QPushButton[tile="true"] { background: $surface; border-radius: 10px; }
-QPushButton[tile="true"]:!focus { border-color: $edge; }
+QPushButton[tile="true"] { background: $raised; border-radius: 12px; }
 QPushButton[tile="true"]:hover { border-color: $accent; }
 QPushButton[tile="true"]:pressed { background: $accent_soft; }
 QPushButton[pictured="true"] { background: transparent; border-radius: 15px; }
@@ -251,7 +250,8 @@ QPushButton[invites="true"]:!focus:!hover { border-color: transparent; }
 QPushButton[invites="true"]:disabled { color: $faint; background: $raised; }
 QPushButton[tile="true"]:disabled { background: transparent; }
 QPushButton[row="true"]:!focus:!hover { border-color: transparent; }
-QPushButton[next="true"] { background: $accent_soft; }
+QPushButton[tile="true"][row="true"]:!hover { background: transparent; }
+QPushButton[tile="true"][next="true"]:enabled { background: $accent_soft; }
 QPushButton[row="true"] > QPushButton[link="true"][accent="true"] { padding: 0; font-weight: 400; }
 QPushButton#main[compact="true"] { padding: 6px 12px; }
 QLabel#divider { border-top: 1px solid $edge; margin: 0 6px; padding: 7px 0 3px 0; }

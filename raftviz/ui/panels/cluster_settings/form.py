@@ -27,7 +27,7 @@ class SettingsForm(QWidget):
         self.options = {row.name: OptionEditor(row, self) for row in OPTIONS}
         """The other rows, by the names of their settings."""
         self._groups = {group: QWidget() for group in get_args(Group)}
-        self._headings = {g: text_label(tone="muted", scale=0.9, bold=True) for g in self._groups}
+        self._headings = {g: text_label(tone="muted", bold=True) for g in self._groups}
         columns = {
             group: column_layout(widget, self._headings[group], margins=0, spacing=2)
             for group, widget in self._groups.items()

@@ -83,7 +83,10 @@ class RunOutcome:
                 self.clients[passenger or name] = _WAITS_WITH_SEAT if is_sold else _WAITS
             elif client.answered and client.last_result not in seats:
                 self.clients[name] = _RESPONSE
-                self.values[name] = _has(f"the response “{for_display(client.last_result)}”")
+                result = for_display(client.last_result)
+                self.values[name] = _has(
+                    f"the response “{result}”" if result else "an empty response"
+                )
         self.clients |= dict.fromkeys(self.tickets, _TICKET)
 
     def since_fork(self, majorities: Mapping[_Key, Majority]) -> dict[_Key, frozenset[int]]:

@@ -18,7 +18,6 @@ from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOp
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.whole_lines import lines_of, without_cut_lines
 from raftviz.ui.panels.history.rows import HistoryRowKind, Row
@@ -33,7 +32,6 @@ _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _DELETE = (Qt.Key.Key_Delete, Qt.Key.Key_Backspace)
 
 _WHY = "Why?"
-_SMALL = 0.9
 _CACHED_ROWS = 4_096
 
 
@@ -49,18 +47,17 @@ class _RowStyle(NamedTuple):
 
 def _row_parts(row: Row, top: int, style: _RowStyle) -> _Parts:
     metrics = QFontMetrics(style.font, style.device)
-    small = QFontMetrics(changed_font(style.font, _SMALL), style.device)
     height = metrics.height()
-    left = _BAR + _GAP + small.horizontalAdvance("0" * style.digits) + _GAP
-    width = small.horizontalAdvance(_WHY) + 2 * _PADDING if row.is_line else _PADDING
+    left = _BAR + _GAP + metrics.horizontalAdvance("0" * style.digits) + _GAP
+    width = metrics.horizontalAdvance(_WHY) + 2 * _PADDING if row.is_line else _PADDING
     why = QRect(style.width - width - 2, top, width, height)
-    width = small.horizontalAdvance(row.link) + _GAP if row.link else 0
+    width = metrics.horizontalAdvance(row.link) + _GAP if row.link else 0
     link = QRect(why.left() - width, top, width, height)
     room = QRect(left, top, max(1, link.left() - left), 10_000)
     text, note = QRect(room), QRect(room)
     text.setHeight(metrics.boundingRect(room, _WRAPPED, row.text).height())
     note.moveTop(text.bottom() + 1)
-    note.setHeight(small.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
+    note.setHeight(metrics.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
     return text, note, link, why
 
 
@@ -90,7 +87,7 @@ class _RowDelegate(QStyledItemDelegate):
         painter.translate(option.rect.topLeft())
         lines = (
             *lines_of(text, view.fontMetrics().lineSpacing()),
-            *lines_of(note, QFontMetrics(view.small_font, view).lineSpacing()),
+            *lines_of(note, view.fontMetrics().lineSpacing()),
         )
         shown = without_cut_lines(view.viewport().rect().translated(-option.rect.topLeft()), lines)
         painter.setClipRect(shown if shown.bottom() > text.top() else QRect())
@@ -106,7 +103,6 @@ class _RowDelegate(QStyledItemDelegate):
         painter.setFont(view.font())
         painter.setPen(QColor(self._color(row, at)))
         painter.drawText(text, _WRAPPED, row.text)
-        painter.setFont(view.small_font)
         painter.setPen(QColor(theme.broken if row.is_violation else theme.muted))
         if row.note:
             painter.drawText(note, _WRAPPED, row.note)
@@ -164,11 +160,6 @@ class HistoryList(QListWidget):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setMouseTracking(True)
         self.viewport().setCursor(Qt.CursorShape.PointingHandCursor)
-
-    @property
-    def small_font(self) -> QFont:
-        """The font of times, notes and links."""
-        return changed_font(self.font(), _SMALL)
 
     @property
     def current(self) -> Row | None:

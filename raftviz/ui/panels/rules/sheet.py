@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 from raftviz.core.reference.catalogue import CLAUSES, SECTIONS, Clause, ClauseSection
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
+from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
@@ -36,7 +37,7 @@ class _SectionView(QWidget):
     def fill(self, create: Callable[[Clause], ClauseView]) -> None:
         """Create the heading, and the view of each clause."""
         self.clauses = [*map(create, self._section.clauses)]
-        heading = text_label(self._section.title.upper(), tone="muted", scale=0.9, bold=True)
+        heading = text_label(self._section.title, scale=ROLE_PX / DETAIL_PX, bold=True)
         column_layout(self, heading, *self.clauses, margins=0, spacing=5)
 
 

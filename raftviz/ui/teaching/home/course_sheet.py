@@ -11,9 +11,11 @@ from PySide6.QtWidgets import QFrame, QLabel, QWidget
 from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
+from raftviz.ui.base.theme.sizes import CAPTION_PX
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.teaching.home.pictures import Motif, TilePicture
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened
 from raftviz.ui.teaching.home.tiles import CHECK_MARK, GAP, Tile, heading_label
 
@@ -59,19 +61,22 @@ class CourseSheet(HomeSheet):
         self.head.setDirection(directions.LeftToRight if fits else directions.TopToBottom)
 
 
-def chapter_card(title: str, lessons: Sequence[Tile], challenges: Sequence[Tile]) -> QFrame:
+def chapter_card(
+    title: str, motif: Motif, lessons: Sequence[Tile], challenges: Sequence[Tile]
+) -> QFrame:
     """Return a card with two halves, so that the challenges of all chapters begin at one height."""
     card = QFrame()
-    card.setProperty("card", "true")
+    card.setProperty("block", "plain")
     card.setAccessibleName(title)
-    heading = heading_label(title)
-    heading.setContentsMargins(6, 0, 0, 4)
+    picture = TilePicture(motif, has_floor=False)
+    picture.set_zoom(0.6)
+    heading = row_layout(None, picture, (heading_label(title, CAPTION_PX), 1), spacing=8)
     divider = text_label("Challenges", tone="muted", scale=1.08, bold=True)
     divider.setObjectName("divider")
     divider.setIndent(0)
-    upper = column_layout(None, heading, *lessons, None, spacing=0)
+    upper = column_layout(None, *lessons, None, spacing=0)
     lower = column_layout(None, divider, *challenges, None, spacing=0)
-    column_layout(card, (upper, 1), (lower, 1), margins=(6, 10, 6, 6), spacing=4)
+    column_layout(card, heading, (upper, 1), (lower, 1), margins=6, spacing=4)
     return card
 
 
@@ -87,7 +92,7 @@ def course_row(
     row.setProperty("row", "true")
     row.setProperty("next", is_next)
     row.title.setFont(changed_font(row.font(), 1.08, bold=is_next))
-    row.about.setFont(changed_font(row.font(), 0.95))
+    row.about.setFont(row.font())
     row.about.setWordWrap(False)
     parts = ResultMark(item, has_star=has_star), (row.title, 1), row.about
     layout = row_layout(row, *parts, margins=(6, 2, 6, 2), spacing=6)

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
+from itertools import cycle
 from pathlib import Path
 
 from PySide6.QtCore import Qt
@@ -34,7 +35,7 @@ from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.course_sheet import CourseSheet, chapter_card, course_row
 from raftviz.ui.teaching.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TESTS
 from raftviz.ui.teaching.home.job_sheets import command_tile
-from raftviz.ui.teaching.home.pictures import MOTIFS, Motif
+from raftviz.ui.teaching.home.pictures import CHAPTER_MOTIFS, MOTIFS, Motif
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, text_button
 from raftviz.ui.teaching.home.tiles import CourseProgress, Tile
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -102,9 +103,11 @@ class LessonSheets:
         following: CourseItem | None,
         entrances: Sequence[tuple[str, str, str]],
     ) -> HomeSheet:
+        motifs = cycle(CHAPTER_MOTIFS)
         cards = [
             chapter_card(
                 title,
+                next(motifs),
                 [self._row(item, following) for item in items if not item.is_challenge],
                 [self._row(item, following) for item in items if item.is_challenge],
             )

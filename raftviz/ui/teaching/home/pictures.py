@@ -1,6 +1,6 @@
 """The small pictures on the tiles of the home page. They consist of the symbols of the stage.
 
-They are part of the first frame, so this module imports nothing that knows about logs or runs.
+They are part of the first frame, so this module imports only what the page's cluster needs anyway.
 """
 
 from cmath import pi, rect
@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.ui.base.qt.accessibility import WindowCover
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme import cluster_symbols as symbols
+from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.primitives import (
@@ -26,7 +27,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
     segment,
 )
-from raftviz.ui.base.theme.sizes import CARD_CORNER_PX, DETAIL_PX
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX, DETAIL_PX, ROLE_PX
 from raftviz.ui.base.theme.theme import Theme, blend
 
 WIDTH, HEIGHT = 120, 92
@@ -61,22 +62,21 @@ def ring(servers: int, term: int, first: symbols.BodyForm = "leader", crashed: i
     return draw
 
 
-def _entry(box: Box, term: int, theme: Theme, *, is_committed: bool) -> Drawing:
-    colors = theme.term(term)
-    fill = colors.solid if is_committed else colors.fill
-    yield Figure(rounded(box, box.h / 6), round_stroke(colors.line, theme.stroke), fill)
-    if is_committed:
-        yield from symbols.padlock(box.at(0.5, 0.5), 0.5 * box.h, colors.on_solid)
+def _entry(term: int, *, is_committed: bool) -> TileLook:
+    commit: Commitment = "known" if is_committed else "open"
+    return TileLook(term, sizes=(ROLE_PX, ROLE_PX), has_term=False, commit=commit)
 
 
 def logs(*rows: str, committed: int = 0) -> Motif:
     """Return the motif of three logs. Each row has a digit for the term of each entry."""
 
-    def draw(theme: Theme, _: Typeface) -> Drawing:
+    def draw(theme: Theme, typeface: Typeface) -> Drawing:
         for row, terms in enumerate(rows):
             for column, term in enumerate(terms):
                 box = Box(15 + 23 * column, 13 + 23 * row, 20, 20)
-                yield from _entry(box, int(term), theme, is_committed=column < committed)
+                yield from tile(
+                    box, _entry(int(term), is_committed=column < committed), theme, typeface
+                )
 
     return draw
 
@@ -85,7 +85,7 @@ def tickets(theme: Theme, typeface: Typeface, *, is_broken: bool = False) -> Dra
     """Draw two passengers. If a promise is broken, both have the same seat."""
     for seat, x in enumerate((32, 88), 1):
         yield from symbols.client_figure(Box(x - 15, 13, 30, 38), theme.figure)
-        paper, ink = Box.around(x, 67, 25, 11), symbols.ticket_ink(theme, is_broken=is_broken)
+        paper, ink = Box.around(x, 67, 27, 11), symbols.ticket_ink(theme, is_broken=is_broken)
         yield symbols.ticket(paper, theme, is_broken=is_broken)
         text = f"seat {1 if is_broken else seat}"
         yield typeface.around(text, (x, 67), DETAIL_PX, ink, bold=True)
@@ -108,11 +108,13 @@ def slider(theme: Theme, _: Typeface) -> Drawing:
     yield Figure(circle(70, 73, 8), round_stroke(theme.accent, 2), theme.surface)
 
 
-def audience(theme: Theme, _: Typeface) -> Drawing:
+def audience(theme: Theme, typeface: Typeface) -> Drawing:
     """Draw three people in front of a slide."""
     yield Figure(rounded(Box(14, 10, 92, 38), 6), fill=theme.surface)
     for at, term in enumerate((1, 1, 2)):
-        yield from _entry(Box(22 + 27 * at, 18, 22, 22), term, theme, is_committed=term == 1)
+        yield from tile(
+            Box(22 + 27 * at, 18, 22, 22), _entry(term, is_committed=term == 1), theme, typeface
+        )
         yield from symbols.client_figure(Box(22 + 27 * at, 55, 22, 28), theme.figure)
 
 
@@ -175,6 +177,14 @@ _TILES: Sequence[tuple[Motif, tuple[str, ...]]] = (
 MOTIFS = {id_: motif for motif, ids in _TILES for id_ in ids}
 """The motifs by the ids of their tiles."""
 
+CHAPTER_MOTIFS = (
+    ring(3, 1),
+    logs("1122", "112", "11", committed=2),
+    _double_booking,
+    ring(5, 2, crashed=1),
+)
+"""The motifs of the chapters of the course, in their order."""
+
 
 class ThemedCover(WindowCover):
     """A page whose pictures have the colors of ``theme``."""
@@ -199,9 +209,9 @@ def paint_floor(painter: QPainter, picture: QWidget, theme: Theme) -> None:
 class TilePicture(QWidget):
     """Shows a motif in the middle of a tinted area, as large as it fits."""
 
-    def __init__(self, motif: Motif) -> None:
+    def __init__(self, motif: Motif, *, has_floor: bool = True) -> None:
         super().__init__()
-        self._motif = motif
+        self._motif, self._has_floor = motif, has_floor
 
     def set_zoom(self, zoom: float) -> None:
         """Give the picture a multiple of its normal size."""
@@ -212,7 +222,9 @@ class TilePicture(QWidget):
         theme, width, height = theme_around(self), self.width(), self.height()
         zoom = min(width / WIDTH, height / HEIGHT)
         with QPainter(self) as p:
-            paint_floor(p, self, theme)
+            p.setRenderHint(QPainter.RenderHint.Antialiasing)
+            if self._has_floor:
+                paint_floor(p, self, theme)
             p.translate((width - zoom * WIDTH) / 2, (height - zoom * HEIGHT) / 2)
             p.scale(zoom, zoom)
             paint_primitives(p, self._motif(theme, QtTypeface(self.font().family())))

@@ -90,7 +90,7 @@ class PracticeSheets:
 
     def _box(self, title: str) -> QFrame:
         box = QFrame()
-        box.setProperty("card", "true")
+        box.setProperty("block", "plain")
         rules = (
             standing
             for standing in self._rules.values()
@@ -145,7 +145,7 @@ def _add_main_card(
     button.setFont(sized_font(ROLE_PX, bold=True))
     texts = heading_label(title, CAPTION_PX), note_label(about)
     card = QFrame()
-    card.setProperty("card", "true")
+    card.setProperty("block", "plain")
     column = column_layout(None, *texts, spacing=2)
     row_layout(card, (column, 1), button, margins=(18, 14, 24, 14), spacing=22)
     add_items(sheet.column, card)

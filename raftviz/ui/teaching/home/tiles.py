@@ -54,7 +54,7 @@ class Tile(OptionButton):
         self.clicked.connect(lambda _=False: run())
 
     def arrange(self, *below: QWidget | QLayout) -> "Tile":
-        """Place the texts and other parts beside the picture, or in a frame if there is none. Return the tile."""
+        """Place the texts and other parts beside the picture, or on a tint if there is none. Return the tile."""
         if self.motif is None:
             parts = self.title, self.about, None, *below
             column_layout(self, *parts, margins=(18, 14, 16, 12), spacing=3)

@@ -446,7 +446,8 @@ class DiagramView(QWidget):
                 if self._pinned_width:
                     self._paint_pinned(painter, sheet, drawing)
             paint_primitives(painter, self._row_drawing(margin))
-            if self.hasFocus() and not selected:
+            uses_keys = self.window().testAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
+            if uses_keys and self.hasFocus() and not selected:
                 frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), CARD_CORNER_PX)
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
 
