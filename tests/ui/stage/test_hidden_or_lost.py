@@ -3,11 +3,12 @@
 import pytest
 
 from raftviz.core.session.session import Session
-from raftviz.ui.base.theme.entry_tile import TileLook, fill_and_ink, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import DARK, LIGHT, contrast
+from raftviz.ui.base.theme.tile_shape import fill_and_ink
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import CardNeeds, LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for

@@ -1,7 +1,6 @@
 """Draws a log entry as a tile. A text that does not fit gets the size of the term, and is then shortened."""
 
 from functools import lru_cache, partial
-from typing import Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -16,13 +15,11 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded, segment
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.tile_shape import Commitment, corner_of, fill_and_ink
 
 _LONGEST_TEXT, _SMALLEST_PX = 40, 12
 
 NO_OP, REPEAT = "no-op", "↺"
-
-Commitment = Literal["known", "open", "hidden"]
-"""Whether a server knows that an entry is committed. Such tiles are solid, pale and neutral."""
 
 
 class TileLook(msgspec.Struct, frozen=True, gc=False):
@@ -85,23 +82,6 @@ def _shown(command: str) -> str:
     if session_limit(command):  # The limit would look like the number of the session.
         return "register"
     return for_display((passenger_of(command) or command)[:_LONGEST_TEXT])
-
-
-def corner_of(box: Box) -> float:
-    """Return the radius of the corners of a tile."""
-    return min(box.w, box.h) / 6
-
-
-def fill_and_ink(term: int, commit: Commitment, theme: Theme) -> tuple[str, str]:
-    """Return the colors of the area and of the text of a tile or a snapshot."""
-    colors = theme.term(term)
-    if commit == "known":
-        return colors.solid if term else theme.muted, colors.on_solid
-    if commit == "hidden":  # In a dark theme, a tile without a fill would look pale.
-        return blend(theme.surface, theme.muted, 0.25) if theme.dark else theme.surface, theme.text
-    if theme.dark:  # White text on any clear color would look solid.
-        return blend(colors.fill, theme.window, 0.65), blend(colors.line, theme.text, 0.25)
-    return colors.fill, colors.on_fill
 
 
 def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:

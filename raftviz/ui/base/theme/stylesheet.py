@@ -183,6 +183,7 @@ QRadioButton::indicator { width: 10px; height: 10px; border: 2px solid $muted; b
 QRadioButton::indicator:checked { background: $accent; border-color: $accent; }
 QListView { background: $surface; color: $text; border: 1px solid $edge; border-radius: 8px;
     selection-background-color: $accent_soft; selection-color: $text; }
+QListView#guide-list { background: $raised; border-color: $rim; border-radius: 12px; padding: 6px 0; }
 QTableView { background: $surface; color: $text; border: none; }
 QHeaderView, QTableCornerButton::section { background: $surface; border: none; }
 QHeaderView::section { background: $surface; color: $muted; border: none; padding: 1px 8px; }

@@ -1,9 +1,10 @@
 """Draws the label of the committed log, and its tiles."""
 
-from raftviz.ui.base.theme.entry_tile import corner_of, tile_line
+from raftviz.ui.base.theme.entry_tile import tile_line
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.tile_shape import corner_of
 from raftviz.ui.stage.logs.card_glyphs import first_fitting
 from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook
 

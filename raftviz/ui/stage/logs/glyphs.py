@@ -4,7 +4,7 @@ from itertools import starmap
 
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_glyph
 from raftviz.ui.base.theme.cluster_symbols import ticket, ticket_ink
-from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, fill_and_ink, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -18,6 +18,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.tile_shape import corner_of, fill_and_ink
 from raftviz.ui.stage.bug_badge import RulesMark, draw_rules_mark
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces

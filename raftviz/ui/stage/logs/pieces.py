@@ -12,8 +12,9 @@ import msgspec
 
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.answer_mark import AnswerMark
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import MachineView

@@ -6,15 +6,10 @@ from raftviz.core.explain.findings.member_changes import MemberChanges, change_a
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.secrecy.viewpoint import PREVIOUS
 from raftviz.raft.log import Entry
-from raftviz.ui.base.theme.entry_tile import (
-    Commitment,
-    TileLook,
-    serial_text,
-    tile_text,
-    with_change,
-)
+from raftviz.ui.base.theme.entry_tile import TileLook, serial_text, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.logs.columns import Column, column_text
 from raftviz.ui.stage.logs.grid import LogGrid, RowShape
 from raftviz.ui.stage.logs.pieces import (

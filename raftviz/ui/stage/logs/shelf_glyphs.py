@@ -1,11 +1,11 @@
 """Draws a card's memory and disk, a pending write, and the messages that wait for the write."""
 
-from raftviz.ui.base.theme.entry_tile import corner_of
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, polygon, rounded
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.tile_shape import corner_of
 from raftviz.ui.stage.logs.card_glyphs import first_fitting, stripes
 from raftviz.ui.stage.logs.pieces import QueueLook, SavingLook, ShelfLook
 

@@ -50,6 +50,7 @@ class GuidesView(GuideReader):
             self._add_group(reader, guides)
         self.list.setSpacing(3)
         self.list.setFrameShape(QListWidget.Shape.NoFrame)
+        self.list.setObjectName("guide-list")
         self.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         row_layout(self, (self.list, 2), (self.page, 5), margins=(10, 6, 10, 10), spacing=16)
         self.setFocusProxy(self.list)

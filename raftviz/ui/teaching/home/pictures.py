@@ -1,6 +1,6 @@
 """The small pictures on the tiles of the home page. They consist of the symbols of the stage.
 
-They are part of the first frame, so this module imports only what the page's cluster needs anyway.
+They are part of the first frame, so this module imports nothing that knows about logs or runs.
 """
 
 from cmath import pi, rect
@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QWidget
 from raftviz.ui.base.qt.accessibility import WindowCover
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme import cluster_symbols as symbols
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.primitives import (
@@ -27,8 +26,9 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
     segment,
 )
-from raftviz.ui.base.theme.sizes import CARD_CORNER_PX, DETAIL_PX, ROLE_PX
+from raftviz.ui.base.theme.sizes import CARD_CORNER_PX, DETAIL_PX
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.tile_shape import blank_tile
 
 WIDTH, HEIGHT = 120, 92
 """The area in which each picture is drawn. Its widget scales it."""
@@ -62,21 +62,14 @@ def ring(servers: int, term: int, first: symbols.BodyForm = "leader", crashed: i
     return draw
 
 
-def _entry(term: int, *, is_committed: bool) -> TileLook:
-    commit: Commitment = "known" if is_committed else "open"
-    return TileLook(term, sizes=(ROLE_PX, ROLE_PX), has_term=False, commit=commit)
-
-
 def logs(*rows: str, committed: int = 0) -> Motif:
     """Return the motif of three logs. Each row has a digit for the term of each entry."""
 
-    def draw(theme: Theme, typeface: Typeface) -> Drawing:
+    def draw(theme: Theme, _: Typeface) -> Drawing:
         for row, terms in enumerate(rows):
             for column, term in enumerate(terms):
                 box = Box(15 + 23 * column, 13 + 23 * row, 20, 20)
-                yield from tile(
-                    box, _entry(int(term), is_committed=column < committed), theme, typeface
-                )
+                yield from blank_tile(box, int(term), theme, is_committed=column < committed)
 
     return draw
 
@@ -85,7 +78,7 @@ def tickets(theme: Theme, typeface: Typeface, *, is_broken: bool = False) -> Dra
     """Draw two passengers. If a promise is broken, both have the same seat."""
     for seat, x in enumerate((32, 88), 1):
         yield from symbols.client_figure(Box(x - 15, 13, 30, 38), theme.figure)
-        paper, ink = Box.around(x, 67, 27, 11), symbols.ticket_ink(theme, is_broken=is_broken)
+        paper, ink = Box.around(x, 67, 25, 11), symbols.ticket_ink(theme, is_broken=is_broken)
         yield symbols.ticket(paper, theme, is_broken=is_broken)
         text = f"seat {1 if is_broken else seat}"
         yield typeface.around(text, (x, 67), DETAIL_PX, ink, bold=True)
@@ -108,13 +101,11 @@ def slider(theme: Theme, _: Typeface) -> Drawing:
     yield Figure(circle(70, 73, 8), round_stroke(theme.accent, 2), theme.surface)
 
 
-def audience(theme: Theme, typeface: Typeface) -> Drawing:
+def audience(theme: Theme, _: Typeface) -> Drawing:
     """Draw three people in front of a slide."""
     yield Figure(rounded(Box(14, 10, 92, 38), 6), fill=theme.surface)
     for at, term in enumerate((1, 1, 2)):
-        yield from tile(
-            Box(22 + 27 * at, 18, 22, 22), _entry(term, is_committed=term == 1), theme, typeface
-        )
+        yield from blank_tile(Box(22 + 27 * at, 18, 22, 22), term, theme, is_committed=term == 1)
         yield from symbols.client_figure(Box(22 + 27 * at, 55, 22, 28), theme.figure)
 
 

@@ -17,10 +17,11 @@ from raftviz.core.explain.wordings.field_text import entry_words
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.raft.log import Entry, Log
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
+from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.columns import Column
 from raftviz.ui.stage.logs.glyphs import draw_look

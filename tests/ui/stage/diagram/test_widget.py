@@ -156,6 +156,14 @@ def test_the_wheel_scrolls_a_low_view(view: DiagramView) -> None:
     assert view.accessible_things()[0].box.y < view.targets[0].box.y
 
 
+@pytest.mark.parametrize("by_keys", [False, True])
+def test_only_keyboard_users_see_the_focus_frame(view: DiagramView, monkeypatch, by_keys) -> None:
+    monkeypatch.setattr(view, "hasFocus", lambda: True)
+    view.setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange, by_keys)
+    edge = view.grab().toImage().pixelColor(view.width() // 2, 1)
+    assert (edge == QColor(LIGHT.accent)) is by_keys
+
+
 def test_a_key_that_does_not_fit_gives_way_whole(view: DiagramView, monkeypatch) -> None:
     monkeypatch.setattr(view, "hasFocus", lambda: True)  # The row then has a hint.
     view.resize(1200, 50)

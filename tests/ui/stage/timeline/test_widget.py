@@ -352,9 +352,10 @@ def test_the_theme_sets_the_background_color(view: TimelineView, theme: object) 
     assert grabbed(view).pixelColor(3, 130).name().upper() == theme.surface
 
 
-def test_the_focus_is_visible(qtbot: QtBot, view: TimelineView) -> None:
+def test_the_focus_is_visible_to_keyboard_users(qtbot: QtBot, view: TimelineView) -> None:
     view.clearFocus()
     without = grabbed(view)
+    view.setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
     view.setFocus()
     view.activateWindow()
     qtbot.waitUntil(view.hasFocus)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.host import shown_log
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.primitives import (
     Stroke,
     rounded,
 )
+from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state, log_tiles

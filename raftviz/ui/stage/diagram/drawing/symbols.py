@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.base.theme import cluster_symbols
-from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -20,6 +20,7 @@ from raftviz.ui.base.theme.primitives import (
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.tile_shape import corner_of
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS, WITH_SYMBOL
 from raftviz.ui.stage.diagram.events.model import SHORTFALL, TILE_FORMS, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow

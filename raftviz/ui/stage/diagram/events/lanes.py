@@ -11,7 +11,8 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.raft.server import Leader, role_name
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
+from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
+from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram, LaneSign
 from raftviz.ui.stage.diagram.events.tiles import entry_label, is_unsaved
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
