@@ -49,6 +49,8 @@ class MessageState(msgspec.Struct, frozen=True, gc=False, eq=False):
     rate: float
     has_passed_tear: bool = False
     """Whether a partition came too late to stop it. Its lane then begins at the tear."""
+    last_part: float = 1.0
+    """The progress at which it arrives or is lost."""
     burst: int | None = None
     """The number of events before its burst, if it belongs to one."""
     before_hold: "MessageState | None" = None
@@ -113,8 +115,19 @@ def message_state(
     span = flight.arrives_us - since
     rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0
     motion = since, scale * ((flight.progress if span > 0 else 1.0) - start), scale * rate
+    last_part = 1.0 if sent.lost_us is None else scale * sent.position(sent.lost_us)
     return MessageState(
-        flight.id, link, shape, term, words, is_tagged, is_held, is_cut, *motion, has_passed
+        flight.id,
+        link,
+        shape,
+        term,
+        words,
+        is_tagged,
+        is_held,
+        is_cut,
+        *motion,
+        has_passed,
+        last_part,
     )
 
 
@@ -141,6 +154,12 @@ def faint_messages(state: StageState, subject: SentenceSubject) -> set[int]:
     broadcasts = {event.flight.cause for event in events if isinstance(event, Delivered | Lost)}
     flights = state.cluster.flights.values()
     return {flight.id for flight in flights if flight.cause not in broadcasts} - sent
+
+
+def told_messages(state: StageState, subject: SentenceSubject) -> set[int]:
+    """Return the ids of the messages in flight that the event or the wave of a subject has sent."""
+    events = {subject.number, *subject.wave}
+    return {flight.id for flight in state.cluster.flights.values() if flight.cause in events}
 
 
 def shown_messages(state: StageState, messages: list[MessageState]) -> list[MessageState]:

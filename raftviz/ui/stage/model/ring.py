@@ -1,12 +1,13 @@
 """What the ring shows besides its messages, as plain values from which all hidden details are removed."""
 
 from collections.abc import Collection, Iterator
-from itertools import permutations
+from itertools import combinations, permutations
 from typing import Literal, NamedTuple
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
+from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
 from raftviz.ui.stage.model.clients import ClientState
@@ -20,6 +21,9 @@ _SLOW = 2
 """A link is slow if its fastest message takes this many times as long as the slowest on usual links."""
 
 _MOST_CLIENTS = 3
+
+_MOST_LINKED = 7
+"""The idle links of more servers would form a mesh."""
 
 
 class RingOccupants(NamedTuple):
@@ -49,6 +53,14 @@ class FaultyLink(NamedTuple):
     is_planned: bool
 
 
+class IdleLink(NamedTuple):
+    """A link between two servers that has no fault. It ``is_dotted`` if one of them has crashed."""
+
+    low: int
+    high: int
+    is_dotted: bool
+
+
 class RingState(NamedTuple):
     """What the ring shows between two events. Each server has an item in ``timers``.
 
@@ -63,6 +75,7 @@ class RingState(NamedTuple):
     sides: tuple[tuple[SideState, int], ...]
     regrouping: Regrouping | None
     links: tuple[FaultyLink, ...]
+    idle_links: tuple[IdleLink, ...]
     tallies: tuple[Tally, ...]
     majorities: MajorityArgument | None
     subject: SentenceSubject
@@ -107,6 +120,7 @@ def _row(state: StageState) -> ClientRow:
 def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> RingState:
     """Return what the ring shows while a sentence has this subject."""
     setting, hosts, argument = state.setting, state.cluster.hosts.values(), subject.argument
+    faulty = tuple(_faulty_links(state))
     return RingState(
         ring_occupants(state),
         state.servers,
@@ -115,7 +129,8 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         shown_clients(state, subject.actors),
         tuple([(side, setting.side_number(side.servers[0])) for side in state.sides]),
         setting.regrouping,
-        tuple(_faulty_links(state)),
+        faulty,
+        tuple(_idle_links(state, faulty)),
         state.tallies,
         argument if argument and shows_groups(state, argument) else None,
         subject,
@@ -152,6 +167,18 @@ def shown_clients(
     if network.is_overruled and not network.is_whiteboard:
         named = {*named, *(client.id for client in shown if client.asked)}
     return tuple([client for client in shown if client.is_broken or client.id in named])
+
+
+def _idle_links(state: StageState, faulty: Collection[FaultyLink]) -> Iterator[IdleLink]:
+    """Yield the other links within each side, unless the network is hidden or unknown."""
+    if state.network_view != "shown" or len(state.servers) > _MOST_LINKED:
+        return
+    crashed = {server.id for server in state.servers if server.status is Status.CRASHED}
+    drawn = [{link.source, link.target} for link in faulty]
+    for side in state.setting.ring_groups or [tuple(state.cluster.hosts)]:
+        for low, high in combinations(sorted(side), 2):
+            if {low, high} not in drawn:
+                yield IdleLink(low, high, low in crashed or high in crashed)
 
 
 def _faulty_links(state: StageState) -> Iterator[FaultyLink]:

@@ -10,6 +10,7 @@ A view must calculate its whole content after each event, or use a cache whose k
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
+from typing import Literal
 
 import attrs
 from msgspec.structs import replace
@@ -131,6 +132,14 @@ class StageState:
     def is_whiteboard(self) -> bool:
         """Whether rows fill the stage. To plan a partition, the user gets the ring."""
         return self.setting.network.is_whiteboard
+
+    @property
+    def network_view(self) -> Literal["shown", "hidden", "unknown"]:
+        """Whether links may be drawn. A server's own view hides them, and a recording may not know them."""
+        if self.moment.secrecy.hides_cluster:
+            return "hidden"
+        is_unknown = self.cluster.network.unknown or self.moment.history.is_from_logs
+        return "unknown" if is_unknown else "shown"
 
     @property
     def kept(self) -> KeptDetails:

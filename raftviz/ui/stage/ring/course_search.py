@@ -69,7 +69,11 @@ def best_course(
     costs, by_tokens = np.zeros(_AHEAD.shape), {}
     for other in others:
         noses = way.look.has_nose + other.look.has_nose
-        if noses and (taken := _taken(way, other, time_us)) is not None:
+        if (
+            noses
+            and not _will_pass(way, other)
+            and (taken := _taken(way, other, time_us)) is not None
+        ):
             pair = frozenset((way.flight_id, other.flight_id))
             costs += taken * (_TOKEN_COST * (1.0 + weights[pair]) if noses == 2 else _DOT_COST)
             if noses == 2:
@@ -96,6 +100,13 @@ def best_course(
         {pair: int(np.count_nonzero(taken[cells] > _TOUCH)) for pair, taken in by_tokens.items()}
     )
     return way, +met
+
+
+def _will_pass(way: Way, other: Way) -> bool:
+    """Return whether two messages swerve around each other (see ``passing.py``), so that neither has to wait."""
+    link = way.look.source, way.look.target
+    is_oncoming = min(link) > 0 and link == (other.look.target, other.look.source)
+    return is_oncoming and bool(way.rate or other.rate)
 
 
 @lru_cache(maxsize=256)  # While tokens take turns, most of their neighbors keep their courses.

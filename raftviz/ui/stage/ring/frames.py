@@ -8,13 +8,14 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.messages import faint_messages, lost_message
+from raftviz.ui.stage.model.messages import faint_messages, lost_message, told_messages
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
 from raftviz.ui.stage.ring.message_data import Pairs, Way
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
+from raftviz.ui.stage.ring.shrinking import TokenSizes
 from raftviz.ui.stage.ring.signs import layout_of
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
@@ -33,6 +34,7 @@ class RingPictures:
     def __init__(self) -> None:
         self._of: tuple[object, ...] = ()
         self._tracker, self._planner = TrafficTracker(), TrajectoryPlanner(_best_course)
+        self._sizes = TokenSizes()
 
     def picture(
         self,
@@ -56,11 +58,14 @@ class RingPictures:
                 if (message := lost_message(frame.state, number, has_words=plan.has_labels))
             ]
             faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()
+            told = told_messages(frame.state, frame.subject) if plan.has_labels else set()
             self._scene = RingScene(
-                plan, ring, ways, lost, marks, faint=faint, is_still=frame.is_still
+                plan, ring, ways, lost, marks, faint=faint, told=told, is_still=frame.is_still
             )
             self._of = of
-        return self._scene.picture(frame.time_us, frame.clock, reduced_motion=reduced_motion)
+        return self._scene.picture(
+            frame.time_us, frame.clock, self._sizes, reduced_motion=reduced_motion
+        )
 
 
 def beside_ring(

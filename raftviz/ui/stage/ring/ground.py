@@ -33,6 +33,7 @@ class GroundLayer:
         of = (
             picture.sides,
             picture.links,
+            picture.idle_links,
             picture.rules,
             picture.groups,
             plan.server_labels,

@@ -1,6 +1,7 @@
-"""Calculates the lanes on which messages travel. Each direction of a link has a lane of its own.
+"""Calculates the links, and the lanes on which messages travel. A lane is one direction of a link.
 
-A lane is a flat arc. It bends further if it would touch another server, or the room for a tally.
+A link between servers is straight, unless it would touch a third server or cross a tear. Both of its lanes lie
+on it. The lanes of a client and those of a large cluster are two flat arcs, because no link is drawn there.
 """
 
 from functools import lru_cache
@@ -20,9 +21,6 @@ from raftviz.ui.stage.ring.tally_places import neighbors, tally_room
 _BENDS = (0.0, 0.03, 0.06, -0.06, 0.09, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 """How far the middle of a link can move to the inside, as fractions of its length."""
 
-_CLOSE_BEND = 0.06
-"""The usual bend of a link that runs close to two short links."""
-
 _DETOURS = sorted(
     (abs(step) * (0.5 + abs(apex - 0.5) / 2) + abs(port - 0.5), 0.07 * step, apex, port)
     for step, apex, port in product(range(-5, 6), (0.5, 0.9), (0.5, 0.15, 0.85))
@@ -38,6 +36,9 @@ _ROOM_FOR_FIVE = 13.0
 
 _ROOM_FOR_NAMES = 16.0
 """If neighbors are closer, the requests of rivals would cover each other with their long labels."""
+
+BREAK = 0.6
+"""Half the gap in a cut link, as a multiple of the size of a small token."""
 
 _STEPS = 32
 """The number of parts into which a search divides a lane."""
@@ -86,6 +87,15 @@ class Lane(NamedTuple):
         """Return the rest of the lane, from a position."""
         return Lane(*self.at(part), *LineSegment(*self[2:]).at(part), self.x2, self.y2)
 
+    def before_break(self, size: float) -> "Lane":
+        """Return the part of a cut lane that ends at the gap in its middle."""
+        return self.until(0.5 - min(0.2, BREAK * size / (self.length or 1)))
+
+    @property
+    def opposite(self) -> "Lane":
+        """The same curve in the other direction."""
+        return Lane(self.x2, self.y2, self.cx, self.cy, self.x1, self.y1)
+
     def points(self, steps: int) -> list[tuple[float, float]]:
         """Return ``steps + 1`` points, from the start to the end."""
         return [self.at(step / steps) for step in range(steps + 1)]
@@ -123,7 +133,7 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
         return lane
     area = plan.side_of(source)
     if area is None or not plan.are_apart(source, target):
-        return lane.until(0.5)
+        return lane.before_break(plan.token)
     parts = (step / 100 for step in range(1, 100))
     return lane.until(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
 
@@ -156,20 +166,13 @@ def _neighbor_distance(plan: RingLayout, count: int) -> float:
 
 @lru_cache(maxsize=256)
 def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
-    """Return the curve between the two lanes of a link. ``low`` is the lower address."""
+    """Return the line of a link. ``low`` is the lower address."""
     return _arc(plan, low, high, _route(plan, low, high))
 
 
-def _spread(plan: RingLayout, line: LineSegment) -> float:
-    """Return the distance between the middles of a lane and its link, at which two votes can pass."""
-    if not plan.has_labels:
-        return 1.4 * plan.token
-    (ux, uy), font = line.direction, token_font(plan)
-    wide, high, share = (2.1, 0.95, 0.19) if tokens_have_words(plan) else (0.95, 0.95, 0.13)
-    if has_long_labels(plan):
-        wide = 2.6
-    most = max(high * font, share * dist(line[:2], line[2:]))
-    return min(most, font * (wide * abs(uy) + high * abs(ux)))
+def is_on_link(plan: RingLayout, source: Address, target: Address) -> bool:
+    """Return whether both directions between two addresses share one line."""
+    return plan.has_labels and min(source, target) > 0
 
 
 def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side: int = 0) -> Lane:
@@ -177,7 +180,7 @@ def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side
     bend, apex, port = route
     line = LineSegment(*plan.anchor(source, port), *plan.anchor(target, port))
     (ux, uy), (x, y) = line.direction, line.at(apex)
-    spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
+    spread = 0.0 if is_on_link(plan, source, target) else side * 1.4 * plan.token
     cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
     # The ends of the two lanes stay near each other, so that they do not meet those of the next link.
     aside = 2 * bend + side * min(1.75 * abs(spread), 0.09 * dist(line[:2], line[2:]))
@@ -261,31 +264,23 @@ def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:
 
 @lru_cache(maxsize=2048)
 def _bend(plan: RingLayout, low: int, high: int) -> float:
-    """Return how far a link bends, so that it touches no server or tally, and stays on its side of a tear."""
+    """Return how far a link bends, so that it touches no server, and stays on its side of a tear."""
     line, inside = LineSegment(*plan.anchor(low), *plan.anchor(high)), (plan.ring.x, plan.ring.y)
     area = plan.side_of(low) if plan.side_of(low) is plan.side_of(high) else None
     length = hypot(line.x2 - line.x1, line.y2 - line.y1) * (1 if line.side(*inside) >= 0 else -1)
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
-    ends = (low, high) if high in neighbors(plan, low) else ()
-    rooms = [room.grown(3, 3) for end in ends if (room := tally_room(plan, end))]
 
     def overlap(bend: float) -> float:
-        arcs = [_arc(plan, low, high, _Route(bend), side) for side in (1, -1)]
-        points = [point for arc in arcs for point in arc.points(16)]
+        points = _arc(plan, low, high, _Route(bend)).points(16)
         is_hidden = any(starmap(plan.client_row.contains, points))
         if is_hidden or any(not (0 < x < plan.width and 0 < y < plan.footer.y) for x, y in points):
             return inf
         nearest = min((hypot(x - o.x, y - o.y) for x, y in points for o in others), default=inf)
         astray = _share_outside(area, points, plan.token) if area else 0.0
-        # This costs least, because a tally can take another place.
-        is_on_tally = any(arc.meets(room) for arc in arcs for room in rooms)
-        return max(0.0, plan.reach + 2 - nearest) + astray + 0.01 * is_on_tally
+        return max(0.0, plan.reach + 2 - nearest) + astray
 
-    # A link that skips one server runs close to two short links, whose tokens have no room to give way.
-    skipped = sum(line.side(spot.x, spot.y) * length < 0 for spot in others)
-    is_close = skipped == 1 and len(plan.servers) in (6, 7)
     overlaps = {}
-    for part in (_CLOSE_BEND, *_BENDS) if is_close else _BENDS:
+    for part in _BENDS:
         overlaps[part] = overlap(part * length)
         if not overlaps[part]:
             break

@@ -6,7 +6,7 @@ Lengths are in logical pixels. A ``color`` is the first term that has this color
 
 from array import array
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Literal, NamedTuple
 
@@ -18,6 +18,7 @@ from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import Shape
+from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
 
@@ -86,6 +87,8 @@ class MessageLook:
     is_cut: bool = False
     words: MessageWords | None = None
     stretch: tuple[float, float] = (0.0, 1.0)
+    small: MessageFace | None = None
+    """If the token has words, the token to which it shrinks among many messages."""
 
     @cached_property
     def route(self) -> bytes:
@@ -112,6 +115,8 @@ class Way(msgspec.Struct, frozen=True, gc=False):
     progress: float
     rate: float = 0.0
     course: tuple[float, ...] = ()
+    last_part: float = 1.0
+    """The fraction of its flight at which it arrives or is lost."""
 
     def place(self, time_us: float, steps: int = 0) -> float:
         """Return the position of the token on its lane at a time."""
@@ -126,10 +131,17 @@ class Way(msgspec.Struct, frozen=True, gc=False):
         at = int(part)
         return course[at] + (part - at) * (course[at + 1] - course[at])
 
-    def sign(self, time_us: float, steps: int = 0) -> "MessageSign":
-        """Return the message at its position at a time."""
+    def sign(
+        self,
+        time_us: float,
+        steps: int = 0,
+        face: MessageFace | None = None,
+        offset: Point = (0, 0),
+    ) -> "MessageSign":
+        """Return the message at a time. It can have a smaller ``face``, and an ``offset`` from its lane."""
         place, look = self.place(time_us, steps), self.look
-        return MessageSign(self, look.token, *look.lane.at(place), place)
+        x, y = look.lane.at(place)
+        return MessageSign(self, face or look.token, x + offset[0], y + offset[1], place)
 
     def part(self, time_us: float, steps: int = 0) -> float:
         """Return the completed fraction. If ``steps`` is not 0, only this number of values occur."""
@@ -189,6 +201,14 @@ class Dots:
         for way, x, y in zip(self.ways, self.xs, self.ys, strict=True):
             yield MessageSign(way, way.look.token, x, y)
 
+    def moved(self, offsets: Mapping[int, Point]) -> "Dots":
+        """Return the messages after those with these ids have moved."""
+        if not offsets:
+            return self
+        moves = [offsets.get(way.flight_id, (0, 0)) for way in self.ways]
+        xs = [x + dx for x, (dx, _) in zip(self.xs, moves, strict=True)]
+        return Dots(self.ways, xs, [y + dy for y, (_, dy) in zip(self.ys, moves, strict=True)])
+
 
 class TokenLane(NamedTuple):
     """The lane of the message with the token ``face``."""
@@ -197,13 +217,13 @@ class TokenLane(NamedTuple):
     face: MessageFace
     size: float
     is_cut: bool = False
-    uncut: Lane | None = None
-    """If a single link is cut, the whole lane up to the receiver. No line crosses the tear of a partition."""
+    has_barrier: bool = False
+    """Whether a cut lane ends at a bar of its own, because its link has none."""
 
     @property
     def box(self) -> Box:
         """A rectangle that contains the lane and its arrowhead."""
-        return (self.uncut or self.lane).box.grown(self.size, self.size)
+        return self.lane.box.grown(self.size, self.size)
 
 
 class LossSign(NamedTuple):

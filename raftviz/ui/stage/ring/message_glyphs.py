@@ -1,11 +1,11 @@
-"""Draws messages, their lanes, and the links that are cut or slow.
+"""Draws messages and their lanes.
 
 The color shows the term of a message. Requests are solid, and responses are white.
 """
 
 from collections.abc import Iterable
 from functools import lru_cache
-from math import cos, pi, sin
+from math import cos, hypot, sin, sqrt
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -26,7 +26,6 @@ from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import line_height
 from raftviz.ui.stage.ring.message_data import FieldsSign, LossSign, MessageFace, TokenLane
-from raftviz.ui.stage.ring.symbol_data import LinkSign
 from raftviz.ui.stage.ring.token_faces import MARK, part_width
 
 _QUESTION_MARK = (
@@ -41,6 +40,9 @@ _QUESTION_MARK = (
     ),
     ((0, 0.56), (0, 0.58)),
 )
+
+NOSE = 1.7
+"""How far a nose reaches from the middle line of its token, as a multiple of half the height."""
 
 _FAINT_FILL, _FAINT_LINE, _FAINT_INK = 0.18, 0.45, 0.8
 """The share of its colors that a faint message keeps. Its words must stay legible."""
@@ -121,17 +123,24 @@ def _mark(face: MessageFace, x: float, ink: str) -> Figure:
     return Figure(contour, round_stroke(ink, 0.21 * size))
 
 
-def nose(
-    color: int, size: float, turn: float, theme: Theme, _: Typeface, *, is_faint: bool = False
-) -> Drawing:
-    """Draw a triangle around (0, 0) that points in the direction ``turn``. The token covers its base."""
-    dx, dy = size * cos(turn), size * sin(turn)
-    corners = (
-        (dx, dy),
-        (-0.6 * dx - 0.8 * dy, -0.6 * dy + 0.8 * dx),
-        (-0.6 * dx + 0.8 * dy, -0.6 * dy - 0.8 * dx),
-    )
-    yield Figure(polygon(corners), fill=line_color(color, theme, is_faint=is_faint))
+def nose(face: MessageFace, turn: float, theme: Theme, _: Typeface) -> Drawing:
+    """Draw the tip that grows out of a token at (0, 0), in the direction ``turn``.
+
+    The tip lies on the lane. Its base lies on the token's middle line, so the token covers both other corners.
+    """
+    dx, dy, high = cos(turn), sin(turn), face.half_h
+    straight, reach = face.half_w - high, (NOSE + 0.15 * bool(face.tiles)) * high
+    if abs(dx) * reach <= abs(dy) * straight:
+        away = reach / abs(dy)
+    else:
+        away = straight * abs(dx) + sqrt(reach**2 - (straight * dy) ** 2)
+    x, y = away * dx, away * dy
+    base = min(max(max(0.0, away - 2.4 * high) * dx, -straight), straight)
+    scale = high / hypot(x - base, y)
+    across, down = -y * scale, (x - base) * scale
+    corners = (x, y), (base + across, down), (base - across, -down)
+    color = line_color(face.color, theme, is_faint=face.is_faint)
+    yield Figure(polygon(corners), round_stroke(color, 1.4 * theme.stroke), color)
 
 
 def fields(sign: FieldsSign, theme: Theme, typeface: Typeface) -> Drawing:
@@ -148,7 +157,8 @@ def loss(sign: LossSign, theme: Theme) -> Drawing:
     """Draw the lane of a lost message, with a cross."""
     size = max(4.0, 0.8 * sign.lane.size)
     cross = glyphs.cross(size, sign.lane.lane.at(sign.place))
-    yield from whole_lane(sign.lane, theme)
+    yield from lane_line(sign.lane, theme)
+    yield from arrowhead(sign.lane, theme)
     yield Figure(cross, round_stroke(theme.surface, 1.1 * size))
     yield Figure(cross, round_stroke(theme.text, 0.42 * size))
 
@@ -158,8 +168,8 @@ def lane_pen(sign: TokenLane, theme: Theme) -> Stroke:
     """Return the stroke of a lane. That of a heartbeat is quieter."""
     color = line_color(sign.face.color, theme, is_faint=sign.face.is_faint)
     is_dot = sign.face.is_dot
-    width = max(1.0, (0.12 if is_dot else 0.17) * sign.size) * theme.stroke
-    return round_stroke(blend(theme.surface, color, 0.4 if is_dot else 0.75), width)
+    width = max(1.0, (0.17 if is_dot else 0.23) * sign.size) * theme.stroke
+    return round_stroke(blend(theme.floor, color, 0.5 if is_dot else 0.85), width)
 
 
 def curve(lane: Lane) -> Contour:
@@ -167,60 +177,37 @@ def curve(lane: Lane) -> Contour:
     return ("move", lane.x1, lane.y1), ("quad", *lane[2:])
 
 
-def whole_lane(sign: TokenLane, theme: Theme) -> Drawing:
-    """Draw a lane with its arrowhead."""
-    yield from arrowhead(sign, theme)
-    yield Figure(curve(sign.lane), lane_pen(sign, theme))
+def lane_line(sign: TokenLane, theme: Theme) -> Drawing:
+    """Draw a lane without its arrowhead."""
+    yield Figure(curve(drawn_part(sign)), lane_pen(sign, theme))
+
+
+def drawn_part(sign: TokenLane) -> Lane:
+    """Return the line of a lane. It ends in its arrowhead or before its bar, so that these stay sharp."""
+    short = (0.3 if sign.is_cut else 0.6) * sign.size
+    return sign.lane.until(max(0.0, 1 - short / (sign.lane.length or 1)))
 
 
 def arrowhead(sign: TokenLane, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
-    if sign.is_cut:
-        if sign.uncut and sign.face.is_dot:
-            return  # The link has a barrier. One more for each heartbeat would clutter the ring.
-        if sign.uncut:
-            # A pale line shows for which server the message was meant.
-            pale = blend(theme.surface, theme.muted, 0.35)
-            yield Figure(curve(sign.uncut), round_stroke(pale, theme.stroke))
-        barrier = _on_lane(sign.lane, 1.0, sign.size, ((0, -0.8), (0, 0.8)))
+    if sign.has_barrier:
+        barrier = on_lane(sign.lane, 1.0, sign.size, ((0, -0.8), (0, 0.8)))
         yield Figure(polylines(barrier), round_stroke(theme.text, 0.35 * sign.size))
-        return
-    size = (0.85 if sign.face.is_dot else 1.2) * sign.size
-    yield from _head(sign.lane, size, lane_pen(sign, theme).color)
+    elif not sign.is_cut:
+        size = (1.0 if sign.face.is_dot else 1.3) * sign.size
+        yield head(sign.lane, size, lane_pen(sign, theme).color)
 
 
-def _head(lane: Lane, size: float, color: str) -> Drawing:
-    corners = _on_lane(lane, 1.0, size, ((0.15, 0), (-0.85, 0.45), (-0.85, -0.45)))
-    yield Figure(polygon(corners), fill=color)
+def head(lane: Lane, size: float, color: str) -> Figure:
+    """Return an arrowhead at the end of a lane."""
+    corners = on_lane(lane, 1.0, size, ((0, 0), (-0.9, 0.4), (-0.9, -0.4)))
+    return Figure(polygon(corners), round_stroke(color, 0.12 * size), color)
 
 
-def _on_lane(lane: Lane, part: float, size: float, offsets: Iterable[Point]) -> list[Point]:
+def on_lane(lane: Lane, part: float, size: float, offsets: Iterable[Point]) -> list[Point]:
     """Return points near a position of a lane. The offsets along and across it are multiples of ``size``."""
     (x, y), (dx, dy) = lane.at(part), lane.direction(part)
     return [
         (x + size * (along * dx - across * dy), y + size * (along * dy + across * dx))
         for along, across in offsets
     ]
-
-
-def link(sign: LinkSign, theme: Theme) -> Drawing:
-    """Draw a link: with a barrier if it is cut, and with a wave if it is slow."""
-    lane, size, path = sign.lane, sign.size, curve(sign.lane)
-    if sign.kind == "pointed":
-        yield Figure(path, round_stroke(theme.accent, 2 * theme.stroke))
-        return
-    stroke, ink = round_stroke(theme.faint, theme.stroke), theme.text
-    if sign.is_planned:
-        stroke, ink = glyphs.planned_stroke(theme, 1), theme.accent
-    yield Figure(path, stroke)
-    if sign.one_way:
-        yield from _head(lane, size, stroke.color)
-    if sign.kind == "cut":
-        half = 1.1 if sign.one_way else 2.2
-        barrier = _on_lane(lane, 0.5, size, ((0, -half), (0, half)))
-        yield Figure(polylines(barrier), round_stroke(ink, 0.5 * size))
-        return
-    steps = [step / 12 for step in range(-18, 19)]
-    wave = _on_lane(lane, 0.5, size, ((step, 0.45 * sin(2 * pi * step)) for step in steps))
-    yield Figure(segment(wave[0], wave[-1]), round_stroke(theme.surface, size))
-    yield Figure(polylines(wave), round_stroke(theme.muted, 1.5 * theme.stroke))

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.messages import LostMessage, MessageState
-from raftviz.ui.stage.ring.lanes import lane_of
+from raftviz.ui.stage.ring.lanes import is_on_link
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Dots, LossSign, MessageLook, TokenLane, Way
 from raftviz.ui.stage.ring.token_faces import message_look
@@ -33,14 +33,16 @@ def way_of(plan: RingLayout, message: MessageState, tallies: tuple[Box, ...] | N
         has_passed_tear=message.has_passed_tear,
         tallies=tallies,
     )
-    return Way(message.id, look, message.since_us, message.progress, message.rate)
+    return Way(
+        message.id, look, message.since_us, message.progress, message.rate, (), message.last_part
+    )
 
 
 def lane_sign(plan: RingLayout, look: MessageLook) -> TokenLane:
     """Return the lane of a message."""
     link = look.source, look.target
-    uncut = lane_of(plan, *link) if look.is_cut and not plan.are_apart(*link) else None
-    return TokenLane(look.lane, look.token, plan.token, look.is_cut, uncut)
+    has_barrier = look.is_cut and (plan.are_apart(*link) or not is_on_link(plan, *link))
+    return TokenLane(look.lane, look.token, plan.token, look.is_cut, has_barrier)
 
 
 def loss_sign(plan: RingLayout, lost: LostMessage) -> LossSign:

@@ -15,6 +15,7 @@ from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LossSign, MessageSign, TokenLane
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
+    IdleLinksSign,
     LinkSign,
     ServerSign,
     SideSign,
@@ -65,6 +66,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     links: tuple[LinkSign, ...] = ()
     rules: RulesMark | None = None
     groups: GroupsSign | None = None
+    idle_links: IdleLinksSign = IdleLinksSign()
     tallies: tuple[TallySign, ...] = ()
     lanes: tuple[TokenLane, ...] = ()
     losses: tuple[LossSign, ...] = ()
@@ -74,6 +76,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     subjects: tuple[selection.Picked, ...] = ()
     marks: Marks = NO_MARKS
     opacity: float = 1.0
+    has_changing_tokens: bool = False
     has_floor: bool = False
     """False for a single symbol, as in the legend."""
 
@@ -89,8 +92,12 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def has_motion(self) -> bool:
-        """Whether a server or a crown is still on the way to its place."""
-        return self.opacity < 1 or any(any(sign.crown) for sign in self.servers)
+        """Whether a server or a crown is still on the way to its place, or a token to its size."""
+        return (
+            self.opacity < 1
+            or self.has_changing_tokens
+            or any(any(sign.crown) for sign in self.servers)
+        )
 
     @property
     def is_calm(self) -> bool:

@@ -26,7 +26,7 @@ from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import TokenLane, Way
+from raftviz.ui.stage.ring.message_data import Dots, MessageSign, TokenLane, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
     MOST_LANES,
@@ -34,13 +34,18 @@ from raftviz.ui.stage.ring.message_layout import (
     lane_sign,
     loss_sign,
 )
+from raftviz.ui.stage.ring.passing import oncoming_pairs, swerves
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
+from raftviz.ui.stage.ring.shrinking import TokenSizes, small_tokens
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
 from raftviz.ui.stage.ring.tally_layout import tally_signs
-from raftviz.ui.stage.ring.token_faces import faint_look
+from raftviz.ui.stage.ring.token_faces import faint_look, small_look
 
 _CROWD = 40
 """More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
+
+_MOST_PASSING = 80
+"""Among more messages, swerving would make no room, so opposite ones pass over each other."""
 
 _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
@@ -58,21 +63,26 @@ class RingScene:
         marks: Marks,
         *,
         faint: Set[int],
+        told: Set[int],
         is_still: bool,
     ) -> None:
         self._ring, self._is_still = ring, is_still
         self._still = still_parts(plan, ring, marks)
         self._losses = [loss_sign(plan, message) for message in lost]
         named = _named_messages(ways, ring, marks)
-        self._sort(plan, _with_faint(ways, faint - named) if faint else ways, named)
+        ways = _with_faint(ways, faint - named) if faint else ways
+        self._small = small_tokens(ways, named or told) if plan.has_labels else set()
+        self._sort(plan, ways, named)
+        self._oncoming = (
+            oncoming_pairs(ways) if plan.has_labels and len(ways) <= _MOST_PASSING else []
+        )
 
     def picture(
-        self, time_us: float, clock: MotionClock, *, reduced_motion: bool
+        self, time_us: float, clock: MotionClock, sizes: TokenSizes, *, reduced_motion: bool
     ) -> ClusterPicture:
         """Return the cluster diagram at a time."""
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
-        dots, fields = self._dots.at(time_us, steps), None
-        tokens = tuple([way.sign(time_us, steps) for way in self._tokens])
+        (dots, tokens), fields = self._messages(time_us, steps, clock, sizes), None
         if self._named:
             names = [box for _, box, _ in self._still.groups.names] if self._still.groups else []
             names += [sign.box for sign in self._still.tallies]
@@ -97,7 +107,20 @@ class RingScene:
             dots=dots,
             tokens=tokens,
             opacity=(1 - glide) ** 3,
+            has_changing_tokens=sizes.is_changing,
         )
+
+    def _messages(
+        self, time_us: float, steps: int, clock: MotionClock, sizes: TokenSizes
+    ) -> tuple[Dots, tuple[MessageSign, ...]]:
+        """Return the dots and the tokens, with their sizes and their swerves at a time."""
+        faces = sizes.faces(self._tokens, self._small, clock)
+        offsets = swerves(self._oncoming, faces, time_us, steps)
+        tokens = [
+            way.sign(time_us, steps, faces.get(way.flight_id), offsets.get(way.flight_id, (0, 0)))
+            for way in self._tokens
+        ]
+        return self._dots.at(time_us, steps).moved(offsets), tuple(tokens)
 
     def _sort(self, plan: RingLayout, ways: Sequence[Way], named: frozenset[int]) -> None:
         """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
@@ -106,10 +129,21 @@ class RingScene:
         with_lanes = self._tokens
         if len(self._tokens) > _CROWD:
             with_lanes = [way for way in self._tokens if way.flight_id in named]
-            self._tokens = [way for way in self._tokens if way.course or way.flight_id in named]
-        self._tokens.sort(key=lambda way: way.flight_id in named)
+            self._tokens = [
+                way
+                for way in self._tokens
+                if way.course
+                or way.flight_id in named
+                or (way.look.small and way.flight_id not in self._small)
+            ]
+        self._tokens.sort(
+            key=lambda way: (way.flight_id in named, way.flight_id not in self._small)
+        )
         ids = {way.flight_id for way in self._tokens}
-        self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
+        dots = [way for way in ways if way.flight_id not in ids] if ids else ways
+        if self._small:
+            dots = [replace(way, look=small_look(way.look)) for way in dots]
+        self._dots = DotPlacer(dots)
         self._lanes: tuple[TokenLane, ...] = ()
         every = [*self._dots.ways, *self._tokens] if self._is_still else with_lanes
         for shown in (every, with_lanes, [way for way in every if way.flight_id in named]):
@@ -166,7 +200,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
             for client in ring.clients
         ]
     )
-    links = [*signs.link_signs(plan, ring.links)]
+    links = [*signs.link_signs(plan, ring)]
     for link in {marks.selected, marks.hovered}:
         if isinstance(link, PickedLink) and {link.source, link.target} <= {
             *plan.servers,
@@ -196,6 +230,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
         tuple(links),
         rules_mark(plan.footer, plan.font, ring.occupants.bug_words),
         groups_sign(plan, ring.majorities, tallies) if ring.majorities else None,
+        idle_links=signs.idle_links_sign(plan, ring),
         tallies=tallies,
         subjects=tuple(dict.fromkeys(subjects)),
         marks=marks,

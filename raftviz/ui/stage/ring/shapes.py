@@ -26,7 +26,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.bug_badge import draw_rules_mark
 from raftviz.ui.stage.model.tallies import SO_FAR
-from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
+from raftviz.ui.stage.ring import glyphs, link_glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.client_glyph import draw_client
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
 from raftviz.ui.stage.ring.lanes import Lane
@@ -41,7 +41,7 @@ from raftviz.ui.stage.ring.message_data import (
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
 
-_HEADINGS = 48
+_HEADINGS = 120
 """The number of directions in which the nose of a token can point."""
 
 Draw = Callable[[Theme, Typeface], Drawing]
@@ -142,27 +142,23 @@ def message(face: MessageFace) -> Shape:
 
 
 @lru_cache(maxsize=1024)
-def _nose(color: int, size: float, heading: int, *, is_faint: bool) -> Shape:
-    draw = partial(
-        message_glyphs.nose, color, size, 2 * pi * heading / _HEADINGS, is_faint=is_faint
-    )
-    return Shape(("nose", color, size, heading, is_faint), 2 * size + 2, 2 * size + 2, draw)
+def _nose(face: MessageFace, heading: int) -> Shape:
+    draw, room = partial(message_glyphs.nose, face, 2 * pi * heading / _HEADINGS), face.half_h + 3
+    key = "nose", face.color, face.half_w, face.half_h, bool(face.tiles), face.is_faint, heading
+    return Shape(key, 2 * (face.half_w + room), 2 * (face.half_h + room), draw)
 
 
-def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Placed:
-    """Return the nose of a token, where the lane leaves the token. Its position is relative to the token."""
-    (dx, dy), high = lane.direction(place), face.half_h
-    away = 0.45 * high + min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
-    heading = round(atan2(dy, dx) * _HEADINGS / (2 * pi))
-    return _nose(face.color, high, heading, is_faint=face.is_faint), away * dx, away * dy
+def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Shape:
+    """Return the nose of a token, which has the same center as the token."""
+    dx, dy = lane.direction(place)
+    return _nose(face, round(atan2(dy, dx) * _HEADINGS / (2 * pi)))
 
 
 def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
     """Yield the noses of messages, and then the messages."""
     for sign in signs:
         if sign.way.look.has_nose:
-            shape, dx, dy = nose(sign.face, sign.lane, sign.place)
-            yield shape, sign.x + dx, sign.y + dy
+            yield nose(sign.face, sign.lane, sign.place), sign.x, sign.y
     for sign in signs:
         yield message(sign.face), sign.x, sign.y
 
@@ -236,6 +232,13 @@ def groups(sign: GroupsSign, plan: RingLayout) -> Placed:
     return Shape(sign, plan.width, plan.height, partial(draw_groups, sign), about, center), *center
 
 
+def idle_links(picture: ClusterPicture) -> Iterator[Placed]:
+    """Yield all idle links as one shape."""
+    if (sign := picture.idle_links).lines:
+        box = Box(0, 0, picture.plan.width, picture.plan.height)
+        yield _in_place(box, sign, partial(link_glyphs.idle_links, sign))
+
+
 def ground(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield the floor, the sides, the groups, the links, the labels of servers and the badge of bugs."""
     if picture.has_floor:
@@ -243,11 +246,12 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
         yield _in_place(box, ("floor", box), partial(glyphs.floor, box))
     for sign in picture.sides:
         yield _in_place(sign.area.box.grown(8, 8), sign, partial(glyphs.side, sign))
+    yield from idle_links(picture)
     if picture.groups:
         yield groups(picture.groups, picture.plan)
     for link in picture.links:
         box = link.lane.box.grown(3 * link.size, 3 * link.size)
-        yield _in_place(box, link, partial(message_glyphs.link, link))
+        yield _in_place(box, link, partial(link_glyphs.link, link))
     for text, box in picture.plan.server_labels:
         label = text, box, picture.plan.font
         yield _placed(box, label, partial(glyphs.server_label, *label), text)
@@ -267,16 +271,16 @@ def side_captions(picture: ClusterPicture) -> Iterator[Placed]:
 def arrowhead(sign: TokenLane) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
-    box = sign.box if sign.uncut else box
     face = sign.face
-    key = ("head", sign.lane, face.color, face.is_dot, face.is_faint, sign.is_cut, sign.uncut)
+    key = ("head", sign.lane, face.color, face.is_dot, face.is_faint, sign.is_cut, sign.has_barrier)
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 
 def lanes(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield the lanes, and above them the words of the sides, the cross of a lost message, and the fields of a message."""
     for sign in picture.lanes:
-        yield _in_place(sign.box, sign, partial(message_glyphs.whole_lane, sign))
+        yield _in_place(sign.box, sign, partial(message_glyphs.lane_line, sign))
+    yield from map(arrowhead, picture.lanes)
     yield from side_captions(picture)
     yield from map(loss, picture.losses)
     if picture.fields:

@@ -1,6 +1,6 @@
 """Gives the servers, clients, sides and links of a ``RingState`` their places and their faces."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from functools import lru_cache
 
 from raftviz.core.sim.host import Status
@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.clients import ClientState
-from raftviz.ui.stage.model.ring import FaultyLink, RingOccupants, RingState
+from raftviz.ui.stage.model.ring import RingOccupants, RingState
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.label_layout import with_server_labels
@@ -17,6 +17,7 @@ from raftviz.ui.stage.ring.layout import layout, outline_layout
 from raftviz.ui.stage.ring.layout_types import RingLayout, bar_font, small_font
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
+    IdleLinksSign,
     LinkSign,
     ServerFace,
     ServerSign,
@@ -135,8 +136,17 @@ def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:
     )
 
 
-def link_signs(plan: RingLayout, links: Iterable[FaultyLink]) -> Iterator[LinkSign]:
-    """Yield the links at their places."""
-    for source, target, kind, is_one_way, is_planned in links:
+def link_signs(plan: RingLayout, ring: RingState) -> Iterator[LinkSign]:
+    """Yield the links that are cut or slow, at their places."""
+    crashed = {server.id for server in ring.servers if server.status is Status.CRASHED}
+    for source, target, kind, is_one_way, is_planned in ring.links:
         lane = (lane_of if is_one_way else link_of)(plan, source, target)
-        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned)
+        is_dotted = source in crashed or target in crashed
+        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned, is_dotted)
+
+
+def idle_links_sign(plan: RingLayout, ring: RingState) -> IdleLinksSign:
+    """Return the other links at their places. A ring without labels is too small for them."""
+    links = ring.idle_links if plan.has_labels else ()
+    lines = tuple([(link_of(plan, low, high), is_dotted) for low, high, is_dotted in links])
+    return IdleLinksSign(lines, is_fainter=ring.majorities is not None)

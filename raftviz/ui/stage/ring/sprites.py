@@ -148,9 +148,9 @@ class DotLayer:
         self._ways: Sequence[Way] | None = None
         self._images: dict[MessageFace, bytes] = {}
         self._values = array("d")
-        self._nose_images: dict[MessageLook, tuple[bytes, float, float]] = {}
-        self._noses: list[tuple[int, bytes, float, float]] = []
-        """For each nose: the index of its message, its image, and its offset."""
+        self._nose_images: dict[MessageLook, bytes] = {}
+        self._noses: list[int] = []
+        """The indexes of the messages that have a nose."""
 
     def lay_out(self, dots: Dots) -> "array[float]":
         """Return the numbers that Qt needs to draw these messages. The next call overwrites the result."""
@@ -161,24 +161,21 @@ class DotLayer:
             faces, images = [way.look.token for way in dots.ways], self._images
             for face in {*faces} - images.keys():
                 images[face] = self._image(shapes.message(face))
-            self._note_noses(dots.ways)
-            every = [image for _, image, _, _ in self._noses] + [images[face] for face in faces]
+            every = self._renew_noses(dots.ways) + [images[face] for face in faces]
             self._ways, self._values = dots.ways, array("d", b"".join(every))
         if dots.ways:
             values, xs, ys = memoryview(self._values), array("d", dots.xs), array("d", dots.ys)
-            values[::DOUBLES] = array("d", [xs[at] + dx for at, _, dx, _ in self._noses]) + xs
-            values[1::DOUBLES] = array("d", [ys[at] + dy for at, _, _, dy in self._noses]) + ys
+            values[::DOUBLES] = array("d", [xs[at] for at in self._noses]) + xs
+            values[1::DOUBLES] = array("d", [ys[at] for at in self._noses]) + ys
         return self._values
 
-    def _note_noses(self, ways: Sequence[Way]) -> None:
-        looks = [(at, way.look) for at, way in enumerate(ways) if way.look.has_nose]
-        old = self._nose_images
-        self._nose_images = {look: old.get(look) or self._nose(look) for _, look in looks}
-        self._noses = [(at, *self._nose_images[look]) for at, look in looks]
-
-    def _nose(self, look: MessageLook) -> tuple[bytes, float, float]:
-        shape, dx, dy = shapes.nose(look.token, look.lane)
-        return self._image(shape), dx, dy
+    def _renew_noses(self, ways: Sequence[Way]) -> list[bytes]:
+        self._noses = [at for at, way in enumerate(ways) if way.look.has_nose]
+        looks, old = [ways[at].look for at in self._noses], self._nose_images
+        self._nose_images = {
+            look: old.get(look) or self._image(shapes.nose(look.token, look.lane)) for look in looks
+        }
+        return [self._nose_images[look] for look in looks]
 
     def _image(self, shape: Shape) -> bytes:
         return array("d", fragment(0.0, 0.0, self.atlas.sprite(shape), self.atlas.ratio)).tobytes()

@@ -201,6 +201,13 @@ class SideSign:
         return self.area.servers
 
 
+class IdleLinksSign(NamedTuple):
+    """The links without a fault, each with whether it is dotted. Under a majority, they are fainter."""
+
+    lines: tuple[tuple[Lane, bool], ...] = ()
+    is_fainter: bool = False
+
+
 @attrs.frozen
 class LinkSign:
     """A link that is visible without a message. Unless it is ``one_way``, ``source`` is the lower address."""
@@ -212,6 +219,7 @@ class LinkSign:
     size: float
     one_way: bool = False
     is_planned: bool = False
+    is_dotted: bool = False
 
     @property
     def is_faulty(self) -> bool:

@@ -161,7 +161,10 @@ def message_look(
             least = _LEAST_TRAVEL[tokens_have_words(plan)][at > 0] * font if tallies is None else 0
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
-    return MessageLook(*link, shape, lane, face, is_cut, words, stretch)
+    small = token_face(shape, term, words, font, is_small=True)
+    small = with_badges(small, face.tag and short_terms(f"t{term}"), is_held=is_held)
+    smaller = small if small.half_w < face.half_w else None
+    return MessageLook(*link, shape, lane, face, is_cut, words, stretch, smaller)
 
 
 def _fitting_face(
@@ -178,7 +181,14 @@ def _fitting_face(
 @lru_cache(maxsize=256)
 def faint_look(look: MessageLook) -> MessageLook:
     """Return the look of a message while the sentence tells another wave."""
-    return attrs.evolve(look, token=replace(look.token, is_faint=True))
+    small = look.small and replace(look.small, is_faint=True)
+    return attrs.evolve(look, token=replace(look.token, is_faint=True), small=small)
+
+
+@lru_cache(maxsize=1024)
+def small_look(look: MessageLook) -> MessageLook:
+    """Return the look of a message in a crowd, where it has no words."""
+    return attrs.evolve(look, token=look.small, small=None) if look.small else look
 
 
 def _expected_tallies(

@@ -112,8 +112,8 @@ side | Partition | No message between servers crosses the tear, but one that has
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
     mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
     because of slow links or a bug, a side says only its size.
-cut:both | Cut link | A long barrier: all messages on this link are lost.
-cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
+cut:both | Cut link | A break with two bars: all messages on this link are lost.
+cut:one way | Link cut in one direction | Messages are lost in the direction of the arrow that ends at two bars.
     Messages in the other direction arrive.
 slow:both, slow:one way | Slow link | A wave: messages take much longer than on the other links.
 

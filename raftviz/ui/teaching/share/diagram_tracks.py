@@ -107,7 +107,8 @@ class DiagramTracks:
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
-        ground = plan, state.setting, state.sides, state.clients if plan.sides else ()
+        statuses = tuple([server.status for server in state.servers])
+        ground = plan, state.setting, state.sides, statuses, state.clients if plan.sides else ()
         self._note("ground", count, ground, self._ground, state)
         self._note("sideWords", count, ground, self._side_words, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)

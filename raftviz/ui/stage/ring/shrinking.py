@@ -1,0 +1,73 @@
+"""Shrinks the tokens that the sentence is not about while many messages are in flight.
+
+Which tokens are small depends only on the moment and its sentence. But both can change again before a token has
+finished shrinking, so each token moves from the size that it had in the previous frame.
+"""
+
+from collections.abc import Sequence, Set
+from functools import lru_cache
+
+from msgspec.structs import replace
+
+from raftviz.core.sim.units import NEVER
+from raftviz.ui.stage.model.motion import MotionClock
+from raftviz.ui.stage.ring.message_data import MessageFace, Way
+
+MOST_WITH_WORDS = 8
+"""Among more tokens, only those of the sentence keep their words."""
+
+_SIZES = 16
+"""The number of steps between a token with words and a small one. Each size needs an image."""
+
+_SPEED = 2.0
+"""Shrinking is this many times as fast as the other motions."""
+
+
+def small_tokens(ways: Sequence[Way], told: Set[int]) -> set[int]:
+    """Return the ids of the messages that give up their words."""
+    if sum(way.look.has_nose for way in ways) <= MOST_WITH_WORDS:
+        return set()
+    return {way.flight_id for way in ways if way.look.small} - told
+
+
+class TokenSizes:
+    """Remembers how far each token has shrunk, from 0 (with words) to 1 (small)."""
+
+    def __init__(self) -> None:
+        self._shrunk: dict[int, float] = {}
+        self._clock = MotionClock()
+        self.is_changing = False
+        """Whether a token has not reached its size yet."""
+
+    def faces(
+        self, ways: Sequence[Way], small: Set[int], clock: MotionClock
+    ) -> dict[int, MessageFace]:
+        """Advance to a frame, and return the faces of the tokens that lack their full size, by their ids."""
+        before, self._clock = self._clock, clock
+        passed = abs(clock.time_us - before.time_us) / clock.duration_us
+        step = _SPEED * (passed + max(0.0, clock.rest - before.rest))
+        if clock.settled == NEVER or clock.rest >= 1:
+            step = 1.0
+        old, self._shrunk, self.is_changing, faces = self._shrunk, {}, False, {}
+        for way in ways:
+            goal = float(way.flight_id in small)
+            last = old.get(way.flight_id, goal)
+            shrunk = self._shrunk[way.flight_id] = min(max(goal, last - step), last + step)
+            self.is_changing |= shrunk != goal
+            if shrunk and way.look.small:
+                faces[way.flight_id] = _between(
+                    way.look.token, way.look.small, round(shrunk * _SIZES)
+                )
+        return faces
+
+
+@lru_cache(maxsize=1024)
+def _between(full: MessageFace, small: MessageFace, step: int) -> MessageFace:
+    """Return a token on its way to the small one. Its words shrink with it, until the mark replaces them."""
+    if step in (0, _SIZES):
+        return small if step else full
+    wide = full.half_w + (small.half_w - full.half_w) * step / _SIZES
+    high = full.half_h + (small.half_h - full.half_h) * step / _SIZES
+    if step > _SIZES / 2:
+        return replace(small, half_w=wide, half_h=high)
+    return replace(full, half_w=wide, half_h=high, font=full.font * wide / full.half_w)
