@@ -18,7 +18,7 @@ diagonal keep the motion calm. ``_path`` finds the cheapest course by dynamic pr
 A message that the user holds back stays at one step, so it only takes the cheapest place in that row.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from functools import lru_cache
 from math import ceil
 
@@ -29,6 +29,7 @@ from numpy.typing import NDArray
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Way
+from raftviz.ui.stage.ring.passing import Passer, Values, asides, oncoming_pairs, presence
 
 _FASTEST = 3
 """The maximum number of places that a token advances in a step."""
@@ -59,7 +60,7 @@ _Table = NDArray[np.uint8]
 
 
 def best_course(
-    way: Way, others: Iterable[Way], before: Way | None, time_us: float, weights: Pairs
+    way: Way, others: Sequence[Way], before: Way | None, time_us: float, weights: Pairs
 ) -> tuple[Way, Pairs]:
     """Return the trajectory that avoids the others best, and in how many steps it still meets each token.
 
@@ -67,13 +68,13 @@ def best_course(
     """
     (first, last), now = way.look.stretch, round(way.part(time_us) * STEPS)
     costs, by_tokens = np.zeros(_AHEAD.shape), {}
+    swerving = _taken_with_swerves(way, others, time_us) if way.look.has_nose else {}
     for other in others:
         noses = way.look.has_nose + other.look.has_nose
-        if (
-            noses
-            and not _will_pass(way, other)
-            and (taken := _taken(way, other, time_us)) is not None
-        ):
+        taken = swerving.get(other.flight_id)
+        if taken is None and noses and not _will_pass(way, other):
+            taken = _taken(way, other, time_us)
+        if taken is not None:
             pair = frozenset((way.flight_id, other.flight_id))
             costs += taken * (_TOKEN_COST * (1.0 + weights[pair]) if noses == 2 else _DOT_COST)
             if noses == 2:
@@ -109,6 +110,69 @@ def _will_pass(way: Way, other: Way) -> bool:
     return is_oncoming and bool(way.rate or other.rate)
 
 
+def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict[int, _Table]:
+    """Return the places that tokens on other links take, by their ids, if any tokens swerve.
+
+    A place is also taken if it makes an oncoming token swerve into a third one.
+    """
+    tokens = [other for other in others if other.look.has_nose]
+    if not (pairs := oncoming_pairs([way, *tokens])):
+        return {}
+    passers = {other.flight_id: _passer(way, other, time_us) for other in tokens}
+    xs, ys = _points(way.look.lane, *way.look.stretch, STEPS).T
+    own_parts = _parts(way, way, time_us)[0][:, None]
+    passers[way.flight_id] = Passer(way.look.token, xs, ys, presence(way, own_parts))
+    widest: dict[Way, Values] = {}
+    for one, other in pairs:
+        direction = one.look.lane.direction(0.5)
+        both = asides(passers[one.flight_id], passers[other.flight_id], *direction)
+        for token, aside in zip((one, other), both, strict=True):
+            widest[token] = np.maximum(widest.get(token, 0.0), aside)
+    for token, aside in widest.items():
+        (dx, dy), at = token.look.lane.direction(0.5), passers[token.flight_id]
+        passers[token.flight_id] = at._replace(x=at.x - dy * aside, y=at.y + dx * aside)
+    ends = {way.look.source, way.look.target}
+    thirds = [other for other in tokens if {other.look.source, other.look.target} != ends]
+    if not thirds:
+        return {}
+    # Each of these arrays has a layer for each third token.
+    third = [passers[other.flight_id] for other in thirds]
+    x, y, presences = (np.array([at[field] for at in third]) for field in (1, 2, 3))
+    wide, high = np.array([(at.face.half_w, at.face.half_h) for at in third]).T[..., None, None]
+    depths = []
+    for token in (way, *[other for other in tokens if _will_pass(way, other)]):
+        at = passers[token.flight_id]
+        depth = np.minimum(
+            wide + at.face.half_w - abs(at.x - x), high + at.face.half_h - abs(at.y - y)
+        )
+        depths.append((depth + _GAP) * ((presences > 0) & ((at.presence > 0) | (token is way))))
+    tables = _table(np.maximum.reduce(depths))
+    return {other.flight_id: table for other, table in zip(thirds, tables, strict=True)}
+
+
+@lru_cache(maxsize=256)
+def _passer(way: Way, other: Way, time_us: float) -> Passer:
+    """Return another token in each step of a flight. Its values are columns."""
+    parts, gain = _parts(way, other, time_us)
+    course = other.course or other.look.stretch
+    places = np.interp(parts * (len(course) - 1), _PLACES[: len(course)], course)
+    points = _points(other.look.lane, 0.0, 1.0, _SAMPLES)[np.rint(places * _SAMPLES).astype(int)]
+    # A token that appears or disappears within a step must count as present.
+    is_present = (parts >= -gain) & (parts <= other.last_part + gain)
+    weights = np.maximum(presence(other, parts), 1e-6) * is_present
+    return Passer(other.look.token, points[:, :1], points[:, 1:], weights[:, None])
+
+
+def _parts(way: Way, other: Way, time_us: float) -> tuple[NDArray[np.float64], float]:
+    """Return the completed fraction of another flight in each step of this one, and its gain in a step."""
+    start, gain = other.part(time_us), 0.0
+    if way.rate:
+        start_us = way.since_us - way.progress / way.rate
+        start = other.progress + other.rate * (start_us - other.since_us)
+        gain = other.rate / way.rate / STEPS
+    return start + gain * _PLACES, gain
+
+
 @lru_cache(maxsize=256)  # While tokens take turns, most of their neighbors keep their courses.
 def _taken(way: Way, other: Way, time_us: float) -> _Table | None:
     """Return the places that another token takes in each step. On the same lane, tokens keep their order."""
@@ -116,12 +180,7 @@ def _taken(way: Way, other: Way, time_us: float) -> _Table | None:
     reach = look.token.half_w + face.half_w + _GAP, look.token.half_h + face.half_h + _GAP
     if (covered := _covered(look.lane, look.stretch, lane, *reach)) is None:
         return None
-    start, gain = other.part(time_us), 0.0
-    if way.rate:
-        start_us = way.since_us - way.progress / way.rate
-        start = other.progress + other.rate * (start_us - other.since_us)
-        gain = other.rate / way.rate / STEPS
-    parts, course = start + gain * _PLACES, other.course or other.look.stretch
+    (parts, gain), course = _parts(way, other, time_us), other.course or other.look.stretch
     around = (parts + gain * _AROUND) * (len(course) - 1)
     places = np.interp(around, _PLACES[: len(course)], course)
     rows = covered.take(np.rint(places * _SAMPLES).astype(int), axis=0)
@@ -146,10 +205,13 @@ def _covered(
     xs, ys = _points(lane, *stretch, STEPS).T
     points = _points(other, 0.0, 1.0, _SAMPLES)
     depth = np.minimum(wide - abs(xs - points[:, :1]), high - abs(ys - points[:, 1:]))
-    if depth.max() <= 0:
-        return None
-    covered: _Table = np.ceil(depth + _TOUCH * (depth > _GAP - 1)).clip(0, 255).astype(np.uint8)
-    return covered
+    return _table(depth) if depth.max() > 0 else None
+
+
+def _table(depth: NDArray[np.float64]) -> _Table:
+    """Return how badly tokens meet, from how many pixels they are too near."""
+    table: _Table = np.ceil(depth + _TOUCH * (depth > _GAP - 1)).clip(0, 255).astype(np.uint8)
+    return table
 
 
 @lru_cache(maxsize=512)

@@ -2,24 +2,39 @@
 
 The swerve is a function of the time. So that no token jumps when an oncoming one appears or arrives, a message
 near an end of its flight does all the swerving, and the other one does none.
+``course_search.py`` knows the swerves, so that tokens pass where they have room.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import product
+from math import hypot
+from typing import Any, NamedTuple
 
 from raftviz.ui.stage.ring.message_data import MessageFace, Way
 
 _GAP = 3.0
 """The distance in pixels at which two messages pass."""
 
-_APPROACH = 24.0
+_APPROACH = 12.0
 """Two messages begin to swerve this many pixels before they would touch, plus the width of their swerve."""
 
 _FULL_SHARE = 0.2
 """From this fraction of its flight on, a message leaves half of the swerve to the oncoming one."""
 
 Offset = tuple[float, float]
+
+Values = Any
+"""A number in a frame, or an array of numbers in the search for a course."""
+
+
+class Passer(NamedTuple):
+    """A message at its place on the link, before it swerves."""
+
+    face: MessageFace
+    x: Values
+    y: Values
+    presence: Values
 
 
 def oncoming_pairs(ways: Iterable[Way]) -> list[tuple[Way, Way]]:
@@ -39,29 +54,39 @@ def swerves(
     pairs: Sequence[tuple[Way, Way]], faces: Mapping[int, MessageFace], time_us: float, steps: int
 ) -> dict[int, Offset]:
     """Return how far messages are beside their links, by their ids. ``faces`` has those of shrunken tokens."""
-    asides: dict[int, float] = {}
     offsets: dict[int, Offset] = {}
     for pair in pairs:
-        places = [way.place(time_us, steps) for way in pair]
-        (x1, y1), (x2, y2) = (way.look.lane.at(at) for way, at in zip(pair, places, strict=True))
-        one, other = (faces.get(way.flight_id, way.look.token) for way in pair)
-        wide, high = one.half_w + other.half_w, one.half_h + other.half_h
+        one, other = (
+            Passer(
+                faces.get(way.flight_id, way.look.token),
+                *way.look.lane.at(way.place(time_us, steps)),
+                presence(way, way.part(time_us)),
+            )
+            for way in pair
+        )
         dx, dy = pair[0].look.lane.direction(0.5)
-        room = wide * abs(dy) + high * abs(dx) + _GAP
-        apart = abs((x2 - x1) * dx + (y2 - y1) * dy) - wide * abs(dx) - high * abs(dy)
-        if (nearness := min(1.0, 1 - apart / (_APPROACH + room))) <= 0:
-            continue
-        room *= nearness * nearness * (3 - 2 * nearness)
-        weights = [_weight(way, time_us) for way in pair]
-        for way, weight, right in zip(pair, reversed(weights), (1, -1), strict=True):
-            aside = room * weight / max(sum(weights), 0.5)
-            if aside > asides.get(way.flight_id, 0.0):
-                asides[way.flight_id] = aside
+        for way, aside, right in zip(pair, asides(one, other, dx, dy), (1, -1), strict=True):
+            if aside > hypot(*offsets.get(way.flight_id, (0, 0))):
                 offsets[way.flight_id] = -dy * right * aside, dx * right * aside
     return offsets
 
 
-def _weight(way: Way, time_us: float) -> float:
+def asides(one: Passer, other: Passer, dx: float, dy: float) -> tuple[Values, Values]:
+    """Return how far each of two opposite messages swerves. Their link has the direction (dx, dy)."""
+    wide, high = one.face.half_w + other.face.half_w, one.face.half_h + other.face.half_h
+    room = wide * abs(dy) + high * abs(dx) + _GAP
+    apart = abs((other.x - one.x) * dx + (other.y - one.y) * dy) - wide * abs(dx) - high * abs(dy)
+    nearness = _clamped(1 - apart / (_APPROACH + room))
+    total = 0.5 + 1.5 * _clamped((one.presence + other.presence - 0.5) / 1.5)  # At least 0.5.
+    share = room * nearness * nearness * (3 - 2 * nearness) / total
+    return share * other.presence, share * one.presence
+
+
+def presence(way: Way, part: Values) -> Values:
     """Return how much a message makes an oncoming one swerve: 0 when it appears or disappears, and up to 1."""
-    part = way.part(time_us)
-    return max(0.0, min(1.0, min(part, way.last_part - part) / _FULL_SHARE))
+    return _clamped(part / _FULL_SHARE) * _clamped((way.last_part - part) / _FULL_SHARE)
+
+
+def _clamped(value: Values) -> Values:
+    """Return the nearest value from 0 to 1. Unlike ``min`` and ``max``, this also works for arrays."""
+    return (abs(value) - abs(value - 1) + 1) / 2
