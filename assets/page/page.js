@@ -35,6 +35,30 @@
   /** Return a point of a lane, which is a quadratic curve. */
   const onLane = (lane, part) => [0, 1].map((i) => (1 - part) ** 2 * lane[i] + 2 * (1 - part) * part * lane[2 + i] + part ** 2 * lane[4 + i]);
 
+  /** Return the direction of a lane at a place, as a vector of length 1. */
+  function headingOn(lane, part) {
+    const [[x, y], ahead] = [onLane(lane, part), onLane(lane, part + 0.001)];
+    const turn = Math.atan2(ahead[1] - y, ahead[0] - x);
+    return [Math.cos(turn), Math.sin(turn)];
+  }
+
+  /** Let opposite messages swerve around each other, as raftviz/ui/stage/ring/passing.py does. */
+  function swerve(ways) {
+    const presence = ({ part, lastPart }) => clamp(part / 0.2, 0, 1) * clamp((lastPart - part) / 0.2, 0, 1);
+    const widest = ways.map((one) => {
+      const [dx, dy] = headingOn(one.lane, 0.5);
+      const asides = ways.filter(({ link }) => link[0] === one.link[1] && link[1] === one.link[0]).map((other) => {
+        const [wide, high] = [one.wide + other.wide, one.high + other.high];
+        const room = wide * Math.abs(dy) + high * Math.abs(dx) + 3;
+        const apart = Math.abs((other.x - one.x) * dx + (other.y - one.y) * dy) - wide * Math.abs(dx) - high * Math.abs(dy);
+        const near = clamp(1 - apart / (12 + room), 0, 1);
+        return (room * near * near * (3 - 2 * near) * presence(other)) / Math.max(0.5, presence(one) + presence(other));
+      });
+      return [one, dx, dy, Math.max(0, ...asides)];
+    });
+    for (const [way, dx, dy, aside] of widest) Object.assign(way, { x: way.x - dy * aside, y: way.y + dx * aside });
+  }
+
   /** A canvas on which symbols are placed. Each symbol is painted once into a small image. */
   class Board {
     constructor(label) {
@@ -99,17 +123,28 @@
       context.stroke();
     }
 
-    /** Draw the nose of a token, as `nose` in raftviz/ui/stage/ring/shapes.py does. */
-    nose({ lane, place, pen, wide, high }) {
-      const [{ context, scale }, [x, y], ahead] = [this, onLane(lane, place), onLane(lane, place + 0.001)];
-      const turn = Math.atan2(ahead[1] - y, ahead[0] - x);
-      const [dx, dy] = [Math.cos(turn), Math.sin(turn)];
-      const away = 0.45 * high + Math.min(high + Math.abs(dx) * (wide - high), high / Math.abs(dy));
-      Object.assign(context, { fillStyle: pen[2] }).beginPath();
-      for (const [along, across] of [[away + high, 0], [away - 0.6 * high, 0.8 * high], [away - 0.6 * high, -0.8 * high]]) {
-        context.lineTo((x + along * dx - across * dy) * scale, (y + along * dy + across * dx) * scale);
-      }
+    /** Draw the nose of a token, as `nose` in raftviz/ui/stage/ring/message_glyphs.py does. */
+    nose({ lane, place, pen, wide, high, reach, x, y }) {
+      const [{ context, scale }, [dx, dy], straight] = [this, headingOn(lane, place), wide - high];
+      const isOnSide = Math.abs(dx) * reach <= Math.abs(dy) * straight;
+      const away = isOnSide ? reach / Math.abs(dy) : straight * Math.abs(dx) + Math.sqrt(reach ** 2 - (straight * dy) ** 2);
+      const base = clamp(Math.max(0, away - 2.4 * high) * dx, -straight, straight);
+      const [along, down] = [away * dx - base, away * dy];
+      const part = high / Math.hypot(along, down);
+      Object.assign(context, { fillStyle: pen[2], strokeStyle: pen[2], lineWidth: 1.4 * scale, lineJoin: "round" }).beginPath();
+      for (const [toX, toY] of [[along, down], [-down * part, along * part], [down * part, -along * part]]) context.lineTo((x + base + toX) * scale, (y + toY) * scale);
+      context.closePath();
       context.fill();
+      context.stroke();
+    }
+
+    /** Place a message. While it shrinks, its symbol is stretched to its size. */
+    putMessage({ symbol, x, y, stretch }) {
+      if (!stretch) return this.put(symbol, x, y);
+      const [wide, high] = stretch;
+      this.context.setTransform(wide, 0, 0, high, x * this.scale * (1 - wide), y * this.scale * (1 - high));
+      this.put(symbol, x, y);
+      this.context.resetTransform();
     }
 
     /** Place a timer, and show only the fraction `left` of its ring. */
@@ -331,8 +366,12 @@
       board.put(...floor);
       board.context.globalAlpha = (1 - glide) ** 3;
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
-      for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
-      for (const { lane, head, pen } of lanes) board.put(...head), board.stroke(lane, pen);
+      for (const spot of groups ? [...ground, groups] : ground) {
+        board.context.globalAlpha = (1 - glide) ** 3 * (groups && diagram.idleLinks.includes(spot[0]) ? diagram.underMajority : 1);
+        board.put(...spot);
+      }
+      for (const { line, pen } of lanes) board.stroke(line, pen);
+      for (const { head } of lanes) board.put(...head);
       for (const spot of diagram.lists[valueAt(diagram.sideWords, count)]) board.put(...spot);
       const losses = (!this.point && diagram.waveLosses[this.worded]) || [this.told];
       for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.point?.fields]) if (spot) board.put(...spot);
@@ -345,29 +384,59 @@
         if (duration) board.putTimer(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
         if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
       });
-      for (const { spot } of dots) board.put(...spot);
+      for (const dot of dots) board.putMessage(dot);
       for (const token of tokens) board.nose(token);
-      for (const { spot } of tokens) board.put(...spot);
+      for (const token of tokens) board.putMessage(token);
       if (!glide) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
     }
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */
     messages() {
-      const { looks, routes, courses, mostLanes, messages, faintLooks } = this.diagram;
+      const { looks, routes, courses, mostLanes, mostPassing, messages, faintLooks } = this.diagram;
       const faint = new Set(this.faintMessages?.map((row) => messages[row]));
-      const flying = faint.size ? [...this.flying].sort((one, other) => faint.has(other) - faint.has(one)) : this.flying;
+      const flying = faint.size ? [...this.flying].sort((one, other) => faint.has(other) - faint.has(one)) : [...this.flying];
+      const shrunk = this.shrink(flying);
       const ways = flying.map((message) => {
-        const [, , look, number, since, duration, progress = 0] = message;
-        const [[route, token, wide, high], course] = [looks[faint.has(message) ? faintLooks[look] : look], courses[number]];
-        const [lane, head, ...pens] = routes[route];
-        const step = clamp(progress + (duration && (time - since) / duration), 0, 1) * (course.length - 1);
+        const [, , look, number, since, duration, progress = 0, lastPart = 1] = message;
+        const [full, course] = [looks[faint.has(message) ? faintLooks[look] : look], courses[number]];
+        const [lane, head, line, link, ...pens] = routes[full[0]];
+        const part = clamp(progress + (duration && (time - since) / duration), 0, 1);
+        const step = part * (course.length - 1);
         const [from, to] = [course[Math.floor(step)], course[Math.ceil(step)]];
         const place = (from + (step % 1) * (to - from)) / 1000;
-        return { lane, head, pen: pens[+darkness.matches], place, wide, high, spot: [token, ...onLane(lane, place)] };
+        const [[x, y], small, share] = [onLane(lane, place), looks[full[5]] ?? full, shrunk.get(message) ?? 0];
+        const [wide, high, reach] = [2, 3, 4].map((i) => full[i] + share * (small[i] - full[i]));
+        const [, symbol, ...size] = share > 0.5 ? small : full;
+        const stretch = share % 1 ? [wide / size[0], high / size[1]] : null;
+        return { lane, head, line, link, pen: pens[+darkness.matches], part, lastPart, place, wide, high, reach, symbol, x, y, stretch };
       });
-      const [dots, tokens] = [ways.filter((way) => !way.wide), ways.filter((way) => way.wide)];
+      if (ways.length <= mostPassing) swerve(ways.filter((way) => way.link));
+      const [dots, tokens] = [ways.filter((way) => !way.reach), ways.filter((way) => way.reach)];
       const choices = [isStill() ? [...dots, ...tokens] : tokens, tokens].map((shown) => new Map(shown.map((way) => [`${way.lane}`, way])));
-      return { lanes: choices.find((lanes) => lanes.size <= mostLanes)?.values() ?? [], dots, tokens };
+      return { lanes: [...(choices.find((lanes) => lanes.size <= mostLanes)?.values() ?? [])], dots, tokens };
+    }
+
+    /** Return how far each token with words has shrunk, from 0 to 1. See raftviz/ui/stage/ring/shrinking.py. */
+    shrink(flying) {
+      const { looks, messages, mostWithWords, waveEvents, needsAllWords } = this.diagram;
+      const tokens = flying.filter((message) => looks[message[2]][4]);
+      const hasMany = tokens.length > mostWithWords && !valueAt(needsAllWords, this.count);
+      const events = [this.told, ...((this.faintMessages && waveEvents[this.worded]) || [])];
+      const named = new Set(this.point?.named?.map((row) => messages[row]));
+      const [before, sizes, shrunk] = [this.tokenSizes, new Map(), new Map()];
+      const passed = Math.abs(time - before?.time) / this.motion + Math.max(0, this.rest - before?.rest);
+      const step = !before || this.rest >= 1 || stillness.matches ? 1 : 2 * passed;
+      for (const message of tokens.filter((token) => token.length > 8)) {
+        const isKept = named.has(message) || message.slice(8).some((ago) => events.includes(message[0] - ago));
+        // A message gets a new row with each new course, but keeps its look and its start.
+        const [goal, key] = [+(hasMany && !isKept), `${message[2]} ${message[4]}`];
+        const last = before?.sizes.get(key) ?? goal;
+        const share = clamp(goal, last - step, last + step);
+        sizes.set(key, share), shrunk.set(message, share);
+        this.isMoving ||= share !== goal;
+      }
+      this.tokenSizes = { time, rest: this.rest, sizes };
+      return shrunk;
     }
 
     /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */

@@ -91,7 +91,7 @@ def key_symbols(
 
 
 def _ring_symbols(table: LogsTable, *, explains_timer: bool) -> Iterator[tuple[Look, ...]]:
-    if table.you:
+    if table.hides_network:
         yield (_HIDDEN_NETWORK,)
     elif table.has_heartbeats and table.has_commands and table.has_roles:
         yield (HeartbeatLook(),)

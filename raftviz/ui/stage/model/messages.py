@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, MessageWords, stage_words
-from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.events import Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -156,10 +156,25 @@ def faint_messages(state: StageState, subject: SentenceSubject) -> set[int]:
     return {flight.id for flight in flights if flight.cause not in broadcasts} - sent
 
 
-def told_messages(state: StageState, subject: SentenceSubject) -> set[int]:
-    """Return the ids of the messages in flight that the event or the wave of a subject has sent."""
-    events = {subject.number, *subject.wave}
-    return {flight.id for flight in state.cluster.flights.values() if flight.cause in events}
+def subject_messages(state: StageState, subject: SentenceSubject) -> set[int]:
+    """Return the ids of the messages in flight that keep their words among many: those of a sentence."""
+    flights, events = state.cluster.flights, {subject.number, *subject.wave}
+    if needs_all_words(state):
+        return set(flights)
+    causes = {flight.cause for flight in flights.values()}
+    causes = {cause for cause in causes if not events.isdisjoint(sending_events(state, cause))}
+    return {flight.id for flight in flights.values() if flight.cause in causes}
+
+
+def sending_events(state: StageState, cause: int) -> tuple[int, ...]:
+    """Return the event that sent a message. If it waited for the disk, also the event that began the write."""
+    record = state.moment.branch[cause] if 0 <= cause < state.moment.count else None
+    return (cause, record.cause) if record and isinstance(record.event, Wrote) else (cause,)
+
+
+def needs_all_words(state: StageState) -> bool:
+    """Return whether no token may shrink, because a question or an author's link can be about any of them."""
+    return state.moment.secrecy.hides_marks or bool(state.moment.secrecy.quotes)
 
 
 def shown_messages(state: StageState, messages: list[MessageState]) -> list[MessageState]:

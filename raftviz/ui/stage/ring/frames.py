@@ -8,14 +8,14 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.messages import faint_messages, lost_message, told_messages
+from raftviz.ui.stage.model.messages import faint_messages, lost_message, subject_messages
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
 from raftviz.ui.stage.ring.message_data import Pairs, Way
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
-from raftviz.ui.stage.ring.shrinking import TokenSizes
+from raftviz.ui.stage.ring.shrinking import MOST_WITH_WORDS, TokenSizes
 from raftviz.ui.stage.ring.signs import layout_of
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
@@ -58,9 +58,10 @@ class RingPictures:
                 if (message := lost_message(frame.state, number, has_words=plan.has_labels))
             ]
             faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()
-            told = told_messages(frame.state, frame.subject) if plan.has_labels else set()
+            has_many = plan.has_labels and len(ways) > MOST_WITH_WORDS
+            kept = subject_messages(frame.state, frame.subject) if has_many else set()
             self._scene = RingScene(
-                plan, ring, ways, lost, marks, faint=faint, told=told, is_still=frame.is_still
+                plan, ring, ways, lost, marks, faint=faint, kept=kept, is_still=frame.is_still
             )
             self._of = of
         return self._scene.picture(

@@ -41,7 +41,7 @@ _QUESTION_MARK = (
     ((0, 0.56), (0, 0.58)),
 )
 
-NOSE = 1.7
+_NOSE = 1.7
 """How far a nose reaches from the middle line of its token, as a multiple of half the height."""
 
 _FAINT_FILL, _FAINT_LINE, _FAINT_INK = 0.18, 0.45, 0.8
@@ -123,13 +123,18 @@ def _mark(face: MessageFace, x: float, ink: str) -> Figure:
     return Figure(contour, round_stroke(ink, 0.21 * size))
 
 
+def nose_reach(face: MessageFace) -> float:
+    """Return how far the tip of a nose is from the middle line of its token."""
+    return (_NOSE + 0.15 * bool(face.tiles)) * face.half_h
+
+
 def nose(face: MessageFace, turn: float, theme: Theme, _: Typeface) -> Drawing:
     """Draw the tip that grows out of a token at (0, 0), in the direction ``turn``.
 
     The tip lies on the lane. Its base lies on the token's middle line, so the token covers both other corners.
     """
     dx, dy, high = cos(turn), sin(turn), face.half_h
-    straight, reach = face.half_w - high, (NOSE + 0.15 * bool(face.tiles)) * high
+    straight, reach = face.half_w - high, nose_reach(face)
     if abs(dx) * reach <= abs(dy) * straight:
         away = reach / abs(dy)
     else:

@@ -13,6 +13,9 @@ from typing import Any, NamedTuple
 
 from raftviz.ui.stage.ring.message_data import MessageFace, Way
 
+MOST_PASSING = 80
+"""Among more messages, swerving would make no room, so opposite ones pass over each other."""
+
 _GAP = 3.0
 """The distance in pixels at which two messages pass."""
 

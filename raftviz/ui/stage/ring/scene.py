@@ -34,7 +34,7 @@ from raftviz.ui.stage.ring.message_layout import (
     lane_sign,
     loss_sign,
 )
-from raftviz.ui.stage.ring.passing import oncoming_pairs, swerves
+from raftviz.ui.stage.ring.passing import MOST_PASSING, oncoming_pairs, swerves
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.shrinking import TokenSizes, small_tokens
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
@@ -43,9 +43,6 @@ from raftviz.ui.stage.ring.token_faces import faint_look, small_look
 
 _CROWD = 40
 """More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
-
-_MOST_PASSING = 80
-"""Among more messages, swerving would make no room, so opposite ones pass over each other."""
 
 _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
@@ -63,7 +60,7 @@ class RingScene:
         marks: Marks,
         *,
         faint: Set[int],
-        told: Set[int],
+        kept: Set[int],
         is_still: bool,
     ) -> None:
         self._ring, self._is_still = ring, is_still
@@ -71,10 +68,10 @@ class RingScene:
         self._losses = [loss_sign(plan, message) for message in lost]
         named = _named_messages(ways, ring, marks)
         ways = _with_faint(ways, faint - named) if faint else ways
-        self._small = small_tokens(ways, named or told) if plan.has_labels else set()
+        self._small = small_tokens(ways, named | kept) if plan.has_labels else set()
         self._sort(plan, ways, named)
         self._oncoming = (
-            oncoming_pairs(ways) if plan.has_labels and len(ways) <= _MOST_PASSING else []
+            oncoming_pairs(ways) if plan.has_labels and len(ways) <= MOST_PASSING else []
         )
 
     def picture(

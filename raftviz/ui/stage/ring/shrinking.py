@@ -23,11 +23,11 @@ _SPEED = 2.0
 """Shrinking is this many times as fast as the other motions."""
 
 
-def small_tokens(ways: Sequence[Way], told: Set[int]) -> set[int]:
+def small_tokens(ways: Sequence[Way], kept: Set[int]) -> set[int]:
     """Return the ids of the messages that give up their words."""
     if sum(way.look.has_nose for way in ways) <= MOST_WITH_WORDS:
         return set()
-    return {way.flight_id for way in ways if way.look.small} - told
+    return {way.flight_id for way in ways if way.look.small} - kept
 
 
 class TokenSizes:

@@ -107,6 +107,9 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
     the leader, the response contains the name of the leader.
 
 Links
+link | Link | A faint line between two servers, on which their messages travel. Large clusters have no such lines.
+    Neither does the view of a single server, or a recording that does not know its network.
+link:dotted | Link to a crashed server | A dotted line. The crashed server receives no messages.
 side | Partition | No message between servers crosses the tear, but one that has already passed it
     still arrives. Each side says how many servers it has, and
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
@@ -290,6 +293,7 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     for sign in picture.clients:
         yield client_kind(sign.client)
     yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
+    yield from ("link:dotted" if is_dotted else "link" for _, is_dotted in picture.idle_links.lines)
     parts = {"lane": picture.lanes, "lost": picture.losses, "side": picture.sides}
     yield from (
         kind

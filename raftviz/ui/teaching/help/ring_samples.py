@@ -160,6 +160,8 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "groups": _cluster(
         groups=GroupsSign(_AREAS, (), _FONT, 19), servers=(_server(),), subjects=(PickedServer(3),)
     ),
+    "link": _cluster(idle_links=symbols.IdleLinksSign(((_LANE, False),))),
+    "link:dotted": _cluster(idle_links=symbols.IdleLinksSign(((_LANE, True),))),
     "cut:both": _link("cut"),
     "cut:one way": _link("cut", one_way=True),
     "slow:both": _link("slow"),

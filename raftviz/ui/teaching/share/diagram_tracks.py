@@ -25,6 +25,7 @@ from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes, signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.link_glyphs import UNDER_MAJORITY
 from raftviz.ui.stage.ring.scene import still_parts
 from raftviz.ui.stage.ring.tally_layout import tally_signs, waiting_links
 from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
@@ -55,6 +56,8 @@ class DiagramTracks:
         self._shown: dict[str, Hashable] = {}
         self._known: dict[Hashable, int] = {}
         self._timers: dict[int, ValueTrack] = defaultdict(ValueTrack)
+        self._idle_links: set[float] = set()
+        """The symbols of idle links, which the page paints fainter under a majority."""
         self._hosts: Mapping[int, Host] = {}
         self._argument: MajorityArgument | None = None
         self.messages = MessageTracks(symbols, stretch, self.kinds)
@@ -66,6 +69,8 @@ class DiagramTracks:
             **self._layers,
             "size": self._size,
             "lists": self._lists.rows,
+            "idleLinks": sorted(self._idle_links),
+            "underMajority": UNDER_MAJORITY,
             "timers": [*self._timers.values()],
             **self.messages.data,
         }
@@ -107,8 +112,8 @@ class DiagramTracks:
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
-        statuses = tuple([server.status for server in state.servers])
-        ground = plan, state.setting, state.sides, statuses, state.clients if plan.sides else ()
+        network = state.network_view, *[server.status for server in state.servers]
+        ground = plan, state.setting, state.sides, network, state.clients if plan.sides else ()
         self._note("ground", count, ground, self._ground, state)
         self._note("sideWords", count, ground, self._side_words, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)
@@ -143,6 +148,7 @@ class DiagramTracks:
     def _ground(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         picture = still_parts(plan, ring_state(state))
         self.kinds.update(kinds_in(picture))
+        self._idle_links.update(self._symbols.spot(it)[0] for it in shapes.idle_links(picture))
         return map(self._symbols.spot, shapes.ground(picture))
 
     def _side_words(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:

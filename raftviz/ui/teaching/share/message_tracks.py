@@ -6,20 +6,28 @@ from collections.abc import Hashable, Sequence
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.stage.model.messages import faint_messages, lost_message
+from raftviz.ui.stage.model.messages import (
+    faint_messages,
+    lost_message,
+    needs_all_words,
+    sending_events,
+)
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
 from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.course_search import best_course
+from raftviz.ui.stage.ring.lanes import is_on_link
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
-from raftviz.ui.stage.ring.message_glyphs import lane_pen, line_color
+from raftviz.ui.stage.ring.message_glyphs import drawn_part, lane_pen, line_color, nose_reach
+from raftviz.ui.stage.ring.passing import MOST_PASSING
+from raftviz.ui.stage.ring.shrinking import MOST_WITH_WORDS
 from raftviz.ui.stage.ring.tally_layout import tally_signs
-from raftviz.ui.stage.ring.token_faces import faint_look
+from raftviz.ui.stage.ring.token_faces import faint_look, small_look
 from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
-from raftviz.ui.teaching.share.drawings import THEMES, Table
+from raftviz.ui.teaching.share.drawings import THEMES, Table, ValueTrack
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
@@ -47,6 +55,9 @@ class MessageTracks:
         self._faint: dict[int, list[int]] = {}
         """For each count at which a wave is outlined, the places of the faint messages."""
         self._faint_looks: dict[int, int] = {}
+        self._wave_events: dict[int, list[int]] = {}
+        """For each count at which a wave is outlined among many messages, the counts after its events."""
+        self._needs_all_words = ValueTrack()
 
     @property
     def data(self) -> dict[str, object]:
@@ -62,7 +73,17 @@ class MessageTracks:
             "faint": self._faint,
             "faintLooks": self._faint_looks,
             "mostLanes": message_layout.MOST_LANES,
+            "mostPassing": MOST_PASSING,
+            "mostWithWords": MOST_WITH_WORDS,
+            "waveEvents": self._wave_events,
+            "needsAllWords": self._needs_all_words,
         }
+
+    def named(self, subject: SentenceSubject) -> list[int]:
+        """Return the places of the messages that a resting point is about."""
+        return sorted(
+            row for number in subject.messages or () for row in self._rows.get(number, ())
+        )
 
     def fields(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol with the fields of the message that a resting point is about, or None."""
@@ -87,6 +108,7 @@ class MessageTracks:
         for count, plan, state, subject in steps:
             self._count = count
             self._note_state(plan, state)
+            self._needs_all_words.note(count, needs_all_words(state))
             if plan.has_labels and (lost := lost_message(state, subject.number, has_words=True)):
                 loss = message_layout.loss_sign(plan, lost)
                 self._losses[str(count)] = self._symbols.spot(shapes.loss(loss))
@@ -99,6 +121,8 @@ class MessageTracks:
             self._wave_losses[count] = [number + 1 - self._start.count for number in subject.losses]
         if not subject.wave or state.moment.secrecy.hides_marks:
             return
+        if self._rows and len(state.cluster.flights) > MOST_WITH_WORDS:
+            self._wave_events[count] = [number + 1 - self._start.count for number in subject.wave]
         self._faint[count] = []
         faint = faint_messages(state, subject) if self._rows else ()
         for row in sorted(row for flight_id in faint for row in self._rows.get(flight_id, ())):
@@ -113,7 +137,7 @@ class MessageTracks:
         last = state.moment.last if plan is self._plan and not plan.has_labels else None
         if last and (sent := self._tracker.sent_in(last, state)) is not None:
             for message in sent:
-                self._begin(message_layout.way_of(plan, message), plan)
+                self._begin(message_layout.way_of(plan, message), plan, state)
             self._end(last.ended)
             return
         ways = self._planner.ways(plan, self._tracker.traffic(state, has_words=plan.has_labels))
@@ -122,7 +146,7 @@ class MessageTracks:
             self._end(flight_id)
         for way in ways:
             if old.get(way.flight_id) != way:
-                self._begin(way, plan)
+                self._begin(way, plan, state)
 
     def _end(self, flight_id: int | None) -> None:
         if flight_id in self._flying:
@@ -133,8 +157,11 @@ class MessageTracks:
             message[1] = count
         self._flying = {}
 
-    def _begin(self, way: Way, plan: RingLayout) -> None:
-        """Store a message: its first and last event, its look, its course, and its motion."""
+    def _begin(self, way: Way, plan: RingLayout, state: StageState) -> None:
+        """Store a message: its first and last event, its look, its course, and its motion.
+
+        If its token can shrink, add how many events before the first one it was sent.
+        """
         self._end(way.flight_id)
         look, start = self._known.get(way.look) or self._look(way.look, plan), self._start
         course = self._courses.number(
@@ -142,8 +169,11 @@ class MessageTracks:
         )
         motion = way.since_us - start.time_us, min(NEVER, round(1 / way.rate)) if way.rate else 0
         message: list[float] = [self._count, 0, look - 1, course, *motion]
-        if way.progress:
-            message.append(round(way.progress, 3))
+        if way.progress or way.look.small or (plan.has_labels and way.last_part < 1):
+            message += round(way.progress, 3) or 0, round(way.last_part, 3)
+        if way.look.small:
+            events = sending_events(state, state.cluster.flights[way.flight_id].cause)
+            message += (state.moment.count - 1 - number for number in events)
         if plan.has_labels:
             self._rows[way.flight_id].append(len(self._messages))
         self._messages.append(message)
@@ -151,7 +181,7 @@ class MessageTracks:
         self._flying[way.flight_id] = message
 
     def _look(self, look: MessageLook, plan: RingLayout) -> int:
-        """Store the route and the token of a look, and its size if it has a nose. Return its number plus 1."""
+        """Store the route, the token, its size, its nose and its small look. Return the number plus 1."""
         face = look.token
         key = look.lane, face.color, face.is_dot, face.is_faint
         if (route := self._known.get(key)) is None:
@@ -159,8 +189,9 @@ class MessageTracks:
         self._kinds |= {kind_of(look), "lane"}
         if face.tag:
             self._kinds.add("outdated")
-        half_size = (face.half_w, face.half_h) if look.has_nose else ()
-        row = route, self._symbol(face, look), *half_size
+        sizes = face.half_w, face.half_h, round(nose_reach(face), 2) if look.has_nose else 0
+        small = (self._look(small_look(look), plan) - 1,) if look.small else ()
+        row = route, self._symbol(face, look), *sizes, *small
         number = self._known[look] = self._looks.number(row) + 1
         return number
 
@@ -173,7 +204,10 @@ class MessageTracks:
         return symbol
 
     def _route(self, look: MessageLook, plan: RingLayout) -> Hashable:
-        """Return the lane, the arrowhead, and for each theme the pen and the color of noses."""
+        """Return the lane, its arrowhead, its line, and the two servers if it lies on their link.
+
+        Then follow, for each theme, the pen and the color of noses.
+        """
         sign = message_layout.lane_sign(plan, look)
         pens = (
             (lane_pen(sign, theme), line_color(sign.face.color, theme, is_faint=sign.face.is_faint))
@@ -182,5 +216,7 @@ class MessageTracks:
         return (
             tuple([round(at, 2) for at in look.lane]),
             self._symbols.spot(shapes.arrowhead(sign)),
+            tuple([round(at, 1) for at in drawn_part(sign)]),
+            (look.source, look.target) if is_on_link(plan, look.source, look.target) else 0,
             *((pen.color, round(pen.width, 2), nose) for pen, nose in pens),
         )

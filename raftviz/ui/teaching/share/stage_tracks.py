@@ -74,6 +74,7 @@ class StageTracks:
         return {
             "subject": outlined(self._shown(subject), state),
             "groups": self.diagram.groups(subject, state),
+            "named": self.diagram.messages.named(subject),
             "fields": self.diagram.messages.fields(subject, state),
         }
 

@@ -46,7 +46,7 @@ def test_a_question_hides_commits() -> None:
 
 def test_the_view_of_a_server_hides_the_network() -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
-    assert "the network is hidden" in words(attrs.evolve(table, you=1))
+    assert "the network is hidden" in words(attrs.evolve(table, hides_network=True))
 
 
 def test_hatching_is_explained() -> None:

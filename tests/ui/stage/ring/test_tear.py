@@ -186,7 +186,7 @@ def test_no_message_and_no_line_crosses_the_tear(flown, isolated):
     area = shown.plan.side_of(isolated)
     assert len(shown.lanes) == 4
     for sign in shown.lanes:
-        assert len({*map(area.faces, (sign.uncut or sign.lane).points(10)[1:-1])}) == 1
+        assert len({*map(area.faces, sign.lane.points(10)[1:-1])}) == 1
 
 
 @pytest.mark.parametrize("isolated", [1, 3, 5])

@@ -122,7 +122,9 @@ def test_a_message_keeps_its_form_from_start_to_end():
     scene, faces = RingPictures(), {}
     for moment in every_moment(contested(5)):
         for sign in scene.picture(frame_at(moment), RING).messages:
-            assert faces.setdefault(sign.id, sign.face) == sign.face
+            look = sign.way.look
+            assert faces.setdefault(sign.id, look.token) == look.token
+            assert sign.face in (look.token, look.small)
 
 
 def test_the_cross_of_a_lost_message_keeps_clear_of_a_token_on_its_lane():

@@ -200,15 +200,16 @@ def test_the_fields_of_a_selected_message_move_and_cover_nothing():
     tokens = picture(seen).tokens
     for sign in tokens:
         shown = picture(seen, marks=Marks(selected=sign.picked))
-        assert {*shown.tokens} == {*tokens}
-        assert shown.fields.token == (sign.x, sign.y)
+        assert {it.id: it.place for it in shown.tokens} == {it.id: it.place for it in tokens}
+        assert shown.fields.token == (shown.message(sign.id).x, shown.message(sign.id).y)
         assert shown.plan.is_free(shown.fields.box)
-        assert not any(shown.fields.box.touches(other.box) for other in tokens)
+        assert not any(shown.fields.box.touches(other.box) for other in shown.tokens)
 
 
-def test_a_token_has_the_same_form_in_a_crowd():
+def test_a_selected_token_has_the_same_form_in_a_crowd():
     alone = shown_after("cluster 7 seed=1\ntimeout S1\nrun 6ms").tokens[0]
-    assert {sign.face for sign in shown_after(CROWD).tokens} == {alone.face}
+    sign = shown_after(CROWD).tokens[0]
+    assert shown_after(CROWD, marks=Marks(sign.picked)).message(sign.id).face == alone.face
 
 
 @pytest.mark.long
@@ -234,7 +235,8 @@ def test_an_outdated_message_that_ends_at_a_partition_has_no_tag():
 
 def test_the_message_of_a_client_has_words_in_a_crowd():
     crowd = "cluster 5 seed=1\ntimeout S1\ntimeout S2\ntimeout S5\nrun 6ms"
-    assert "x=5" in words_of(shown_after(f"{crowd}\nrequest x=5 to S3"))
+    moment = now(played(f"{crowd}\nrequest x=5 to S3").world)
+    assert "x=5" in words_of(picture(moment, size=STAGE, subject=subject_of(moment)))
 
 
 @pytest.mark.slow

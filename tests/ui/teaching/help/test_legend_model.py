@@ -67,6 +67,7 @@ SHOWN = {
     },
     ClusterPicture: {
         "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
+        "idle_links": {"link", "link:dotted"},
         "sides": {"side"},
         "tallies": {"tally"},
         "groups": {"groups"},

@@ -156,7 +156,7 @@ def ring_of_page(ring, keys, count: int, time_us: int):
         if first <= count < last:
             route, token, *_ = ring["looks"][look]
             lane, *_ = ring["routes"][route]
-            part = sum(rest) + (duration and (time_us - since_us) / duration)
+            part = sum(rest[:1]) + (duration and (time_us - since_us) / duration)
             messages.append(((lane, keys[token][0]), min(1, part)))
     left = [timer and max(0, 1 - (time_us - timer[0]) / timer[1]) for timer in timers]
     return placed, left, sorted(messages, key=repr)
@@ -165,7 +165,8 @@ def ring_of_page(ring, keys, count: int, time_us: int):
 def ring_of_window(frame):
     picture, time_us = cluster_picture(frame, AREAS.ring[2:], TEXT_SCALE), frame.time_us
     # The groups of an argument depend on the sentence, which the script chooses.
-    ground = *shapes.ground(replace(picture, groups=None)), *shapes.side_captions(picture)
+    plain = replace(picture, groups=None, idle_links=picture.idle_links._replace(is_fainter=False))
+    ground = *shapes.ground(plain), *shapes.side_captions(picture)
     placed = [*ground, *shapes.tallies(picture.tallies), *map(shapes.client, picture.clients)]
     for sign in picture.servers:
         placed += [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]

@@ -178,6 +178,7 @@ class LogsTable:
     """Whether the tiles are neutral because a question or a step hides commits."""
     hides_committed_row: bool = False
     hides_disks: bool = False
+    hides_network: bool = False
     hidden_values: str = ""
     """The heading of the state machines, if a question hides them."""
     counted_indexes: tuple[int, ...] = ()
@@ -445,6 +446,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         tuple(rows),
         extent,
         you=you,
+        hides_network=state.network_view == "hidden",
         has_terms="terms" in details,
         has_serials="sessions" in details,
         has_commits="commits" in details,
