@@ -19,6 +19,7 @@ from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.messages import ROUTINE_SHAPES, UNKNOWN_REQUEST
 from raftviz.ui.stage.ring.lanes import (
+    Lane,
     free_stretch,
     has_long_labels,
     lane_in,
@@ -141,7 +142,7 @@ def message_look(
         size = 1.4 * plan.token if plain.is_routine else max(7.0, 1.4 * plan.token)
         face = token_face(shape, term, plain, size, is_small=True)
         return MessageLook(*link, shape, lane, with_badges(face, is_held=is_held), is_cut)
-    face = _fitting_face(plan, shape, term, words, area)
+    face = _fitting_face(plan, shape, term, words, lane, area)
     # Beside an index, “t4” would be the term of that entry. Small tokens have no index.
     term_words = f"term {term}" if tokens_have_words(plan) else f"t{term}"
     # A message on a cut lane never arrives, so its term decides nothing.
@@ -168,12 +169,20 @@ def message_look(
 
 
 def _fitting_face(
-    plan: RingLayout, shape: Shape, term: int, words: MessageWords, area: SideArea | None
+    plan: RingLayout,
+    shape: Shape,
+    term: int,
+    words: MessageWords,
+    lane: Lane,
+    area: SideArea | None,
 ) -> MessageFace:
-    """Return the token for which a ring has room. Beside an isolated server, long words would cross the tear."""
+    """Return the token for which a ring has room. Near the tear, long words could cross it."""
     is_narrow = area is not None and len(area.servers) == 1
     if words.long_label and has_long_labels(plan) and not is_narrow:
-        words = replace(words, label=words.long_label)
+        face = token_face(shape, term, replace(words, label=words.long_label), token_font(plan))
+        boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in lane.points(32))
+        if area is None or any(area.surrounds(box) and plan.is_free(box) for box in boxes):
+            return face
     is_small = not tokens_have_words(plan) or (is_narrow and shape == "pre_vote")
     return token_face(shape, term, words, token_font(plan), is_small=is_small)
 

@@ -28,7 +28,10 @@ PLAIN = {
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "text", "font"},
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous", "is_sample"},
-    ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity", "has_floor"},
+    ClusterPicture: {
+        *("plan", "servers", "clients", "dots", "tokens"),
+        *("opacity", "has_floor", "has_changing_tokens"),
+    },
     TimelinePicture: {
         *("scale", "lanes", "head_x", "has_heartbeats", "ticks", "arrows", "bands", "known_count"),
         *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
