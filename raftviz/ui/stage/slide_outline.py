@@ -18,7 +18,7 @@ _SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.55, 0.62), (0.62, 0.76), (
 
 _LEAST_SHARE = 0.36
 
-_TINY_TEXT, _SKETCH = 1 / 33, 1 / 3
+_TINY_TEXT, _SKETCH = 1 / 33, 0.32
 """To keep the cards' text above the first size, the ring shrinks to the second. Both are parts of the height."""
 
 _NEARLY = 0.85
