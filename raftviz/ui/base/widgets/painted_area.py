@@ -14,11 +14,6 @@ _BY_KEYS = (_Reason.TabFocusReason, _Reason.BacktabFocusReason, _Reason.Shortcut
 _NAVIGATION = (_Key.Key_Tab, _Key.Key_Backtab, _Key.Key_Up, _Key.Key_Down)
 
 
-def navigates_by_keys(widget: QWidget) -> bool:
-    """Return whether the user has moved the focus with the keyboard in the window of a widget."""
-    return widget.window().testAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
-
-
 class PaintedArea(QAbstractScrollArea):
     """A scroll area that paints its contents and shows tooltips and context menus for them."""
 
@@ -37,8 +32,7 @@ class PaintedArea(QAbstractScrollArea):
     def __init__(self) -> None:
         super().__init__()
         self._theme = LIGHT
-        self._uses_keys: bool | None = None
-        """Whether the last input in this area was a key, or None before any input."""
+        self._uses_keys = False  # Panels and lessons get the focus without any input.
         self.setFrameShape(QAbstractScrollArea.Shape.NoFrame)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         # For a viewport that Qt has created, PySide6 would load all its classes of widgets.
@@ -102,8 +96,7 @@ class PaintedArea(QAbstractScrollArea):
             if not self.PAINTS_BACKGROUND:
                 painter.fillRect(area, QColor(self._theme.surface))
             self._paint(painter, area)
-            uses_keys = navigates_by_keys(self) if self._uses_keys is None else self._uses_keys
-            if uses_keys and self.hasFocus():
+            if self._uses_keys and self.hasFocus():
                 painter.setPen(pen(self._theme.accent, 2.0))
                 painter.setBrush(Qt.BrushStyle.NoBrush)
                 painter.drawRect(area.adjusted(1, 1, -1, -1))

@@ -95,7 +95,6 @@ class LogsView(PaintedArea):
         self.adds_servers = False
         """Whether “Add a server” stands below the rows, except in a lesson."""
         self._is_editing = False
-        self._uses_keys = False  # Lessons give the focus to the whiteboard without any input.
         self._solved: tuple[PositionAnswers, Moment] | None = None
         self._style = Style.of(self._theme, self.font())
         self._renderer = LogsRenderer(self._style)

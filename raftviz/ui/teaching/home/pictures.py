@@ -168,7 +168,7 @@ _TILES: Sequence[tuple[Motif, tuple[str, ...]]] = (
 MOTIFS = {id_: motif for motif, ids in _TILES for id_ in ids}
 """The motifs by the ids of their tiles."""
 
-CHAPTER_MOTIFS = (
+CHAPTER_MOTIFS: Sequence[Motif] = (
     ring(3, 1),
     logs("1122", "112", "11", committed=2),
     _double_booking,

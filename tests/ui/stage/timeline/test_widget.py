@@ -355,8 +355,7 @@ def test_the_theme_sets_the_background_color(view: TimelineView, theme: object) 
 def test_the_focus_is_visible_to_keyboard_users(qtbot: QtBot, view: TimelineView) -> None:
     view.clearFocus()
     without = grabbed(view)
-    view.setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
-    view.setFocus()
+    view.setFocus(Qt.FocusReason.TabFocusReason)
     view.activateWindow()
     qtbot.waitUntil(view.hasFocus)
 

@@ -31,7 +31,7 @@ from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, rounded
 from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.painted_area import navigates_by_keys, set_scroll_range
+from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.drawing.words import explained_event, item_name, item_reason
@@ -446,7 +446,8 @@ class DiagramView(QWidget):
                 if self._pinned_width:
                     self._paint_pinned(painter, sheet, drawing)
             paint_primitives(painter, self._row_drawing(margin))
-            if navigates_by_keys(self) and self.hasFocus() and not selected:
+            uses_keys = self.window().testAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
+            if uses_keys and self.hasFocus() and not selected:
                 frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), CARD_CORNER_PX)
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
 
