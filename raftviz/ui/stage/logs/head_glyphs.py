@@ -108,7 +108,7 @@ def _title(
     words = " ".join(filter(None, (name, head.label, head.role, term)))
     size = round(small * ROLE_PX / DETAIL_PX)
     if (
-        line.h < (_LOW_LINE * small if is_low else size)
+        line.h < (_LOW_LINE * small if is_low else 1.15 * size)
         or typeface.width(words, size, bold=True) > line.w
     ):
         size = small

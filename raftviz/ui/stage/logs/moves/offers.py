@@ -42,7 +42,7 @@ _IN_FIRST_ROW = "slot", "write", "server"
 """The places of the offers that lie on a card's tiles or on its head."""
 
 _GAP = 4
-"""The distance between a button and the next button or text, in pixels."""
+"""The distance between a button and the next button, text or border, in pixels."""
 
 
 @attrs.frozen
@@ -185,8 +185,10 @@ class MoveOffers:
         """Return the top and the height of buttons at the bottom of a card, below the ``taken`` height."""
         places = self.grid.places
         bottom = places.high + places.gap
-        high = min(round(1.55 * self._size), bottom - (taken + 1 if places.lines else 0))
-        return places.tops[at] + bottom - high, high
+        free = bottom - (taken + 1 if places.lines else 0)
+        high = min(round(1.55 * self._size), free)
+        lift = min(max(0, _GAP - places.padding), free - high)
+        return places.tops[at] + bottom - high - lift, high
 
     def _slot(self, offer: CardOffer, at: int) -> MoveOffer | None:
         box, size, look = self.grid.cell(offer.number, at), self._size, None
