@@ -27,6 +27,7 @@ RUNS = {
     "partition": EVENTFUL,
     "rivals": "cluster 5 seed=8 loss=15%\ntimeout S1\ntimeout S3\nrequests every 40ms\nat 500ms",
     "crash": "cluster 3 seed=5\ntimeout S2\nrequests every 30ms\nat 150ms crash S2\nat 700ms",
+    "crowd": "cluster 3 seed=1 latency=40ms\ntimeout S1\nrequests every 15ms\nat 600ms",
 }
 
 
