@@ -111,9 +111,9 @@ def _will_pass(way: Way, other: Way) -> bool:
 
 
 def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict[int, _Table]:
-    """Return the places that tokens on other links take, by their ids, if any tokens swerve.
+    """Return the places that other tokens take, by their ids, if any tokens swerve.
 
-    A place is also taken if it makes an oncoming token swerve into a third one.
+    A place is also taken if it makes an oncoming token swerve into a third one, or onto a tally.
     """
     tokens = [other for other in others if other.look.has_nose]
     if not (pairs := oncoming_pairs([way, *tokens])):
@@ -131,23 +131,41 @@ def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict
     for token, aside in widest.items():
         (dx, dy), at = token.look.lane.direction(0.5), passers[token.flight_id]
         passers[token.flight_id] = at._replace(x=at.x - dy * aside, y=at.y + dx * aside)
+    oncoming = [other for other in tokens if _will_pass(way, other)]
+    taken = {}
+    for other in oncoming:
+        depths = [_depth_in_barred(token, passers[token.flight_id]) for token in (way, other)]
+        taken[other.flight_id] = _table(np.maximum(*depths))
     ends = {way.look.source, way.look.target}
     thirds = [other for other in tokens if {other.look.source, other.look.target} != ends]
     if not thirds:
-        return {}
+        return taken
     # Each of these arrays has a layer for each third token.
     third = [passers[other.flight_id] for other in thirds]
     x, y, presences = (np.array([at[field] for at in third]) for field in (1, 2, 3))
     wide, high = np.array([(at.face.half_w, at.face.half_h) for at in third]).T[..., None, None]
     depths = []
-    for token in (way, *[other for other in tokens if _will_pass(way, other)]):
+    for token in (way, *oncoming):
         at = passers[token.flight_id]
         depth = np.minimum(
             wide + at.face.half_w - abs(at.x - x), high + at.face.half_h - abs(at.y - y)
         )
         depths.append((depth + _GAP) * ((presences > 0) & ((at.presence > 0) | (token is way))))
     tables = _table(np.maximum.reduce(depths))
-    return {other.flight_id: table for other, table in zip(thirds, tables, strict=True)}
+    return taken | {other.flight_id: table for other, table in zip(thirds, tables, strict=True)}
+
+
+def _depth_in_barred(way: Way, at: Passer) -> NDArray[np.float64]:
+    """Return by how many pixels a token covers the place of a crown or a tally."""
+    deepest = np.zeros(_AHEAD.shape)
+    for box in way.look.barred:
+        (x, y), wide, high = (
+            box.at(0.5, 0.5),
+            box.w / 2 + at.face.half_w,
+            box.h / 2 + at.face.half_h,
+        )
+        deepest = np.maximum(deepest, np.minimum(wide - abs(at.x - x), high - abs(at.y - y)))
+    return deepest
 
 
 @lru_cache(maxsize=256)

@@ -1,7 +1,7 @@
 """Calculates the links, and the lanes on which messages travel. A lane is one direction of a link.
 
 A link between servers is straight, unless it would touch a third server or cross a tear. Both of its lanes lie
-on it. The lanes of a client and those of a large cluster are two flat arcs, because no link is drawn there.
+on it. A client, a large cluster and a tear have no links, so the lanes there are two flat arcs.
 """
 
 from functools import lru_cache
@@ -34,7 +34,7 @@ _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 _ROOM_FOR_FIVE = 13.0
 """The usual cluster needs a little less, so that it has words beside its tallies in a window of 1280×720."""
 
-_ROOM_FOR_NAMES = 16.0
+_ROOM_FOR_NAMES = 16.5
 """If neighbors are closer, the requests of rivals would cover each other with their long labels."""
 
 BREAK = 0.6
@@ -172,7 +172,7 @@ def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
 
 def is_on_link(plan: RingLayout, source: Address, target: Address) -> bool:
     """Return whether both directions between two addresses share one line."""
-    return plan.has_labels and min(source, target) > 0
+    return plan.has_labels and min(source, target) > 0 and not plan.are_apart(source, target)
 
 
 def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side: int = 0) -> Lane:

@@ -86,7 +86,7 @@ def layout(
     if len(servers) == 5 and room.h > max(26 * font, 0.9 * room.w):
         # The two lowest servers and their tallies leave no corner for the words of a side.
         room = room._replace(h=room.h - line_height(font))
-    plan = _with_ring(plan, servers, room, 0.2 + 0.006 * len(servers), _RING)
+    plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
     plan = attrs.evolve(plan, clients=pills, client_row=row)
     usual = _pills(row, range(FEW_CLIENTS), (), font).values()
@@ -159,7 +159,8 @@ def _with_ring(
     plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios
 ) -> RingLayout:
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
-    if len(servers) > 3:  # In a small ring, the words of tokens need the room.
+    # In a small ring, the words of tokens need the room.
+    if len(servers) > 3 or plan.width <= _NARROW:
         wanted = min(wanted, max(_RADII[-1] * plan.font, sqrt(plan.width * plan.height) / 13.5))
     radius = _largest_radius(len(servers), room, wanted, share, ratios)
     ring, spots = _on_ring(len(servers), room, radius, ratios)

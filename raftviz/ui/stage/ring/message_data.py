@@ -89,6 +89,8 @@ class MessageLook:
     stretch: tuple[float, float] = (0.0, 1.0)
     small: MessageFace | None = None
     """If the token has words, the token to which it shrinks among many messages."""
+    barred: tuple[Box, ...] = ()
+    """The places of crowns and tallies that its stretch avoids. The token must not swerve onto them either."""
 
     @cached_property
     def route(self) -> bytes:

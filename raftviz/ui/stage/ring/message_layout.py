@@ -41,7 +41,7 @@ def way_of(plan: RingLayout, message: MessageState, tallies: tuple[Box, ...] | N
 def lane_sign(plan: RingLayout, look: MessageLook) -> TokenLane:
     """Return the lane of a message."""
     link = look.source, look.target
-    has_barrier = look.is_cut and (plan.are_apart(*link) or not is_on_link(plan, *link))
+    has_barrier = look.is_cut and not is_on_link(plan, *link)
     return TokenLane(look.lane, look.token, plan.token, look.is_cut, has_barrier)
 
 

@@ -165,7 +165,7 @@ def message_look(
     small = token_face(shape, term, words, font, is_small=True)
     small = with_badges(small, face.tag and short_terms(f"t{term}"), is_held=is_held)
     smaller = small if small.half_w < face.half_w else None
-    return MessageLook(*link, shape, lane, face, is_cut, words, stretch, smaller)
+    return MessageLook(*link, shape, lane, face, is_cut, words, stretch, smaller, barred)
 
 
 def _fitting_face(
