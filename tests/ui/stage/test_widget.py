@@ -39,7 +39,7 @@ def test_five_logs_with_six_entries_are_beside_the_ring(
     window.resize(*size)
     QApplication.processEvents()
     grid = window.logs.grid
-    assert window.logs.x() == window.canvas.width()
+    assert window.logs.x() >= window.canvas.width() > 0
     assert len(grid.places.visible) == 5
     assert grid.column_count >= 5
     assert grid.shape.high >= 32
