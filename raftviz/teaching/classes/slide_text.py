@@ -41,6 +41,9 @@ _LONGEST_IN_COLUMN = 330
 _SHORT_TEXT = 200
 """With at most this number of Latin letters, a text and its question fit into a narrow column."""
 
+_SHORT_ANSWER = 10
+"""An answer with more Latin letters would wrap in a narrow column."""
+
 _NARROW_COLUMN, _COLUMN, _WIDE_COLUMN = 0.22, 0.3, 0.52
 """The widths of the column, as fractions of the slide's width."""
 
@@ -262,7 +265,10 @@ def _is_short(slide: PreparedSlide, text: SlideText) -> bool:
         return False
     words = [text.sentence]
     if slide.run and (question := text.asked):
-        words += question.question, *question.choices(slide.run.lesson.servers).values()
+        answers = question.choices(slide.run.lesson.servers).values()
+        if any(width_in_letters(answer) > _SHORT_ANSWER for answer in answers):
+            return False
+        words += question.question, *answers
         if text.explains:
             words += question.because, *question.brief_facts
     return sum(map(width_in_letters, words)) <= _SHORT_TEXT

@@ -1,6 +1,8 @@
 """What is hidden is said to be hidden, and nothing that a server has looks lost."""
 
+import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.session.session import Session
 from raftviz.ui.base.theme.entry_tile import TileLook, tile
@@ -11,6 +13,7 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT, contrast
 from raftviz.ui.base.theme.tile_shape import fill_and_ink
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import CardNeeds, LogsRoom
+from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import BlockLook, MachineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
@@ -92,15 +95,24 @@ def test_a_value_lacks_the_border_of_a_tile():
     assert first_figure(pieces_of(board(COMMITTED), MachineLook)[0]).stroke is None
 
 
+def test_the_values_have_no_heading_before_the_first_one():
+    table = logs_table(stage_state(board(COMMITTED).moment))
+    empty = attrs.evolve(table, rows=tuple(replace(row, machine=None) for row in table.rows))
+    grid = grid_for(table, LogsRoom(900, 700, 12, 12))
+    parts = (heading_parts(it, grid)[0] for it in (table, empty))
+    texts = [[piece.look.text for piece in it.arrange(*it.arguments)] for it in parts]
+    assert [table.machine_title in it for it in texts] == [True, False]
+
+
 def swatches() -> list[Piece]:
     return [piece for piece in pieces_of(board(COMMITTED), TileLook) if piece.look.is_sample]
 
 
-def test_the_swatches_of_the_key_have_the_color_of_no_term():
-    colors = {
-        color for term in range(1, 7) for color in (LIGHT.term(term).solid, LIGHT.term(term).fill)
-    }
-    assert [first_figure(piece).fill in colors for piece in swatches()] == [False, False]
+def test_the_swatches_of_the_key_have_the_colors_of_the_newest_tile():
+    tiles = [it.look for it in pieces_of(board(COMMITTED), TileLook) if not it.look.is_sample]
+    term = max(look.term for look in tiles)
+    fills = [fill_and_ink(term, commit, LIGHT)[0] for commit in ("known", "open")]
+    assert [first_figure(piece).fill for piece in swatches()] == fills
 
 
 def test_the_swatches_of_the_key_are_solid_and_pale():

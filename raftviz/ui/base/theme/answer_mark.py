@@ -19,6 +19,9 @@ from raftviz.ui.base.theme.theme import Theme
 
 AnswerMark = Literal["candidate", "deleted", "marked", "right", "wrong", "missed"]
 
+VERDICTS = ("right", "wrong", "missed")
+"""The marks that are a tick or a cross."""
+
 BADGE = 10.0
 """The radius of the disc behind a tick or a cross, in pixels."""
 
@@ -28,7 +31,7 @@ CROSS = ((-0.36, -0.36), (0.36, 0.36)), ((0.36, -0.36), (-0.36, 0.36))
 
 def answer_glyph(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
     """Draw an outline around a box, or a tick or a cross on it. A candidate's outline is dashed."""
-    if mark in ("right", "wrong", "missed"):
+    if mark in VERDICTS:
         is_card = box.w > 3 * box.h  # It reaches the edge of the picture.
         inset = BADGE if is_card else 0.3 * max(corner, BADGE)
         yield from _verdict(box.moved(-inset, inset).at(1, 0), mark, theme)

@@ -46,7 +46,7 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     shorter: tuple[str, ...] = ()
     """The texts that replace the text of a change of the members if the tile is too narrow."""
     is_sample: bool = False
-    """Whether the tile stands in the key. It is gray, so that it names no term."""
+    """Whether the tile stands in the key. It has the colors of a tile, but no text."""
 
 
 def tile_text(entry: Entry) -> str:
@@ -113,12 +113,15 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
 
 def _sample(box: Box, look: TileLook, theme: Theme) -> Drawing:
     contour, is_known = rounded(box, corner_of(box)), look.commit == "known"
-    fill = blend(theme.surface, theme.muted, {"known": 1, "open": 0.2, "hidden": 0}[look.commit])
-    yield Figure(contour, Stroke(theme.muted, theme.stroke * (1 + (look.commit == "hidden"))), fill)
+    fill, ink = fill_and_ink(look.term, look.commit, theme)
+    if look.commit == "hidden":
+        yield Figure(contour, Stroke(theme.muted, 2 * theme.stroke), theme.surface)
+    else:
+        yield Figure(contour, Stroke(theme.term(look.term).line, theme.stroke), fill)
     if look.is_in_memory:
         yield Figure(contour, fill=theme.faint, has_stripes=True)
     if is_known:
-        yield from padlock(box.at(0.5, 0.5), 0.58 * box.h, theme.surface)
+        yield from padlock(box.at(0.5, 0.5), 0.58 * box.h, ink)
 
 
 def tile_line(

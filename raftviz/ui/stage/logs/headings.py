@@ -64,7 +64,7 @@ def index_pieces(
             (f"#{first}–{last}", "") if is_fold else (f"#{text}", text, f"…{text[-3:]}", text[-2:])
         )
         yield Piece(TextLook(fitting(texts, size, wide - 3), size), line._replace(x=x, w=wide))
-    if box := grid.machine:
+    if machine_title and (box := grid.machine):
         yield Piece(TextLook(machine_title, size), line._replace(x=box.x, w=box.w))
 
 
@@ -86,8 +86,13 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     row = ScenePart(
         committed_pieces, (grid, lines.committed, committed, marks, label, table.committed_changes)
     )
+    # A lesson or a slide can point at the heading before the first value.
+    is_empty = grid.room.is_open_ended and not any(
+        row.machine and (row.machine.values or row.machine.is_unknown) for row in table.rows
+    )
+    title = "" if is_empty else table.machine_title
     return (
-        ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
+        ScenePart(index_pieces, (grid, lines.indexes, *ends, title)),
         ScenePart(_hidden_row, (grid, lines.indexes)) if table.hides_committed_row else row,
         ScenePart(receipt_pieces, (grid, whole, kept, max(table.used_index, table.compared_index))),
     )

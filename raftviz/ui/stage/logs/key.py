@@ -33,9 +33,9 @@ _HIDDEN_THINGS, _HIDDEN_NETWORK = TextLook("", 12), TextLook("", 12, align=-1)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
-    _OPEN: ("it does not know", "not known"),
+    _OPEN: ("it does not know yet", "not yet"),
     _HIDDEN: (HIDDEN.format("known commits"),),
-    _UNSAVED: ("lost in a crash",),
+    _UNSAVED: ("not on disk yet",),
     _HIDDEN_NETWORK: ("the network is hidden",),
     TimerLook(): ("election timer", "timer"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
@@ -87,7 +87,17 @@ def key_symbols(
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
         stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
         words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
-    return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
+    tiles = _colored_samples(table)
+    return tuple([tuple([(tiles.get(it, it), words[it]) for it in group]) for group in groups])
+
+
+def _colored_samples(table: LogsTable) -> dict[Look, Look]:
+    """Give the solid and the pale sample the color of the newest tile of their kind."""
+    has_colors = table.has_terms or table.has_roles
+    bodies = [row.body for row in table.rows if has_colors and row.body.known is not None]
+    solid = max([body.log.term_at(body.known or 0) or 0 for body in bodies], default=0)
+    pale = max([body.log.last_term for body in bodies], default=0) or 1
+    return {_KNOWN: replace(_KNOWN, term=solid or pale), _OPEN: replace(_OPEN, term=pale)}
 
 
 def _ring_symbols(table: LogsTable, *, explains_timer: bool) -> Iterator[tuple[Look, ...]]:
@@ -138,6 +148,7 @@ def key_line(
     below = grid.footer.moved(0, line.h)
     if not grid.room.needs and below.y + below.h <= grid.room.height:
         # A key that has no room beside the links takes the free line below them, as far as it fits there.
+        below = below.moved(0, min(size // 2, grid.room.height - below.y - below.h))
         tails = [_worded(groups[at:], -1) for at in range(len(groups) + 1)]
         if sum(_key_widths(tails[0], size)) > room.w:
             kept = next(at for at, it in enumerate(tails) if sum(_key_widths(it, size)) <= below.w)

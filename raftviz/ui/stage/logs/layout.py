@@ -423,7 +423,7 @@ def _places(
     line, needs = round(HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
-    free -= line * room.has_second_key_line
+    free -= (line + size // 2) * room.has_second_key_line
     title, shelf = shelves
     free -= rows * (title + shelf)
     band, growth = _band_height(room, size, rows, free)

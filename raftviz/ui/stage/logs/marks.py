@@ -12,7 +12,7 @@ from raftviz.core.session.selection import (
     server_of,
 )
 from raftviz.raft.log import Log
-from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
+from raftviz.ui.base.theme.answer_mark import BADGE, VERDICTS, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import committed_tiles
@@ -94,10 +94,22 @@ def answer_marks(
         box = box or fold_of(picked, table, grid)
         if box and picked == pointed:
             pieces.append(Piece(SUBJECT, box.grown(2 * OUTLINE, 2 * OUTLINE)))
+        if box and isinstance(picked, PickedEntry) and mark in VERDICTS:
+            box = _beside_deleted(picked, table, box)
         if box:
             pieces.append(Piece(AnswerLook(mark), box.grown(BADGE + 1, BADGE + 1)))
     # A tick or a cross reaches into the next column.
     return sorted(dict.fromkeys(pieces), key=lambda piece: (-piece.box.x, piece.box.y))
+
+
+def _beside_deleted(picked: PickedEntry, table: LogsTable, box: Box) -> Box:
+    """Move the tick or cross of a deleted entry away from the tile above, which it would seem to judge."""
+    deleted = {entry.index: entry.term for entry in table.focus.deleted_by(picked.server)}
+    if deleted.get(picked.index) != picked.term:
+        return box
+    if picked.index + 1 in deleted:
+        return box.moved(0, box.h - BADGE)
+    return box.moved(1.5 * BADGE, box.h / 2)
 
 
 def fold_of(picked: Picked, table: LogsTable, grid: LogGrid) -> Box | None:

@@ -29,7 +29,7 @@ def _shelf(look: ShelfLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
         edge = Stroke(theme.edge, 1) if theme.stroke > 1 else None
         yield Figure(rounded(box.grown(-0.5, -0.5), CARD_CORNER_PX - 3), edge, ground)
         box = box.grown(0, -2)._replace(x=box.x + look.indent, w=look.head)
-    box = box.grown(0, min(0, 1.3 * size - box.h / 2))
+    box = box.grown(0, min(0, (1.12 if look.head else 1.3) * size - box.h / 2))
     upper = box._replace(h=box.h / 2)
     yield typeface.in_box(look.title, upper, size, theme.text, bold=True, align=-1)
     line = upper.moved(0, upper.h)

@@ -47,6 +47,8 @@ REWORDED = (
     ("not shown", "commits are {state}"),
     ("Ask for {server}", "Vote {server}?"),
     ("marks #{index} committed", "marks {entry}"),
+    ("lost in a crash", "not on disk yet"),
+    ("not known", "not yet"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

@@ -15,6 +15,7 @@ from raftviz.ui.stage.logs.key import key_line, key_symbols
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import TextLook
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
+from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
 
@@ -52,7 +53,14 @@ def test_the_view_of_a_server_hides_the_network() -> None:
 def test_hatching_is_explained() -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
     rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)
-    assert "lost in a crash" in words(attrs.evolve(table, rows=rows))
+    assert "not on disk yet" in words(attrs.evolve(table, rows=rows))
+
+
+@pytest.mark.parametrize("quote", ["lost in a crash", "not known"])
+def test_a_link_to_former_words_finds_the_key(quote: str) -> None:
+    table = logs_table(stage_state(board(COMMITTED).moment))
+    rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)
+    assert any(quote in wordings_of(text, quote) for text in words(attrs.evolve(table, rows=rows)))
 
 
 @pytest.mark.parametrize("width", range(450, 900, 50))

@@ -7,6 +7,7 @@ from PySide6.QtCore import QPoint, QRect
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QSlider, QWidget
 
 from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from tests.ui.teaching.classes.class_votes import DECISION, ask, decide
 from tests.ui.teaching.classes.class_window import (
@@ -144,3 +145,16 @@ def test_short_texts_give_room_to_small_cards(person: Person, tmp_path: Path, sl
         next_stop(person)
     (width,) = widths
     assert (width > 0.7 * person.window.width()) == is_narrow
+
+
+def test_the_words_of_an_answer_stand_beside_its_letter(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION, presents=True)
+    rows = shown(person, AnswerRow)
+    assert [row.letter.text() for row in rows] == ["A)", "B)"]
+    assert all(row.letter.geometry().right() < row.words.x() for row in rows)
+
+
+def test_long_answers_get_no_narrow_column(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION, presents=True)
+    frame = person.window.context.get(LessonController).audience.slide_text.frame
+    assert not frame.is_short

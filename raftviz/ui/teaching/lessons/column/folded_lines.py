@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import is_won, only_plays
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.theme.fonts import changed_font
-from raftviz.ui.base.theme.text_wrap import wrapped_lines
+from raftviz.ui.base.theme.text_wrap import shortened_to_fit, wrapped_lines
 from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, WrappingButton
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -95,7 +95,8 @@ class FoldedLine(WrappingButton):
     def _lines(self, room: int) -> list[str]:
         if self.is_whole:
             return self._whole_lines(room)
-        return [self.fontMetrics().elidedText(self.text(), Qt.TextElideMode.ElideRight, room)]
+        width_of = self.fontMetrics().horizontalAdvance
+        return [shortened_to_fit(self.text(), lambda text: width_of(text) <= room)]
 
 
 class FoldedLines(QFrame):

@@ -1,5 +1,6 @@
 """The answers on which a class votes. They have the same places before, during and after the vote."""
 
+import re
 from collections.abc import Sequence
 
 from PySide6.QtCore import QEvent, QRectF, Qt
@@ -17,6 +18,9 @@ _RADIUS, _FIELD_PADDING, _MARK_GAP = 12, 14, 5
 _NUMBER_SCALE = 0.8
 _BAR_OPACITY = 0.18
 
+_LETTER = re.compile(r"(\w+\))  (.*)", re.DOTALL)
+"""The letter or number of an answer, and its words."""
+
 
 class AnswerRow(QWidget):
     """An answer with a number for each vote. The votes fill the row like bars."""
@@ -28,26 +32,36 @@ class AnswerRow(QWidget):
         self._theme: Theme | None = None
         self.is_right = False
         # Code has the whole width of a slide, and keeps its lines.
-        self.words = text_label(text, wraps=not is_code)
+        parts = None if is_code else _LETTER.fullmatch(text)
+        self.words = text_label(parts[2] if parts else text, wraps=not is_code)
+        self.letter = text_label(parts[1] if parts else "", wraps=False)
+        self._text = text
+        if parts:
+            self.words.setAccessibleName(text)
+            for label in (self.letter, self.words):
+                label.setAlignment(Qt.AlignmentFlag.AlignTop)
         if is_code:
             self.words.setFont(mono_font(CODE_POINTS))
         for number in numbers:
             number.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Ignored)
-        self._row = row_layout(self, (self.words, 1), *numbers, margins=0, spacing=0)
+        self._row = row_layout(self, self.letter, (self.words, 1), *numbers, margins=0, spacing=0)
+        self.letter.setVisible(bool(parts))
         self._fit()
 
     def show_result(self, theme: Theme, shares: Sequence[float], *, is_right: bool) -> None:
         """Show which fraction of the class chose this answer in each vote, and whether it is correct."""
         self._theme, self._shares, self.is_right = theme, shares, is_right
         if is_right:
-            self.words.setAccessibleName(f"{self.words.text()}, right")
+            self.words.setAccessibleName(f"{self._text}, right")
 
     @property
     def _mark_size(self) -> int:
         return round(0.6 * self.fontMetrics().height())
 
     def _fit(self) -> None:
+        widest = "D) ", f"{self.letter.text()} "
         self._row.setContentsMargins(self._mark_size + 2 * _MARK_GAP, 4, 4, 4)
+        self.letter.setFixedWidth(max(map(self.fontMetrics().horizontalAdvance, widest)))
         for number in self._numbers:
             number.setFont(changed_font(self.font(), _NUMBER_SCALE))
             number.setFixedWidth(number.fontMetrics().horizontalAdvance("000") + _FIELD_PADDING)

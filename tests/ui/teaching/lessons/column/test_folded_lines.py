@@ -120,3 +120,10 @@ def test_an_explanation_is_smaller_in_a_low_column(after_a_move):
         for height in (None, 90)
     )
     assert small < large
+
+
+def test_a_folded_line_ends_after_a_whole_word(after_a_move):
+    line = after_a_move().place.findChild(FoldedLine)
+    line.set_whole(whole=False)
+    ends = {line._lines(room)[0].removesuffix("…").split()[-1] for room in range(150, 300, 5)}
+    assert ends <= {*PREMISE.split()}
