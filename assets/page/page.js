@@ -42,14 +42,15 @@
     return [Math.cos(turn), Math.sin(turn)];
   }
 
-  /** Let opposite messages swerve around each other, as raftviz/ui/stage/ring/passing.py does. */
+  /** Let opposite tokens swerve around each other, as raftviz/ui/stage/ring/passing.py does. */
   function swerve(ways) {
     const presence = ({ part, lastPart }) => clamp(part / 0.2, 0, 1) * clamp((lastPart - part) / 0.2, 0, 1);
     const widest = ways.map((one) => {
       const [dx, dy] = headingOn(one.lane, 0.5);
       const asides = ways.filter(({ link }) => link[0] === one.link[1] && link[1] === one.link[0]).map((other) => {
         const [wide, high] = [one.wide + other.wide, one.high + other.high];
-        const room = wide * Math.abs(dy) + high * Math.abs(dx) + 3;
+        const beside = Math.abs((other.x - one.x) * dy - (other.y - one.y) * dx);
+        const room = Math.max(0, wide * Math.abs(dy) + high * Math.abs(dx) + 3 - beside);
         const apart = Math.abs((other.x - one.x) * dx + (other.y - one.y) * dy) - wide * Math.abs(dx) - high * Math.abs(dy);
         const near = clamp(1 - apart / (12 + room), 0, 1);
         return (room * near * near * (3 - 2 * near) * presence(other)) / Math.max(0.5, presence(one) + presence(other));

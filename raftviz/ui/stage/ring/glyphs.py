@@ -168,7 +168,8 @@ def side(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
 def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> Drawing:
     """Write the size of a side, and whether it can commit. With little room, write only the latter."""
     area, box, size, step = sign.area, sign.area.caption, sign.font, line_height(sign.font)
-    sizes, verdicts = (sign.side.size_words, sign.side.short_size_words), sign.side.verdicts
+    sizes = sign.side.size_words, sign.side.short_size_words
+    verdicts = sign.side.verdicts[sign.is_brief :]
     lines = [sizes, verdicts]
     if box.h < 2 * step or not verdicts:
         both = (f"{words}: {verdict}" for words in sizes for verdict in verdicts)

@@ -1,7 +1,7 @@
 """Calculates the links, and the lanes on which messages travel. A lane is one direction of a link.
 
-A link between servers is straight, unless it would touch a third server or cross a tear. Both of its lanes lie
-on it. A client, a large cluster and a tear have no links, so the lanes there are two flat arcs.
+A link between servers is straight, unless it would touch a third server or cross a tear. Each lane runs beside
+it, on its right. A client, a large cluster and a tear have no links, so the lanes there are two flat arcs.
 """
 
 from functools import lru_cache
@@ -39,6 +39,9 @@ _ROOM_FOR_NAMES = 16.5
 
 BREAK = 0.6
 """Half the gap in a cut link, as a multiple of the size of a small token."""
+
+KEEP_RIGHT = 0.65
+"""How far a lane is beside its link, as a multiple of the size of a small token. Two dots can then pass."""
 
 _STEPS = 32
 """The number of parts into which a search divides a lane."""
@@ -86,6 +89,12 @@ class Lane(NamedTuple):
     def after(self, part: float) -> "Lane":
         """Return the rest of the lane, from a position."""
         return Lane(*self.at(part), *LineSegment(*self[2:]).at(part), self.x2, self.y2)
+
+    def shifted(self, right: float) -> "Lane":
+        """Return the parallel lane that is so many pixels to the right."""
+        (dx, dy), (x1, y1, cx, cy, x2, y2) = self.direction(0.5), self
+        x, y = -dy * right, dx * right
+        return Lane(x1 + x, y1 + y, cx + x, cy + y, x2 + x, y2 + y)
 
     def before_break(self, size: float) -> "Lane":
         """Return the part of a cut lane that ends at the gap in its middle."""
@@ -171,7 +180,7 @@ def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
 
 
 def is_on_link(plan: RingLayout, source: Address, target: Address) -> bool:
-    """Return whether both directions between two addresses share one line."""
+    """Return whether both directions between two addresses run along one line."""
     return plan.has_labels and min(source, target) > 0 and not plan.are_apart(source, target)
 
 
@@ -180,20 +189,24 @@ def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side
     bend, apex, port = route
     line = LineSegment(*plan.anchor(source, port), *plan.anchor(target, port))
     (ux, uy), (x, y) = line.direction, line.at(apex)
-    spread = 0.0 if is_on_link(plan, source, target) else side * 1.4 * plan.token
+    right, spread = 0.0, side * 1.4 * plan.token
+    if is_on_link(plan, source, target):
+        right, spread = side * KEEP_RIGHT * plan.token, 0.0
     cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
     # The ends of the two lanes stay near each other, so that they do not meet those of the next link.
     aside = 2 * bend + side * min(1.75 * abs(spread), 0.09 * dist(line[:2], line[2:]))
     aim = x - uy * aside, y + ux * aside
 
-    def end(address: Address) -> tuple[float, float]:
+    def end(address: Address, turn: float) -> tuple[float, float]:
         x, y = plan.anchor(address, port)
-        ux, uy = LineSegment(x, y, *aim).direction
+        (dx, dy), ahead = LineSegment(x, y, *aim).direction, sqrt(1 - turn * turn)
+        ux, uy = ahead * dx - turn * dy, ahead * dy + turn * dx
         reach = plan.rim(address, (ux, uy)) if address > 0 else 0.0
         away = min(reach, 0.9 * hypot(cx - x, cy - y))
         return x + ux * away, y + uy * away
 
-    return Lane(*end(source), cx, cy, *end(target))
+    turn = right / plan.reach
+    return Lane(*end(source, turn), cx - uy * right, cy + ux * right, *end(target, -turn))
 
 
 def _route(plan: RingLayout, low: Address, high: Address) -> _Route:

@@ -34,7 +34,10 @@ _MARGIN, _WIDEST_MARGIN = 5.0, 10.0
 _Ratios = tuple[float, float]
 """The limits for the ratio of a ring's width to its height."""
 
-_RING, _OUTLINE_RING = (0.65, 1.55), (0.5, 2.4)
+_RING, _OUTLINE_RING = (0.8, 1.55), (0.8, 2.4)
+
+_TALLEST = 0.65
+"""The least ratio in a narrow diagram, where a round ring would leave no room for words."""
 
 _MOST_WITH_LABELS = 12
 """The maximum number of servers in a diagram with labels."""
@@ -109,7 +112,8 @@ def outline_layout(
     """Return the positions of these servers and clients among all that have a place in the outline."""
     font = round(max(_FONT * text_scale, min(size[0] / _OUTLINE_WIDTH, size[1] / _OUTLINE_HEIGHT)))
     plan, row, room = _empty_layout(size, font, text_scale, outline.badge)
-    top = row.y + row.h + 3 * font if outline.contacts else _MARGIN + _TALLY * font
+    row = row._replace(h=min(2 * line_height(font) + 0.6 * font, 0.16 * plan.height))
+    top = row.y + row.h + 2.6 * font if outline.contacts else _MARGIN + _TALLY * font
     room = room._replace(y=top, h=room.y + room.h - top)
     plan = _with_ring(plan, outline.servers, room, 0.25, _OUTLINE_RING)
     contacts = [*outline.contacts]
@@ -162,6 +166,8 @@ def _with_ring(
     # In a small ring, the words of tokens need the room.
     if len(servers) > 3 or plan.width <= _NARROW:
         wanted = min(wanted, max(_RADII[-1] * plan.font, sqrt(plan.width * plan.height) / 13.5))
+    if plan.width <= _NARROW:
+        ratios = _TALLEST, ratios[1]
     radius = _largest_radius(len(servers), room, wanted, share, ratios)
     ring, spots = _on_ring(len(servers), room, radius, ratios)
     return attrs.evolve(

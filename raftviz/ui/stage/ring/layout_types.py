@@ -179,7 +179,7 @@ class RingLayout:
             left = max(2, min(left, self.width - wide - 2))
             aside = max(0, left - x, x - left - wide)
             down = sqrt(max(0, reach**2 - aside**2))
-            bottom = min(y - down, crown.y - 1) if aside <= crown.w / 2 + 1 else y - down
+            bottom = min(y - down, crown.y - 3) if aside <= crown.w / 2 + 1 else y - down
             corners += (left, y + down), (left, bottom - high)
         return {Box(round(left), round(top), wide, high) for left, top in corners}
 

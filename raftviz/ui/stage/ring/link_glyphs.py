@@ -5,7 +5,7 @@ from math import pi, sin
 from raftviz.ui.base.theme.primitives import Drawing, Figure, polylines, round_stroke
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs
-from raftviz.ui.stage.ring.lanes import Lane
+from raftviz.ui.stage.ring.lanes import KEEP_RIGHT, Lane
 from raftviz.ui.stage.ring.message_glyphs import curve, head, on_lane
 from raftviz.ui.stage.ring.symbol_data import IdleLinksSign, LinkSign
 
@@ -21,7 +21,7 @@ def _line(lane: Lane, opacity: float, theme: Theme, *, is_dotted: bool) -> Figur
         stroke, opacity = round_stroke(theme.muted, 1.7 * theme.stroke, 0.01, 3.5), 2 * opacity
     else:
         stroke = round_stroke(theme.muted, 1.2 * theme.stroke)
-    return Figure(curve(lane), stroke, opacity=min(1.0, opacity * theme.stroke))
+    return Figure(curve(lane), stroke, opacity=min(1.0, opacity))
 
 
 def idle_links(sign: IdleLinksSign, theme: Theme) -> Drawing:
@@ -39,13 +39,17 @@ def link(sign: LinkSign, theme: Theme) -> Drawing:
         yield Figure(curve(lane), round_stroke(theme.accent, 2 * theme.stroke))
     elif sign.kind == "slow":
         yield from _slow(sign, theme)
-    elif sign.one_way:
-        yield _faulty_line(sign, lane, theme)
-        yield from _one_way_cut(lane, size, ink)
     else:
-        for half in (lane.before_break(size), lane.opposite.before_break(size)):
-            yield _faulty_line(sign, half, theme)
-            bar = on_lane(half, 1.0, size, ((0, -1.25), (0, 1.25)))
+        reach = 1.25
+        if sign.one_way:  # The direction that works is a whole arrow beside the break.
+            working = lane.opposite.shifted(2 * KEEP_RIGHT * size)
+            yield _faulty_line(sign, working, theme)
+            yield head(working, 1.3 * size, theme.accent if sign.is_planned else theme.muted)
+            reach = 0.75
+        for half, left in ((lane, 1), (lane.opposite, -1)):
+            stump = half.before_break(size)
+            yield _faulty_line(sign, stump, theme)
+            bar = on_lane(stump, 1.0, size, ((0, -left * reach), (0, left * 1.25)))
             yield Figure(polylines(bar), round_stroke(ink, 0.38 * size))
 
 
@@ -53,16 +57,6 @@ def _faulty_line(sign: LinkSign, lane: Lane, theme: Theme) -> Figure:
     if sign.is_planned:
         return Figure(curve(lane), glyphs.planned_stroke(theme, 1))
     return _line(lane, _FAULTY, theme, is_dotted=sign.is_dotted)
-
-
-def _one_way_cut(lane: Lane, size: float, ink: str) -> Drawing:
-    """Draw an arrow on each side of a link. That of the lane ends at two bars, and the opposite one passes."""
-    for direction, tip in ((lane, -0.3), (lane.opposite, 2.6)):
-        points = on_lane(direction, 0.5, size, ((-2.8, 1.1), (tip - 0.7, 1.1), (tip, 1.1)))
-        yield Figure(polylines(points[:2]), round_stroke(ink, 0.22 * size))
-        yield head(Lane(*points[0], *points[1], *points[2]), 1.1 * size, ink)
-    bars = [on_lane(lane, 0.5, size, ((along, 0.35), (along, 1.9))) for along in (0.2, 0.95)]
-    yield Figure(polylines(*bars), round_stroke(ink, 0.34 * size))
 
 
 def _slow(sign: LinkSign, theme: Theme) -> Drawing:

@@ -159,11 +159,10 @@ def fields(sign: FieldsSign, theme: Theme, typeface: Typeface) -> Drawing:
 
 
 def loss(sign: LossSign, theme: Theme) -> Drawing:
-    """Draw the lane of a lost message, with a cross."""
+    """Draw the lane of a lost message, which ends at a cross."""
     size = max(4.0, 0.8 * sign.lane.size)
     cross = glyphs.cross(size, sign.lane.lane.at(sign.place))
-    yield from lane_line(sign.lane, theme)
-    yield from arrowhead(sign.lane, theme)
+    yield Figure(curve(sign.lane.lane.until(sign.place)), lane_pen(sign.lane, theme))
     yield Figure(cross, round_stroke(theme.surface, 1.1 * size))
     yield Figure(cross, round_stroke(theme.text, 0.42 * size))
 

@@ -1,4 +1,4 @@
-"""Lets opposite messages pass each other on their link. Both swerve to their right, and then return.
+"""Lets opposite tokens pass each other. They are wider than their lanes are apart, so both swerve to their right.
 
 The swerve is a function of the time. So that no token jumps when an oncoming one appears or arrives, a message
 near an end of its flight does all the swerving, and the other one does none.
@@ -41,10 +41,11 @@ class Passer(NamedTuple):
 
 
 def oncoming_pairs(ways: Iterable[Way]) -> list[tuple[Way, Way]]:
-    """Return the messages that travel in opposite directions between the same two servers."""
+    """Return the tokens that travel in opposite directions between the same two servers. Dots need no swerve."""
     by_link: dict[tuple[int, int], list[Way]] = defaultdict(list)
     for way in ways:
-        by_link[way.look.source, way.look.target].append(way)
+        if not way.look.token.is_dot:
+            by_link[way.look.source, way.look.target].append(way)
     return [
         pair
         for (source, target), forth in by_link.items()
@@ -77,7 +78,9 @@ def swerves(
 def asides(one: Passer, other: Passer, dx: float, dy: float) -> tuple[Values, Values]:
     """Return how far each of two opposite messages swerves. Their link has the direction (dx, dy)."""
     wide, high = one.face.half_w + other.face.half_w, one.face.half_h + other.face.half_h
-    room = wide * abs(dy) + high * abs(dx) + _GAP
+    beside = abs((other.x - one.x) * dy - (other.y - one.y) * dx)
+    lacking = wide * abs(dy) + high * abs(dx) + _GAP - beside
+    room = (lacking + abs(lacking)) / 2
     apart = abs((other.x - one.x) * dx + (other.y - one.y) * dy) - wide * abs(dx) - high * abs(dy)
     nearness = _clamped(1 - apart / (_APPROACH + room))
     total = 0.5 + 1.5 * _clamped((one.presence + other.presence - 0.5) / 1.5)  # At least 0.5.

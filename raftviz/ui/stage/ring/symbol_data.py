@@ -165,7 +165,7 @@ class ClientSign(Sign):
     def lines(self, indent: float) -> tuple[Box, Box]:
         """Return the line of the name and the one below it, relative to the center."""
         (wide, high), left = self.half, max(2, indent)
-        step = min(high - 1.5, 1.45 * small_font(self.font))
+        step = min(0.9 * high, 1.45 * small_font(self.font))
         upper = Box(left - wide, -step - 0.5, 2 * wide - left - (4 if indent else 2), step)
         return upper, upper._replace(y=0)
 
@@ -194,6 +194,8 @@ class SideSign:
     number: int
     font: float
     is_planned: bool = False
+    is_brief: bool = False
+    """Whether a side with the same conclusion has room only for its short wording."""
 
     @property
     def servers(self) -> tuple[int, ...]:

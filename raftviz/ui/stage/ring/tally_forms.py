@@ -33,6 +33,11 @@ class TallyForm(NamedTuple):
     padding: float = 3
 
     @property
+    def detail(self) -> int:
+        """2 with names, 1 with a label and dots, and 0 with bare dots."""
+        return self.has_names + bool(self.label_width)
+
+    @property
     def pitch(self) -> float:
         """The distance between two slots."""
         return round(2.05 * self.font) if self.has_names else self.font

@@ -6,6 +6,7 @@ It gives way only to a waiting client whose lanes cannot bend around it.
 
 from functools import lru_cache
 from itertools import permutations
+from math import inf
 
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
@@ -47,13 +48,20 @@ def _placed(
 ) -> tuple[TallySign, ...]:
     shown = [link for link in links if link[1] in plan.servers]
     lanes = tuple([lane_of(plan, *ends) for link in shown for ends in permutations(link)])
-    signs: list[TallySign] = []
-    for tally, (term, role) in zip(tallies, owners, strict=True):
-        taken = [sign.box.grown(2, 2) for sign in signs]
-        if place := _best_place(without_clients(plan), tally, taken, lanes):
-            tail = _tail(plan, tally.server, place.box, has_crown=role == "leader")
-            signs.append(TallySign(tally, place.form, place.box, first_with_color(term), tail))
-    return tuple(signs)
+
+    def signs_with(most: dict[str, int]) -> list[TallySign]:
+        signs: list[TallySign] = []
+        for tally, (term, role) in zip(tallies, owners, strict=True):
+            taken = [sign.box.grown(2, 2) for sign in signs]
+            detail = inf if tally.needs_names or tally.hides_need else most.get(tally.label, inf)
+            if place := _best_place(without_clients(plan), tally, taken, lanes, detail):
+                tail = _tail(plan, tally.server, place.box, has_crown=role == "leader")
+                signs.append(TallySign(tally, place.form, place.box, first_with_color(term), tail))
+        return signs
+
+    # Tallies that count the same have the same form, which is the plainest one that any of them needs.
+    signs = sorted(signs_with({}), key=lambda sign: -sign.form.detail)
+    return tuple(signs_with({sign.tally.label: sign.form.detail for sign in signs}))
 
 
 def _tail(plan: RingLayout, server: int, box: Box, *, has_crown: bool) -> LineSegment:
@@ -69,12 +77,12 @@ def _tail(plan: RingLayout, server: int, box: Box, *, has_crown: bool) -> LineSe
 
 
 def _best_place(
-    plan: RingLayout, tally: Tally, taken: list[Box], client_lanes: tuple[Lane, ...]
+    plan: RingLayout, tally: Tally, taken: list[Box], client_lanes: tuple[Lane, ...], detail: float
 ) -> TallyPlace | None:
     """Return the first place off all lanes. If the clients leave none, their lanes pass behind the tally."""
     crossed = None
     for place in tally_places(plan, tally):
-        if any(map(place.box.touches, taken)):
+        if place.form.detail > detail or any(map(place.box.touches, taken)):
             continue
         if place.is_tight:
             return crossed or place

@@ -151,6 +151,15 @@ def message_look(
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)
     barred = tuple([plan.crown_room(end) for end in link if min(link) < 0 < end])
+    if area and shape not in _ELECTIONS:
+        # Between a tear and a leader, a token gives up its words before it covers the crown or the tally.
+        barred = (plan.crown_room(link[0] if shape in REQUESTS else link[1]),)
+        taken = [*barred, *filter(None, _expected_tallies(plan, link, shape))]
+        boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in lane.points(32))
+        free = (box for box in boxes if plan.is_free(box) and area.surrounds(box))
+        if all(any(map(box.touches, taken)) for box in free):
+            face = token_face(shape, term, words, font, is_small=True)
+            face = with_badges(face, tag and short_terms(f"t{term}"), is_held=is_held)
     near = lane.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
     stretch = free_stretch(plan, lane, face.half_w, face.half_h, barred, area)

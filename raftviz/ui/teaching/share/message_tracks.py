@@ -204,11 +204,11 @@ class MessageTracks:
         return symbol
 
     def _route(self, look: MessageLook, plan: RingLayout) -> Hashable:
-        """Return the lane, its arrowhead, its line, and the two servers if it lies on their link.
+        """Return the lane, its arrowhead, its line, and the two servers if its tokens swerve.
 
         Then follow, for each theme, the pen and the color of noses.
         """
-        sign = message_layout.lane_sign(plan, look)
+        sign, link = message_layout.lane_sign(plan, look), (look.source, look.target)
         pens = (
             (lane_pen(sign, theme), line_color(sign.face.color, theme, is_faint=sign.face.is_faint))
             for theme in THEMES
@@ -217,6 +217,6 @@ class MessageTracks:
             tuple([round(at, 2) for at in look.lane]),
             self._symbols.spot(shapes.arrowhead(sign)),
             tuple([round(at, 1) for at in drawn_part(sign)]),
-            (look.source, look.target) if is_on_link(plan, look.source, look.target) else 0,
+            link if is_on_link(plan, *link) and not look.token.is_dot else 0,
             *((pen.color, round(pen.width, 2), nose) for pen, nose in pens),
         )

@@ -92,14 +92,14 @@ def test_a_cut_link_has_a_gap_between_two_bars():
     assert dist(*ends) > sign.size
 
 
-def test_a_cut_in_one_direction_has_an_arrowhead_for_each_direction():
+def test_a_cut_in_one_direction_has_an_arrowhead_only_for_the_direction_that_works():
     (sign,) = picture(after("cluster 3\ncut S1 -> S2")).links
-    assert sum(bool(figure.fill) for figure in link_glyphs.link(sign, LIGHT)) == 2
+    assert sum(bool(figure.fill) for figure in link_glyphs.link(sign, LIGHT)) == 1
 
 
-def test_a_single_message_travels_on_its_link():
+def test_a_single_message_travels_on_its_lane():
     shown = picture(after("cluster 5\ntimeout S1\nrun 9ms"))
-    lines = [lane for lane, _ in shown.idle_links.lines]
+    lines = [sign.lane for sign in shown.lanes]
     assert max(min(line.distance(it.x, it.y) for line in lines) for it in shown.tokens) < 0.5
 
 

@@ -76,11 +76,12 @@ def test_a_lane_leads_from_the_rim_of_its_sender_to_the_rim_of_its_receiver(serv
             assert not crown.contains(*end)
 
 
-def test_both_directions_between_two_servers_lie_on_their_link() -> None:
+def test_each_direction_between_two_servers_has_its_own_lane_on_the_right() -> None:
     plan = picture(world()).plan
     for server, other in combinations(plan.servers, 2):
         middles = lane_of(plan, server, other).at(0.5), lane_of(plan, other, server).at(0.5)
-        assert dist(*middles) < 0.01
+        (dx, dy), ((x, y), (back_x, back_y)) = lane_of(plan, server, other).direction(0.5), middles
+        assert plan.token < (y - back_y) * dx - (x - back_x) * dy < 2 * plan.token
 
 
 def test_while_time_passes_each_message_in_flight_has_a_symbol_with_its_id() -> None:

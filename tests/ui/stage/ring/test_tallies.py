@@ -243,3 +243,10 @@ def test_a_click_on_a_tally_selects_its_server():
 def test_no_tally_names_an_entry_while_an_author_asks_a_leader():
     secrecy = Secrecy(given=frozenset({"commits"})).seen_from(Viewpoint(1, -1))
     assert words_after(WROTE, secrecy=secrecy) == []
+
+
+@pytest.mark.parametrize("size", [RING, SMALL_RING, (435.0, 530.0)])
+def test_rivals_have_tallies_of_one_form(size):
+    tallies = ring_at(now(run_of("cluster 5; timeout S1; timeout S2; timeout S3")), size).tallies
+    assert len(tallies) == 3
+    assert len({sign.form.detail for sign in tallies}) == 1
