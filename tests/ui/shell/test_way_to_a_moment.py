@@ -122,9 +122,13 @@ def stage_content(stage: Stage) -> Iterator[object]:
 
 
 def check_stage(window: MainWindow, parent: QWidget) -> None:
+    """The cards keep the height that their run has needed, so the new view gets at least that height."""
+    growth = window.logs.reserve._growth
+    growth.setCurrentTime(growth.duration())
     controller, fresh = window.controller, Stage()
     fresh.setParent(parent)
     fresh.logs.offers_moves = fresh.logs.adds_servers = True
+    fresh.logs.set_timer_explained(explained=window.logs.grid.room.explains_timer)
     AskButtons(fresh.canvas, lambda: True)
     fresh.canvas.resize(window.canvas.size())
     fresh.logs.resize(window.logs.size())
@@ -133,6 +137,7 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
     fresh.set_subject(controller.point.subject)
     fresh.set_violations(controller.session.violations)
     fresh.show_moment(controller.session.moment)
+    fresh.logs.reserve.keep(round(window.logs.reserve.lines))
     for shown, expected in zip(stage_content(window.stage), stage_content(fresh), strict=True):
         assert shown == expected
 
