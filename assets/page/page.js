@@ -44,7 +44,7 @@
 
   /** Let opposite tokens swerve around each other, as raftviz/ui/stage/ring/passing.py does. */
   function swerve(ways) {
-    const presence = ({ part, lastPart }) => clamp(part / 0.2, 0, 1) * clamp((lastPart - part) / 0.2, 0, 1);
+    const presence = ({ part, lastPart }) => clamp(part / 0.12, 0, 1) * clamp((lastPart - part) / 0.12, 0, 1);
     const widest = ways.map((one) => {
       const [dx, dy] = headingOn(one.lane, 0.5);
       const asides = ways.filter(({ link }) => link[0] === one.link[1] && link[1] === one.link[0]).map((other) => {
@@ -55,7 +55,8 @@
         const near = clamp(1 - apart / (12 + room), 0, 1);
         return (room * near * near * (3 - 2 * near) * presence(other)) / Math.max(0.5, presence(one) + presence(other));
       });
-      return [one, dx, dy, Math.max(0, ...asides)];
+      const most = 0.95 * (one.wide * Math.abs(dy) + one.high * Math.abs(dx));
+      return [one, dx, dy, Math.min(most, Math.max(0, ...asides))];
     });
     for (const [way, dx, dy, aside] of widest) Object.assign(way, { x: way.x - dy * aside, y: way.y + dx * aside });
   }

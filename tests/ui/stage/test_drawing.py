@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from itertools import combinations, product
-from math import dist, hypot
+from math import hypot
 from random import Random
 from statistics import median
 from typing import NamedTuple
@@ -126,7 +126,7 @@ def misplaced_tokens(diagram: ClusterPicture) -> Iterator[str]:
         look, lane = sign.way.look, sign.lane
         drawn = next((sign for sign in diagram.lanes if sign.lane == lane), None)
         if (
-            min(dist(point, (sign.x, sign.y)) for point in lane.points(400)) > 2
+            not lane.meets(sign.box)  # It can swerve around an oncoming token.
             or drawn is None
             or sender_of(plan, drawn) != look.source
         ):

@@ -135,7 +135,11 @@ def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict
     taken = {}
     for other in oncoming:
         depths = [_depth_in_barred(token, passers[token.flight_id]) for token in (way, other)]
-        taken[other.flight_id] = _table(np.maximum(*depths))
+        own, at = passers[way.flight_id], passers[other.flight_id]
+        wide, high = own.face.half_w + at.face.half_w, own.face.half_h + at.face.half_h
+        meeting = np.minimum(wide - abs(own.x - at.x), high - abs(own.y - at.y)) + _GAP
+        depths.append(meeting * (meeting > _GAP - 1) * (at.presence > 0))
+        taken[other.flight_id] = _table(np.maximum.reduce(depths))
     ends = {way.look.source, way.look.target}
     thirds = [other for other in tokens if {other.look.source, other.look.target} != ends]
     if not thirds:

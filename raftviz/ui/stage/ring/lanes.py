@@ -40,7 +40,7 @@ _ROOM_FOR_NAMES = 16.5
 BREAK = 0.6
 """Half the gap in a cut link, as a multiple of the size of a small token."""
 
-KEEP_RIGHT = 0.65
+KEEP_RIGHT = 0.8
 """How far a lane is beside its link, as a multiple of the size of a small token. Two dots can then pass."""
 
 _STEPS = 32

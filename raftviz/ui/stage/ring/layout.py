@@ -113,7 +113,7 @@ def outline_layout(
     font = round(max(_FONT * text_scale, min(size[0] / _OUTLINE_WIDTH, size[1] / _OUTLINE_HEIGHT)))
     plan, row, room = _empty_layout(size, font, text_scale, outline.badge)
     row = row._replace(h=min(2 * line_height(font) + 0.6 * font, 0.16 * plan.height))
-    top = row.y + row.h + 2.6 * font if outline.contacts else _MARGIN + _TALLY * font
+    top = row.y + row.h + 2.2 * font if outline.contacts else _MARGIN + _TALLY * font
     room = room._replace(y=top, h=room.y + room.h - top)
     plan = _with_ring(plan, outline.servers, room, 0.25, _OUTLINE_RING)
     contacts = [*outline.contacts]

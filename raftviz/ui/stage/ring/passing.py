@@ -22,7 +22,7 @@ _GAP = 3.0
 _APPROACH = 12.0
 """Two messages begin to swerve this many pixels before they would touch, plus the width of their swerve."""
 
-_FULL_SHARE = 0.2
+_FULL_SHARE = 0.12
 """From this fraction of its flight on, a message leaves half of the swerve to the oncoming one."""
 
 Offset = tuple[float, float]
@@ -85,7 +85,17 @@ def asides(one: Passer, other: Passer, dx: float, dy: float) -> tuple[Values, Va
     nearness = _clamped(1 - apart / (_APPROACH + room))
     total = 0.5 + 1.5 * _clamped((one.presence + other.presence - 0.5) / 1.5)  # At least 0.5.
     share = room * nearness * nearness * (3 - 2 * nearness) / total
-    return share * other.presence, share * one.presence
+    # A token swerves only so far that it still reaches its lane.
+    most, others_most = (0.95 * _extent(at.face, dx, dy) for at in (one, other))
+    return (
+        most * _clamped(share * other.presence / most),
+        others_most * _clamped(share * one.presence / others_most),
+    )
+
+
+def _extent(face: MessageFace, dx: float, dy: float) -> float:
+    """Return how far a token reaches to each side of a lane with this direction."""
+    return face.half_w * abs(dy) + face.half_h * abs(dx)
 
 
 def presence(way: Way, part: Values) -> Values:
