@@ -127,6 +127,13 @@ def test_the_step_buttons_stop_where_those_of_the_window_stop(browser, eventful,
             assert said(browser) == said_in(person.window)
 
 
+def commit_words(index: int, known: int | None) -> str:
+    """Return the end of a tile's description. A crashed server knows no commits."""
+    if known is None:
+        return ""
+    return ", committed" if index <= known else ", not known to be committed"
+
+
 def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):
     browser.open(eventful)
     with open_window(qtbot, session_of(EVENTFUL)) as person:
@@ -140,9 +147,8 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             indexes = {int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))}
             assert max(indexes, default=0) == window.logs.table.last_index
             entries = [
-                f"{name(row.server)}, entry {entry.index}: {entry_words(entry, STANDARD_NAMING)}, "
-                + "not known to be " * (entry.index > row.body.known)
-                + "committed"
+                f"{name(row.server)}, entry {entry.index}: {entry_words(entry, STANDARD_NAMING)}"
+                + commit_words(entry.index, None if row.head.is_crashed else row.body.known)
                 for row in window.logs.table.rows
                 for entry in row.body.log
                 if entry.index in indexes
@@ -174,6 +180,7 @@ def logs(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image,
     view.resize(*map(int, PARTS.logs[2:]))
     view.show()
     view.show_frame(frame)
+    view.reserve.keep(2)  # The cards of a page have room for both lines from the start.
     return images(browser, ".logs canvas", view)
 
 
@@ -304,6 +311,15 @@ def test_the_logs_scroll_back_to_their_first_entries(browser, tmp_path):
     browser.find(".logs canvas").send_keys(Keys.LEFT * 20)
     assert "entry 1:" in browser.text(".unseen li")
     assert "#1 no-op, committed by a leader" in browser.text(".unseen li")
+
+
+def test_the_earlier_entries_of_a_crashed_server_are_neutral(browser, tmp_path):
+    browser.resize(PHONE)
+    session = session_of("cluster 3\ntimeout S1\nrequests every 30ms\nat 800ms crash S3\nat 900ms")
+    browser.open(write_page(tmp_path / "a.html", whole(session)))
+    browser.press(Keys.END)
+    browser.find(".logs canvas").send_keys(Keys.LEFT * 20)
+    assert "S3, entry 1: term 1, no-op" in browser.texts(".unseen li")
 
 
 def test_a_chapter_goes_to_its_bookmark(browser, eventful):

@@ -71,9 +71,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
             ahead = fullest if row.machine.count and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
         head = ScenePart(tuple, (tuple(frame),))
-        # A crashed server knows of no commits.
-        entries = replace(row.body, known=None) if row.head.is_crashed else row.body
-        body = ScenePart(body_pieces, (entries, marks[at], shape))
+        body = ScenePart(body_pieces, (row.drawn_body, marks[at], shape))
         if row.head.is_crashed and row.disk and places.shelf:
             body = ScenePart(tuple, ())
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())

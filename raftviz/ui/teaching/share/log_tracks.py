@@ -86,6 +86,7 @@ class LogTracks:
         self._tracks: dict[object, ValueTrack] = defaultdict(ValueTrack)
         self._around: dict[int, ValueTrack] = defaultdict(ValueTrack)
         self._logs = dict.fromkeys(servers, Log())
+        self._knows_commits: dict[int, bool] = {}
         self._cells: dict[int, dict[int, ValueTrack]] = {
             server: defaultdict(ValueTrack) for server in servers
         }
@@ -197,8 +198,13 @@ class LogTracks:
                         tracks["ends", server].note(
                             count, (log.snapshot_index, row.body.known or 0)
                         )
-            if log is not self._logs[server]:
-                self._note_cells(count, server, row.body)
+            knows_commits = row.drawn_body.known is not None
+            if self._knows_commits.setdefault(server, knows_commits) != knows_commits:
+                # A crash makes all tiles neutral, and a restart gives them their colors again.
+                self._knows_commits[server] = knows_commits
+                self._note_cells(count, server, row.drawn_body, renews_all=True)
+            elif log is not self._logs[server]:
+                self._note_cells(count, server, row.drawn_body)
         tracks["places"].note(count, places)
 
     def _changes(self, key: object, part: ScenePart | SceneRow) -> bool:
@@ -220,12 +226,15 @@ class LogTracks:
         last = shape.columns[-1].last if shape.columns else 0
         return self._lists.number((last, *columns))
 
-    def _note_cells(self, count: int, server: int, body: RowBody) -> None:
+    def _note_cells(
+        self, count: int, server: int, body: RowBody, *, renews_all: bool = False
+    ) -> None:
         """Note two tiles for each new entry: before and after the server knows that it is committed."""
         log, is_told = body.log, body.known is not None
         old, tracks, self._logs[server] = self._logs[server], self._cells[server], log
         assert self._grid is not None
-        same = log.last_common_index(old) if log.snapshot_index >= old.snapshot_index else 0
+        keeps_old = not renews_all and log.snapshot_index >= old.snapshot_index
+        same = log.last_common_index(old) if keeps_old else 0
         has_terms = self._table is not None and self._table.has_terms
         for entry in log.slice(max(same + 1, self._first), log.last_index):
             high = self._grid.shape.high

@@ -116,6 +116,11 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     """The name of the leader that stores the matchIndex and the nextIndex among the ``pointers``."""
     disk: DiskShelf | None = None
 
+    @property
+    def drawn_body(self) -> RowBody:
+        """The body with neutral tiles if the server has crashed, because it then knows of no commits."""
+        return msgspec.structs.replace(self.body, known=None) if self.head.is_crashed else self.body
+
 
 class Extent(msgspec.Struct, frozen=True, gc=False):
     """What the columns depend on. Each log is the beginning of one of ``logs``.
