@@ -48,7 +48,7 @@ _TINY_RADIUS = 12.0
 _FONT = 13.4
 """The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_RADII = 5.0, 3.7, 3.3, 3.0, 2.8, 2.3, 2.2
+_RADII = 5.0, 3.7, 3.3, 3.0, 2.8, 2.3, 2.1
 """The radius of a server that has room, in text sizes, for one to seven or more servers."""
 
 _NARROW = 260

@@ -41,10 +41,10 @@ def link(sign: LinkSign, theme: Theme) -> Drawing:
         yield from _slow(sign, theme)
     else:
         reach = 1.25
-        if sign.one_way:  # The direction that works is a whole arrow beside the break.
-            working = lane.opposite.shifted(2 * KEEP_RIGHT * size)
-            yield _faulty_line(sign, working, theme)
-            yield head(working, 1.3 * size, theme.accent if sign.is_planned else theme.muted)
+        if sign.one_way:
+            # An arrow runs into the break. The way back is a plain line, since an arrow would look blocked, too.
+            yield _faulty_line(sign, lane.opposite.shifted(2 * KEEP_RIGHT * size), theme)
+            yield head(lane.before_break(1.5 * size), 1.3 * size, ink)
             reach = 0.75
         for half, left in ((lane, 1), (lane.opposite, -1)):
             stump = half.before_break(size)

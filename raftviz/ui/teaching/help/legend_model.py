@@ -116,7 +116,7 @@ side | Partition | No message between servers crosses the tear, but one that has
     mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
     because of slow links or a bug, a side says only its size.
 cut:both | Cut link | A break with two bars: all messages on this link are lost.
-cut:one way | Link cut in one direction | Messages pass only in the direction of the arrow beside the two bars.
+cut:one way | Link cut in one direction | Messages are lost in the direction of the arrow that ends at two bars.
     Messages in the other direction arrive.
 slow:both, slow:one way | Slow link | A wave: messages take much longer than on the other links.
 

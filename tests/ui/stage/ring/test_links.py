@@ -92,9 +92,12 @@ def test_a_cut_link_has_a_gap_between_two_bars():
     assert dist(*ends) > sign.size
 
 
-def test_a_cut_in_one_direction_has_an_arrowhead_only_for_the_direction_that_works():
+def test_a_cut_in_one_direction_has_one_arrowhead_before_its_break():
     (sign,) = picture(after("cluster 3\ncut S1 -> S2")).links
-    assert sum(bool(figure.fill) for figure in link_glyphs.link(sign, LIGHT)) == 1
+    (head,) = (figure for figure in link_glyphs.link(sign, LIGHT) if figure.fill)
+    tip = head.contour[0][1:]
+    assert sign.lane.distance(*tip) < 0.5
+    assert dist(tip, sign.lane.at(0)) < dist(tip, sign.lane.at(1))
 
 
 def test_a_single_message_travels_on_its_lane():
