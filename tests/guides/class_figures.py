@@ -1,4 +1,4 @@
-"""Draw the figures of the second ready class: ``python -m tests.guides.class_figures``.
+"""Draw the figures of the ready classes: ``python -m tests.guides.class_figures``.
 
 Each figure is a page of one PDF file. Plans name the pages by their numbers, so add further pages at the end.
 """
@@ -96,6 +96,13 @@ REASONS = {
 }
 """For each guarantee, what it says in short, and the rules that yield it (§5.2 to §5.4.3)."""
 
+MORE_RULES = {
+    "Repeated requests": "If a client repeats a request, skip it.\nSend the result that its session has stored.",
+    "Linearizable reads": "Commit your no-op first. For each read, ask\na majority, and apply up to the readIndex.",
+    "Snapshots": "Replace only applied entries. Keep the last index\nand term, the sessions and the members.",
+    "Changes of members": "Under C_old,new, get a majority of each list.\nOr use single-server changes, one at a time.",
+}
+
 TERM_COLORS = {1: ACCENT, 2: "#a84f00", 3: "#45217f"}
 ENTRY_WIDTH, ENTRY_HEIGHT, ENTRY_STEP = 104, 64, 116
 
@@ -188,10 +195,12 @@ def draw_request(
         top += 36
 
 
-def draw_guarantees(painter: QPainter) -> None:
-    draw_title(painter, "The five guarantees")
-    for row, (name, meaning) in enumerate(GUARANTEES.items()):
-        card = QRectF(MARGIN, 112 + 117 * row, WIDTH - 2 * MARGIN, 105)
+def draw_rules(painter: QPainter, title: str, rules: dict[str, str]) -> None:
+    """Fill a page with a card for each rule."""
+    draw_title(painter, title)
+    step = 585 / len(rules)
+    for row, (name, meaning) in enumerate(rules.items()):
+        card = QRectF(MARGIN, 112 + step * row, WIDTH - 2 * MARGIN, step - 12)
         draw_card(painter, card)
         write(painter, card.adjusted(24, 0, 0, 0), name, size=32, color=ACCENT, bold=True)
         write(painter, card.adjusted(424, 0, 0, 0), meaning, size=32)
@@ -294,11 +303,13 @@ def write_figures(path: Path) -> None:
         title, ends = "RequestVote and its response", ("candidate", "voter")
         draw_request(painter, title, ends, REQUEST_VOTE, REQUEST_VOTE_RESPONSE)
         writer.newPage()
-        draw_guarantees(painter)
+        draw_rules(painter, "The five guarantees", GUARANTEES)
         writer.newPage()
         draw_log_matching(painter)
         writer.newPage()
         draw_reasons(painter)
+        writer.newPage()
+        draw_rules(painter, "Summary: four more rules", MORE_RULES)
 
 
 if __name__ == "__main__":

@@ -69,7 +69,9 @@ CLAIMS = {
         "(d)": 'S5.term == 5 and copies("x=B") == 0',
     },
     "Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
-    "A repeated request": {"two seats": 'logs_agree and value(S1, "seat 2") == "Bob"'},
+    "A repeated request": {
+        "two seats": 'S2.last_log_index == 2 and S3.last_log_index == 2 and value(S1, "seat 2") == "Bob"'
+    },
     "Bob asks a new leader": {"one seat": 'entry(S2, 2).is_repeated and received("seat 1")'},
     "A stale read": {"stale": 'received("1") and not linearizable'},
     "A majority confirms the leader": {
@@ -97,12 +99,12 @@ CLAIMS = {
         "no sale": 'copies("book Bob") == 2 and waiting == 1 and S3.commit_index == 2',
         "both majorities": 'received("seat 1") and S3.commit_index == 4 and S3.last_log_index == 5',
         "new list": "S3.commit_index == 5 and voters == 3 and not joint_consensus",
+        "one voter": "S3.last_log_index == 3 and voters == 4 and not joint_consensus",
     },
-    "Summary: four more rules": {
-        "repeat": 'entry(S2, 4).is_repeated and received("seat 1")',
-        "read": 'received("1")',
-        "snapshot": "S2.snapshot_index == 4 and S2.last_applied == 4",
-        "members": "joint_consensus and S2.last_log_index == 5 and S2.commit_index == 4",
+    "Reserve: A leader removes itself": {
+        "one copy": "leader == S1 and S2.last_log_index == 2 and S1.commit_index == 1",
+        "committed": "not any_leader and S1.commit_index == 2",
+        "new leader": "leader == S2 and voters == 3",
     },
     "Reserve: Which entries survive a snapshot?": {
         "kept": "S5.snapshot_index == 2 and S5.last_log_index == 3 and term_at(S1, 2) == 1",
@@ -192,6 +194,22 @@ def test_only_the_slides_with_a_bug_violate_a_property():
     assert [title for title, slide in slides.items() if slide.session.violations] == [
         "Why servers must agree", "A repeated request", "A stale read", "A new server replaces an old one",
     ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("title", "name"),
+    [
+        ("A repeated request", "two seats"),
+        ("A stale read", "stale"),
+        ("A new server replaces an old one", "switch"),
+    ],
+)
+def test_the_badge_of_a_bug_waits_for_the_stop_that_tells_of_the_bug(title, name):
+    def has_bug(stop):
+        live(title).restore(stop)
+        return bool(live(title).session.moment.named_variants)
+
+    assert next(filter(has_bug, live(title).stops)).name == name
 
 
 def test_the_right_answers_have_different_letters(votes):

@@ -77,7 +77,8 @@ def names_in_exams():
 
 @each_class
 def test_a_class_has_at_most_14_slides_and_5_polls(plan):
-    assert len(slides_of(plan)) <= 14
+    """The third class has four subjects, and one more slide in its reserve."""
+    assert len(slides_of(plan)) <= 14 + (plan == "third-class")
     assert sum(map(is_poll, slides_of(plan))) <= 5
 
 
@@ -185,6 +186,13 @@ def test_the_first_two_classes_introduce_the_names_in_exams(names_in_exams):
 def test_the_third_class_introduces_the_names_of_the_further_topics(names_in_exams):
     further = names_in_questions(FURTHER_BOXES) - names_in_exams
     assert {"lastApplied"} < further <= names_on_slides("third-class")
+
+
+@pytest.mark.parametrize("name", ["linearizability", "C_old,new", "single-server change"])
+def test_a_projected_sentence_of_the_third_class_has_the_name(name):
+    slides = filterfalse(is_reserve, slides_of("third-class"))
+    stops = (stop for slide in slides if slide.stops for stop in prepared(slide).stops)
+    assert any(name in stop.sentence for stop in stops)
 
 
 def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):

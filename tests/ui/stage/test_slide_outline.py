@@ -271,8 +271,7 @@ def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
     assert min(gaps) >= 0
 
 
-@pytest.mark.parametrize("title", ["A snapshot shortens the log", "Summary: four more rules"])
-def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage, title):
-    show_last(stage, titled(title))
+def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage):
+    show_last(stage, titled("A snapshot shortens the log"))
     for row in stage.logs.table.rows:
         assert SessionFact in map(type, row.machine_facts)
