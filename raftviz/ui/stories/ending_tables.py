@@ -74,6 +74,7 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
                     row,
                     head=row.head if has_votes else replace(row.head, vote=""),
                     facts=row.facts if has_facts else (),
+                    sessions=row.sessions if has_machines else None,
                     machine_facts=row.machine_facts if has_machines else (),
                 )
                 for row in table.rows

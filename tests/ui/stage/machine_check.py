@@ -4,7 +4,7 @@ import re
 
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Leader
-from raftviz.ui.stage.logs.pieces import BlockLook, FactsLook, MachineLook, NoteLook
+from raftviz.ui.stage.logs.pieces import BlockLook, FactsLook, MachineLook, NoteLook, SessionsLook
 from tests.ui.stage.client_check import active_clients
 
 
@@ -94,21 +94,20 @@ def _fact_faults(card, host, grid, repeats, moment):
         client = moment.state.clients[repeats[index]]
         asked = client.operation.asked if client.operation else client.leader
         is_new = asked == host.id and isinstance(server.role, Leader)
-    skips = re.findall(r"skipped(?: #\d+)?", words)
+    tables = [(piece.look, texts) for piece, texts in card if isinstance(piece.look, SessionsLook)]
+    skips = {row.repeat for look, _ in tables for row in look.rows}
     has_room = grid.places.lines > 1 and "members:" not in words
-    true = {"skipped", f"skipped #{index}"} if is_new else set()
-    if {*skips} - true or (is_new and has_room and not skips):
+    if skips - ({index} if is_new else set()) or (is_new and has_room and not skips):
         yield "skipped", words
     if {*re.findall(r"applied (?:up to )?#(\d+)", words)} - {str(index)}:
         yield "applied", words
-    for name, serial, result in re.findall(
-        r"(\w+)(?:'s request (\d+))?: (ok|none|seat \d+)", words
-    ):
+    for look, texts in tables:
         sessions = server.replica.sessions.items()
         stored = {moment.naming.name(client): session for client, session in sessions}
+        name, serial, result = texts[3 * look.has_headings :][:3]
         number, true_result = stored.get(name, (0, "?"))
-        if not is_new or serial not in ("", str(number)) or result != (true_result or "none"):
-            yield "session", words
+        if (serial.removeprefix("request "), result) != (str(number), true_result or "none"):
+            yield "session", texts
 
 
 def _skip_faults(card, host, repeats):
@@ -116,7 +115,9 @@ def _skip_faults(card, host, repeats):
     for piece, texts in card:
         if piece.entry:
             index = piece.entry.index
-            if ("↺" in "".join(texts)) != (index in repeats and index <= applied):
+            if bool(re.search("↺|repeat", "".join(texts))) != (
+                index in repeats and index <= applied
+            ):
                 yield "skipped", texts
 
 

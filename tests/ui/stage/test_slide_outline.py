@@ -22,10 +22,10 @@ from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.outline import cards_outline
-from raftviz.ui.stage.logs.pieces import HeartbeatLook
+from raftviz.ui.stage.logs.pieces import HeartbeatLook, SessionsLook
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.model.cards.figures import figure_table
-from raftviz.ui.stage.model.cards.state_machines import SessionFact, machine_view
+from raftviz.ui.stage.model.cards.state_machines import machine_view
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import tallies_at
@@ -222,7 +222,7 @@ def test_the_cards_of_a_what_if_can_be_read_from_the_last_row():
 
 def test_the_stop_that_introduces_sessions_draws_one(stage: Stage):
     next(stops(stage, titled("Bob asks a new leader")))
-    assert SessionFact in map(type, stage.logs.table.rows[0].machine_facts)
+    assert SessionsLook in [type(piece.look) for piece in stage.logs.pieces()]
 
 
 def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage: Stage):
@@ -274,4 +274,4 @@ def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
 def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage):
     show_last(stage, titled("A snapshot shortens the log"))
     for row in stage.logs.table.rows:
-        assert SessionFact in map(type, row.machine_facts)
+        assert row.sessions

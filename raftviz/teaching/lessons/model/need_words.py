@@ -84,7 +84,7 @@ NEED_WORDS = (
     NeedWords("quote", WordPlace.QUOTE, r"(.+)",
               "any words of the picture", "The note, value, client or badge with these words stays."),
     NeedWords("sessions", WordPlace.QUOTE, r"^remembers$",
-              "“remembers”", "A card's line about clients' sessions stays during a question."),
+              "“remembers”", "A card's table of sessions stays during a question."),
     NeedWords("votes", WordPlace.QUOTE, r"(?i)\bvoted\b",
               "“voted”", "Cards keep their votes, unless the step hides “votes”."),
     NeedWords("messages", WordPlace.POINTER, r"^message:",

@@ -19,7 +19,10 @@ from raftviz.ui.base.theme.tile_shape import Commitment, corner_of, fill_and_ink
 
 _LONGEST_TEXT, _SMALLEST_PX = 40, 12
 
-NO_OP, REPEAT = "no-op", "↺"
+NO_OP, REPEAT, _REPEAT_SIGN = "no-op", "repeat", "↺"
+
+THREE_LINES = 3.3
+"""The least height of a tile that has the word “repeat” in its own line, as a multiple of the text size."""
 
 
 class TileLook(msgspec.Struct, frozen=True, gc=False):
@@ -38,7 +41,7 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     is_in_memory: bool = False
     serial: str = ""
     is_skipped: bool = False
-    """Whether the sign of a repeated command follows the term."""
+    """Whether the tile reads “repeat”. A small tile has a sign for this word."""
     is_configuration: bool = False
     is_harmed: bool = False
     is_previous: bool = False
@@ -108,7 +111,18 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
         # The texts are painted over the line, so that they stay readable.
         ends = inner.grown(-2, -2)
         yield Figure(segment(ends.at(0, 1), ends.at(1, 0)), Stroke(theme.muted, theme.stroke))
-    yield from _content(box.grown(-0.5, -1), look, typeface, ink)
+    room, small = box.grown(-0.5, -1), look.sizes[1]
+    numbered = f"{look.text}·"
+    if look.serial.startswith(numbered) and typeface.width(look.serial, small) <= room.w - 2:
+        look = replace(look, text=look.serial, serial="")  # A booking names its client only once.
+    if look.is_skipped and box.h >= THREE_LINES * small and typeface.width(REPEAT, small) <= room.w:
+        word = room._replace(y=room.y + room.h - 1.2 * small, h=1.1 * small)
+        yield typeface.in_box(REPEAT, word, small, ink)
+        room, look = (
+            room._replace(h=max(2.2 * small, room.h - word.h)),
+            replace(look, is_skipped=False),
+        )
+    yield from _content(room, look, typeface, ink)
 
 
 def _sample(box: Box, look: TileLook, theme: Theme) -> Drawing:
@@ -148,12 +162,15 @@ def tile_line(
 def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
     """Return the term or the serial number, and the sign of a repeat."""
     if look.is_skipped:
-        rest = room._replace(w=room.w - typeface.width(f" {REPEAT}", look.sizes[1]))
         plain = replace(look, is_skipped=False)
+        worded = f"{_upper_text(room, replace(plain, serial=''), typeface)} {REPEAT}".strip()
+        if room.h >= 2.2 * look.sizes[1] and typeface.width(worded, look.sizes[1]) <= room.w - 2:
+            return worded
+        rest = room._replace(w=room.w - typeface.width(f" {_REPEAT_SIGN}", look.sizes[1]))
         text = _upper_text(rest, plain, typeface) or _upper_text(
             rest, replace(plain, serial=""), typeface
         )
-        return f"{text} {REPEAT}".strip()
+        return f"{text} {_REPEAT_SIGN}".strip()
     text, size = short_terms(f"t{look.term}") if look.has_term else "", look.sizes[1]
     if look.serial and look.text:
         both = f"{text} {look.serial}".strip()

@@ -50,7 +50,8 @@ from raftviz.ui.panels.selection.inspection import (
     paper_row,
 )
 from raftviz.ui.stage.model.cards.notes import note_of
-from raftviz.ui.stage.model.cards.state_machines import sessions_of, shown_skips
+from raftviz.ui.stage.model.cards.sessions import session_table
+from raftviz.ui.stage.model.cards.state_machines import shown_skips
 from raftviz.ui.stage.model.detail_words import NO_MEMBERS, has_unrecorded_members
 from raftviz.ui.stage.model.state import stage_state
 
@@ -443,8 +444,8 @@ def _card_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         return
     if note := note_of(state, host, ()):
         yield SelectionRow("now", " · ".join(note.lines))
-    if sessions := sessions_of(state, host, shown_skips(state, host)):
-        yield SelectionRow("sessions", "\n".join(sessions))
+    if sessions := session_table(state, host, shown_skips(state, host)):
+        yield SelectionRow("sessions", "\n".join(row.words for row in sessions.rows))
 
 
 def _vote_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:

@@ -24,6 +24,7 @@ from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.logs.head_glyphs import draw_head
+from raftviz.ui.stage.logs.session_glyphs import draw_repeat_arrow, draw_sessions
 from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
 from raftviz.ui.stage.model.cards.notes import wordings
 
@@ -66,6 +67,10 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from cards.draw_facts(look, box, theme, typeface)
         case pieces.MachineLook():
             yield from cards.draw_machine(look, box, theme, typeface)
+        case pieces.SessionsLook():
+            yield from draw_sessions(look, box, theme, typeface)
+        case pieces.RepeatArrowLook():
+            yield from draw_repeat_arrow(look, box, theme, typeface)
         case pieces.CardLook():
             yield from cards.draw_card(look, box, theme)
         case pieces.ProgressLook(share):

@@ -33,6 +33,9 @@ SYMBOL, _HEAD_HEIGHT = 2.7, 3.7
 TEXT_LINE = 1.25
 """The height of a line of text."""
 
+SESSION_LINE = 1.45
+"""The height of a row in the table of sessions, if there is room."""
+
 MENU_BUTTON, MISHAP_ARROW = 1.6, 1.25
 """The width of the button that opens all moves of a row."""
 
@@ -197,6 +200,8 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     title: int = 0
     shelf: int = 0
     """If cards show memory and disk: the height of the title row, and the height of the disk."""
+    spare: float = 0
+    """The height that the cards leave free, half above and half below them."""
 
     @property
     def has_low_band(self) -> bool:

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from functools import lru_cache
 from math import ceil, floor
 
+from msgspec.structs import replace
+
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -23,6 +25,7 @@ from raftviz.ui.stage.logs.grid import (
     MARGIN,
     MENU_BUTTON,
     ONE_LINE_BELOW,
+    SESSION_LINE,
     SLIDE_CARDS,
     TEXT_LINE,
     TWO_LINES_BELOW,
@@ -32,6 +35,7 @@ from raftviz.ui.stage.logs.grid import (
     RowPlaces,
     RowShape,
 )
+from raftviz.ui.stage.model.cards.sessions import MOST_SESSIONS
 from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
@@ -109,7 +113,9 @@ def grid_for(
     has_notes = table.has_commands or any(row.note for row in table.rows)
     lines = needs.lines if needs else has_notes + table.has_facts
     small, shelves = _card_sizes(table, room, lines, max(last, 3) * least_column)
-    places = _places(room, small, len(table.rows), scroll[1], lines, shelves)
+    places = _with_sessions(
+        table, _places(room, small, len(table.rows), scroll[1], lines, shelves), small
+    )
     left, tight = (
         _head_width(table, room, small),
         round((_SAVING if places.shelf else least_column) * small),
@@ -455,6 +461,7 @@ def _places(
         pitch = inner + 3 * padding
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2
+    unused = free - count * pitch
     pitch += title + shelf
     tops = tuple([top + 2 + padding + title + (at - first) * pitch for at in range(rows)])
     visible, bottom, gap = range(first, first + count), top + count * pitch, inner - high
@@ -473,6 +480,25 @@ def _places(
         band,
         title,
         shelf,
+        spare=unused,
+    )
+
+
+def _with_sessions(table: LogsTable, places: RowPlaces, size: int) -> RowPlaces:
+    """Let the cards grow into the free height above and below them, until a table of sessions fits."""
+    if table.you or not (table.has_serials and places.lines):
+        return places
+    wanted = ceil((SESSION_LINE * (MOST_SESSIONS + 1) + 0.5) * size) - places.gap
+    count, first = len(places.visible), places.visible.start
+    growth = max(0, min(wanted, floor(places.spare / count)))
+    up = growth * count // 2
+    return replace(
+        places,
+        tops=tuple(top - up + (at - first) * growth for at, top in enumerate(places.tops)),
+        pitch=places.pitch + growth,
+        gap=places.gap + growth,
+        top=places.top - up,
+        bottom=places.bottom - up + growth * count,
     )
 
 

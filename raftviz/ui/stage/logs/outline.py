@@ -83,6 +83,8 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         head = max(head, *[_width(words) + 1 for words in BAND_LABEL])
     lines = [" · ".join(row.note.lines) for row in rows if row.note]
     lines += [" · ".join(row.facts + row.machine_facts) for row in rows]
+    lines += [row.sessions.rows[0].words for row in rows if row.sessions]
+    has_tables = any(row.sessions for row in rows)
     line = min(max(map(_width, lines)), _LONGEST_LINE)
     # Beside the tiles, a note has two lines, but no word can be broken.
     beside = max([line / 2 + 2, *[_width(word) + 1 for word in " ".join(lines).split()]])
@@ -92,10 +94,10 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         head,
         max(head + content_width(whole, has_machine=False) + machine, line) + 1,
         max(head + content_width(whole, has_machine=whole.is_machine_topic or is_useful), line) + 1,
-        max(map(_lines_below, rows)),
+        max(2 * (has_tables and len(whole.rows) <= FEW_SERVERS), *map(_lines_below, rows)),
         max(2 if has_band else 1, *map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
-        note=0 if any(row.pointers or row.incoming for row in rows) else beside,
+        note=0 if has_tables or any(row.pointers or row.incoming for row in rows) else beside,
         machine=machine,
     )
     if least:
@@ -150,7 +152,7 @@ def _head_width(head: RowHead, *, is_short: bool) -> float:
 def _lines_below(row: LogRow) -> int:
     """Return the lines that a row needs. Indexes also have signs, so a note can replace their line."""
     return max(
-        bool(row.note) + bool(row.facts or row.machine_facts or row.incoming),
+        bool(row.note) + bool(row.sessions or row.facts or row.machine_facts or row.incoming),
         int(bool(row.pointers)),
     )
 

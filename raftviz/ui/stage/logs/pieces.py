@@ -17,6 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.sessions import SessionRow
 from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.storage import ShelfValues
 
@@ -126,6 +127,24 @@ class MachineLook(msgspec.Struct, frozen=True, gc=False):
     machine: MachineView
     size: int
     ahead: MachineView | None = None
+
+
+class SessionsLook(msgspec.Struct, frozen=True, gc=False):
+    """The table of sessions. Its columns have these ``shares`` of its width."""
+
+    rows: tuple[SessionRow, ...]
+    size: int
+    shares: tuple[float, ...] = (0.3, 0.35, 0.35)
+    has_headings: bool = True
+    omitted: int = 0
+
+
+class RepeatArrowLook(msgspec.Struct, frozen=True, gc=False):
+    """The arrow from a repeated entry to its session. The ``points`` are relative to the piece's corner."""
+
+    points: tuple[tuple[float, float], ...]
+    size: int
+    label: str = ""
 
 
 class ProgressLook(msgspec.Struct, frozen=True, gc=False):
@@ -240,6 +259,8 @@ Look = (
     | FactsLook
     | NoteLook
     | MachineLook
+    | SessionsLook
+    | RepeatArrowLook
     | ProgressLook
     | HeartbeatLook
     | TimerLook

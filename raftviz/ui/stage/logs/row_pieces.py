@@ -21,8 +21,10 @@ from raftviz.ui.stage.logs.pieces import (
     Piece,
     PointerLook,
     ProgressLook,
+    RepeatArrowLook,
     TextLook,
 )
+from raftviz.ui.stage.logs.session_glyphs import session_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
@@ -114,6 +116,9 @@ def beside_tiles(
         if lines and not taken:
             taken.append(first._replace(w=3 * size).grown(0, -0.3 * size))
             yield Piece(ProgressLook(row.incoming.share), taken[0])
+    table = _sessions(row, grid, facts, taken)
+    yield from table
+    taken += map(_beside_texts, table)
     if facts and (lines > 1 or not row.note):
         if lines > 1 and not row.note:
             first = first._replace(h=2 * first.h)
@@ -127,6 +132,24 @@ def beside_tiles(
     if row.note:
         look = NoteLook(row.note, size, facts if lines < 2 else (), is_beside=not lines)
         yield Piece(look, widest_span(second, taken))
+
+
+def _sessions(row: LogRow, grid: LogGrid, facts: tuple[str, ...], taken: list[Box]) -> list[Piece]:
+    """Return the table of sessions. It leaves room for the shortest texts, and for the ``taken`` boxes."""
+    if row.sessions is None:
+        return []
+    size = grid.shape.small
+    words = max([_least_note_width(row, size), *[text_width(fact, size) for fact in facts[:1]]])
+    ends = [box.x + box.w - grid.note.x for box in taken]
+    return [*session_pieces(row.sessions, grid, max([words + size * bool(words), *ends]))]
+
+
+def _beside_texts(piece: Piece) -> Box:
+    """Return the room that a piece takes from the texts. An arrow takes only that of its last part."""
+    look, box = piece.look, piece.box
+    if isinstance(look, RepeatArrowLook) and not look.label:
+        return box._replace(x=box.x + look.points[-2][0], w=box.w - look.points[-2][0])
+    return box
 
 
 def widest_span(line: Box, taken: Iterable[Box]) -> Box:

@@ -75,7 +75,15 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         if row.head.is_crashed and row.disk and places.shelf:
             body = ScenePart(tuple, ())
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
-        if row.note or row.pointers or row.facts or row.machine_facts or row.incoming or deleted:
+        if (
+            row.sessions
+            or row.note
+            or row.pointers
+            or row.facts
+            or row.machine_facts
+            or row.incoming
+            or deleted
+        ):
             changes = table.focus.deleted_changes(row.server)
             side = ScenePart(beside_tiles, (row, deleted, grid, marks[at], changes))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))

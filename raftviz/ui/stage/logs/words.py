@@ -123,6 +123,8 @@ def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:
             texts.append(f"and {older} more")
         yield f"{table.machine_title.capitalize()}: {', '.join(texts)}"
     yield from map(str, row.machine_facts)
+    if row.sessions:
+        yield f"Sessions: {', '.join(session.words for session in row.sessions.rows)}"
     if row.body.skipped:
         yield "Skipped as repeated: " + ", ".join(f"#{at}" for at in sorted(row.body.skipped))
     if row.incoming:

@@ -15,18 +15,16 @@ from raftviz.ui.stage.logs.pieces import (
     BandLook,
     BlockLook,
     CardLook,
-    FactsLook,
     FoldLook,
     Look,
     MachineLook,
-    NoteLook,
     PointerLook,
     ProgressLook,
     QueueLook,
     SavingLook,
+    SessionsLook,
     ShelfLook,
 )
-from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -129,8 +127,8 @@ card | Card | Each server has a card: on the left its symbol, role, term and vot
     and on the right its state machine. The border of a leader has the color of its term.
 machine | State machine | The server's newest values, each with its seat or key. “…” stands for
     the values that have no room. A crashed server has lost its state machine.
-machine:session | Session | The serial number of a client's last command, and its result. With them,
-    the server recognizes a repeated command.
+machine:session | Sessions | The serial number of each client's last request, and its result. A repeat
+    points at its row, and gets this result. An expired session is struck through.
 cell:committed | Committed log | The row above the cards has each entry that a leader has committed,
     with its index and command. No server can see this row. If a bug commits two entries at one index,
     both are red.
@@ -144,8 +142,8 @@ cell:no-op | No-op | An entry without a command. Each leader begins its term wit
     column, it shows only its term.
 cell:members | New members | “+S4” adds a voter, and “−S2” removes one. “learner S4” or “(+S4)” adds a
     server without a vote. After “joint”, both the old and the new voters decide.
-cell:skipped | Skipped repeat | ↺: the server had already executed this command, so it has not executed
-    it again.
+cell:skipped | Repeat | The server had already executed this command, so it has skipped it. A small tile
+    has the sign ↺ instead of the word.
 cell:struck | Deleted | The server has just deleted this entry. If another entry has replaced it, it
     is below that entry.
 cell:harmed | Entries in conflict | Red entries contradict each other, or the red receipt or ticket above
@@ -321,6 +319,7 @@ _ROWS_OF_LOOKS: dict[type, str] = {
     QueueLook: "shelf:queue",
     CardLook: "card",
     MachineLook: "machine",
+    SessionsLook: "machine:session",
 }
 
 
@@ -338,8 +337,6 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
                 "cell:memory": look.is_in_memory,
             }
             yield from filter(has.get, has)
-        case FactsLook(facts=facts) | NoteLook(facts=facts):
-            yield from {"machine:session" for fact in facts if isinstance(fact, SessionFact)}
         case PointerLook():
             yield f"mark:{look.name}"
         case _ if type(look) in _ROWS_OF_LOOKS:

@@ -29,10 +29,12 @@ from raftviz.ui.stage.logs.pieces import (
     ProgressLook,
     QueueLook,
     SavingLook,
+    SessionsLook,
     ShelfLook,
     TextLook,
 )
 from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.sessions import SessionRow
 from raftviz.ui.stage.model.cards.state_machines import MachineView, ValueChip
 from raftviz.ui.stage.model.cards.storage import ShelfValues
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -134,7 +136,9 @@ SAMPLES: dict[str, Sample] = {
     "machine": (
         Piece(MachineLook(MachineView((ValueChip("Bob", seat="2"),), 2), 12), _TILE.grown(12, 0)),
     ),
-    "machine:session": (Piece(TextLook("Bob: seat 2", 12), _TILE.grown(30, 0)),),
+    "machine:session": (
+        Piece(SessionsLook((SessionRow(1, "Bob", 1, "seat 2"),), 12), _TILE.grown(52, 0)),
+    ),
     "snapshot:part": (Piece(ProgressLook(0.6), _TILE.grown(20, -14)),),
     "cell:skipped": (Piece(TileLook(2, "x=1", commit="known", is_skipped=True), _TILE),),
     "cell:committed": (Piece(CommittedLook(1, 1, "x=1", 12, is_command=True), _TILE),),

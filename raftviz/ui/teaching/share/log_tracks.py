@@ -42,6 +42,7 @@ from raftviz.ui.stage.logs.pieces import (
     NoteLook,
     Piece,
     ScenePart,
+    SessionsLook,
 )
 from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene
 from raftviz.ui.stage.model.cards.notes import wordings
@@ -291,6 +292,8 @@ class LogTracks:
             about = ", ".join(look.facts)
         elif type(look) is MachineLook:
             about = ", ".join(value.words for value in look.machine.values)
+        elif type(look) is SessionsLook:
+            about = ", ".join(row.words for row in look.rows)
         return self._symbol(look, wide, high, about)
 
     def _about(self, entry: Entry, state: str) -> str:

@@ -87,7 +87,7 @@ def test_only_a_lesson_shows_a_repeat_on_cards_that_do_not_answer(is_lesson, ser
     lost = "until in_flight(ClientResponse) > 0; drop ClientResponse S1 -> *"
     world = after(SENT, lost, "wake C9 to S1; run 100ms")
     table = table_at(attrs.evolve(now(world), staging=Staging(is_lesson=is_lesson)))
-    assert [row.server for row in table.rows if row.machine_facts] == servers
+    assert [row.server for row in table.rows if row.sessions] == servers
 
 
 @pytest.mark.parametrize(

@@ -110,7 +110,10 @@ class ClientNotes:
         again = " again" * (command.serial in serials)
         text = "" if has_tile else self._scope.words_of(flight).label
         # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
-        if end.secrecy.shows("sessions") or (serials and self._scope.other.end):
+        # Servers without sessions ignore the number, and an author's idea may count in another way.
+        bugs = moment_after(end, number).network.variants_of(flight.target)
+        is_compared = serials and self._scope.other.end and "no_sessions" not in bugs
+        if end.secrecy.shows("sessions") or is_compared:
             text = ": ".join(filter(None, (f"request {command.serial}{again}", text)))
         elif again:
             text = f"{text or 'asks'}{again}"

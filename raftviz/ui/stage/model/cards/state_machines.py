@@ -1,8 +1,6 @@
-"""What a card shows of its server's state machine, of its sessions, and of snapshots."""
+"""What a card shows of its server's state machine, and of snapshots."""
 
-from collections.abc import Sequence
 from heapq import nsmallest
-from itertools import islice
 
 import msgspec
 
@@ -17,19 +15,16 @@ from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.known_commits import waiting_read
 from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.detail_words import (
-    LONGEST_VALUE,
     MACHINE_TITLES,
-    REMEMBERS,
     applied_wordings,
-    repeat_wordings,
     value_text,
 )
 from raftviz.ui.stage.model.state import StageState
 
-_MOST_VALUES, _MOST_SESSIONS = 6, 3
+_MOST_VALUES = 6
 
 _SEARCHED_ENTRIES = 24
-"""The newest values and sessions are searched among this number of entries."""
+"""The newest values are searched among this number of entries."""
 
 
 class ValueChip(msgspec.Struct, frozen=True, gc=False):
@@ -55,12 +50,6 @@ class MachineView(msgspec.Struct, frozen=True, gc=False):
     values: tuple[ValueChip, ...] = ()
     count: int = 0
     is_unknown: bool = False
-
-
-class SessionFact(NotePart):
-    """The last request of a client and its result, as a state machine stores them."""
-
-    __slots__ = ()
 
 
 class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
@@ -97,7 +86,7 @@ def values_name(state: StageState) -> str:
 
 
 def shown_skips(state: StageState, host: Host) -> tuple[int, ...]:
-    """Return the indexes whose tiles have the sign ↺."""
+    """Return the indexes whose tiles read “repeat”."""
     if not state.moment.secrecy.shows_skips or host.status is CRASHED:
         return ()
     return skipped_indexes(state.moment, host)
@@ -138,26 +127,12 @@ def _has_harmed_value(state: StageState, server: Server) -> bool:
     return all(harm.key in values if harm.key else values for values in lagging)
 
 
-def shows_sessions(state: StageState) -> bool:
-    """Return whether cards have all sessions. A question hides them, unless an author points at them."""
-    is_hidden = state.moment.secrecy.hides_conclusions and not state.kept.has(("sessions",))
-    return "sessions" in state.details and not is_hidden
-
-
-def machine_facts(state: StageState, host: Host, skipped: tuple[int, ...]) -> tuple[str, ...]:
-    """Return what matters now of a state machine besides its values: a repeat, sessions, and its last index."""
+def machine_facts(state: StageState, host: Host) -> tuple[str, ...]:
+    """Return what matters now of a state machine besides its values: its last index."""
     if host.status is CRASHED:
         return ()
     server, kept = host.server, state.kept
-    repeats = [
-        index
-        for index in skipped
-        if _is_new_repeat(state, server, index) or kept.has(("repeat", index))
-    ]
-    facts = [NotePart(*repeat_wordings(index)) for index in repeats[-1:]]
-    if sessions := sessions_of(state, host, repeats):
-        first, *others = sessions
-        facts += SessionFact(f"{REMEMBERS} {first}", first, *first.shorter), *others
+    facts = []
     if state.moment.secrecy.shows_known_commits and "last_applied" not in host.unknown:
         index, read = server.last_applied, waiting_read(server)
         lags = index != server.commit_index and "commit_index" not in host.unknown
@@ -165,19 +140,6 @@ def machine_facts(state: StageState, host: Host, skipped: tuple[int, ...]) -> tu
         if lags or is_awaited or kept.has(("applied", host.id)):
             facts.append(NotePart(*applied_wordings(index)))
     return tuple(facts)
-
-
-def _is_new_repeat(state: StageState, server: Server, index: int) -> bool:
-    """Return whether a skipped entry is the last one that a server has applied, and its client is drawn.
-
-    In free play, this holds only for the leader that answers the client.
-    """
-    entries = server.log.slice(index, index) if index == server.last_applied else ()
-    senders = [entry.command.client for entry in entries if entry.command]
-    contacts = [it.contact for it in state.clients if it.id in senders and not it.is_idle]
-    if state.moment.staging.is_lesson or state.moment.staging.is_slide:
-        return bool(contacts)
-    return server.id in contacts and type(server.role) is Leader
 
 
 def snapshot_values(state: StageState, host: Host) -> str:
@@ -237,35 +199,3 @@ def _newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:
         return [*reversed(found)]
     others = nsmallest(wanted - len(found), (key for key in values if key not in found))
     return [*others, *reversed(found)]
-
-
-def sessions_of(state: StageState, host: Host, repeats: Sequence[int]) -> list[SessionFact]:
-    """Return the sessions that recognized these repeats, and others if sessions are the topic."""
-    if host.status is CRASHED or "machine" in host.unknown:
-        return []
-    moment, server = state.moment, host.server
-    log, sessions = server.log, server.replica.sessions
-    entries = [entry for index in repeats[::-1] for entry in log.slice(index, index)]
-    is_topic = shows_sessions(state)
-    if is_topic:
-        entries += log.slice(server.last_applied - _SEARCHED_ENTRIES, server.last_applied)[::-1]
-    clients = {
-        entry.command.session_key: entry.command.client for entry in entries if entry.command
-    }
-    if is_topic:
-        for key in sorted(islice(sessions, _SEARCHED_ENTRIES), key=abs):
-            clients.setdefault(key, min(key, 0))
-    texts: list[SessionFact] = []
-    for key, client in clients.items():
-        if key in sessions and len(texts) < _MOST_SESSIONS:
-            serial, result = sessions[key]
-            name = moment.naming.name(client) if client else f"session {key}"
-            request, result = f"{name}'s request {serial}", result[:LONGEST_VALUE] or "none"
-            forms = f"{request}: {result}", f"{name}: {result}"
-            # The result of a registration is the id of its session, which is the index of its entry.
-            if any(
-                first.command and first.command.serial == serial for first in log.slice(key, key)
-            ):
-                forms = f"{name}'s registration", f"{name}: registered"
-            texts.append(SessionFact(*map(for_display, forms)))
-    return texts

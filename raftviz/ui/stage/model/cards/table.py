@@ -56,6 +56,7 @@ from raftviz.ui.stage.model.cards.notes import (
     note_of,
     uses_facts,
 )
+from raftviz.ui.stage.model.cards.sessions import SessionTable, card_sessions, shows_sessions
 from raftviz.ui.stage.model.cards.state_machines import (
     IncomingSnapshot,
     MachineView,
@@ -65,7 +66,6 @@ from raftviz.ui.stage.model.cards.state_machines import (
     machine_title,
     machine_view,
     shown_skips,
-    shows_sessions,
     snapshot_values,
     values_name,
 )
@@ -115,6 +115,7 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     index_owner: str = ""
     """The name of the leader that stores the matchIndex and the nextIndex among the ``pointers``."""
     disk: DiskShelf | None = None
+    sessions: SessionTable | None = None
 
     @property
     def drawn_body(self) -> RowBody:
@@ -298,9 +299,10 @@ class RowBuilder:
                     self._machine(state, host) if has_values else None,
                     incoming,
                     facts_of(state, host, body.known),
-                    machine_facts(state, host, skipped) if has_machine_facts or skipped else (),
+                    machine_facts(state, host) if has_machine_facts or skipped else (),
                     owner,
                     disk_shelf(state, host),
+                    sessions=card_sessions(state, host, skipped),
                 )
                 last = self._last[server] = host, basis, row
             yield last[2]

@@ -33,7 +33,6 @@ from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark, P
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
 from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.state import stage_state
@@ -223,12 +222,8 @@ class _StageSearch:
                 | ("button", pieces.MishapsLook())
             ):
                 return True
-            case "value", pieces.FactsLook(facts=facts) | pieces.NoteLook(facts=facts):
-                words = self._pointer.words
-                sessions = (fact for fact in facts if isinstance(fact, SessionFact))
-                return bool(words) and any(
-                    _contains(" ".join((fact, *fact.shorter)), words) for fact in sessions
-                )
+            case "value", pieces.SessionsLook():
+                return bool(self._pointer.words)
             case "snapshot", pieces.BlockLook():
                 return piece.entry is None
             case "count", pieces.NoteLook(note=note):
@@ -246,6 +241,10 @@ class _StageSearch:
         if kind == "button":
             title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
             if any(_is_title(words, wording) for wording in wordings_of(title, words)):
+                yield piece.box
+        elif isinstance(look, pieces.SessionsLook):
+            wordings = [wording for row in look.rows for wording in row.wordings]
+            if any(_contains(wording, words) for wording in (text, *wordings)):
                 yield piece.box
         elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
             yield from _places_of(words, labels)

@@ -69,10 +69,8 @@ def test_a_crashed_server_has_no_state_machine():
 
 def test_a_repeat_is_marked_beside_the_session_that_recognized_it():
     row = table(repeated()).rows[0]
-    assert (row.body.skipped, row.machine_facts) == (
-        {2},
-        ("skipped #2", "remembers C1's request 1: 5"),
-    )
+    (session,) = row.sessions.rows
+    assert (row.body.skipped, session.repeat, session.words) == ({2}, 2, "C1's request 1: 5")
 
 
 def test_a_repeat_is_marked_exactly_while_its_server_has_passed_it():
@@ -122,7 +120,7 @@ def test_values_on_which_a_question_builds_reveal_neither_commits_nor_sessions()
     given = frozenset({"values", "sessions"})
     row = table(repeated(), Secrecy(details=USUAL_DETAILS | given, given=given).only_facts).rows[0]
     assert values(row) == ["5"]
-    assert (row.machine_facts, row.body.skipped) == ((), set())
+    assert (row.sessions, row.body.skipped) == (None, set())
 
 
 @pytest.mark.parametrize(
@@ -157,4 +155,4 @@ def test_a_new_session_shows_its_registration_instead_of_a_result():
     do(world, "request x=1 to S1 from C1")
     step_until(world, lambda it: it.hosts[1].server.replica.sessions)
     secrecy = attrs.evolve(NO_SECRETS, details=USUAL_DETAILS | {"sessions"})
-    assert table(world, secrecy).rows[0].machine_facts == ("remembers C1's registration",)
+    assert table(world, secrecy).rows[0].sessions.rows[0].result == "registered"

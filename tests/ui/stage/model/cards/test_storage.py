@@ -193,7 +193,7 @@ def test_a_card_writes_a_named_commit_index_unless_a_question_hides_it():
 )
 def test_a_question_keeps_the_sessions_only_for_a_pointer(words, is_shown):
     secrecy = Secrecy(details=USUAL_DETAILS | {"sessions"}, needs=needs_of_sentence(words))
-    assert bool(rows(COMMITTED, secrecy.with_open_question)[0].machine_facts) == is_shown
+    assert bool(rows(COMMITTED, secrecy.with_open_question)[0].sessions) == is_shown
 
 
 def test_an_old_backup_loses_what_was_on_disk():
