@@ -86,7 +86,12 @@ def test_a_forgotten_detail_returns_at_full_detail_or_if_an_author_quotes_it(wor
         Secrecy(needs=needs_of_sentence(f"[this](text:{words})")),
     )
     rows = [table_at(after(*USED, secrecy=secrecy)).rows[1] for secrecy in secrecies]
-    lines = [" ".join((*row.facts, *row.machine_facts)) for row in rows]
+    tables = [row.sessions.rows if row.sessions else () for row in rows]
+    sessions = [[text for session in table for text in session.wordings] for table in tables]
+    lines = [
+        " ".join((*row.facts, *row.machine_facts, *texts))
+        for row, texts in zip(rows, sessions, strict=True)
+    ]
     assert [words in line for line in lines] == [False, True, True]
 
 
