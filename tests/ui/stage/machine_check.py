@@ -4,7 +4,8 @@ import re
 
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Leader
-from raftviz.ui.stage.logs.pieces import BlockLook, FactsLook, MachineLook, NoteLook, SessionsLook
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
+from raftviz.ui.stage.logs.pieces import FactsLook, MachineLook, NoteLook, SessionsLook
 from tests.ui.stage.client_check import active_clients
 
 
@@ -22,7 +23,7 @@ def machine_faults(painted, grid, moment):
             *_state_faults(card, host, grid, effects, seats),
             *_fact_faults(card, host, grid, repeats, moment),
             *_skip_faults(card, host, repeats),
-            *_snapshot_faults(card, host, effects),
+            *_snapshot_faults(card, host, effects, moment.naming),
             *_progress_faults(card, host, moment),
         )
         yield from ((kind, host.id, texts) for kind, texts in faults)
@@ -121,22 +122,40 @@ def _skip_faults(card, host, repeats):
                 yield "skipped", texts
 
 
-def _snapshot_faults(card, host, effects):
+def _snapshot_faults(card, host, effects, naming):
     snapshot = (host.disk.durable if host.status is CRASHED else host.server).snapshot
-    blocks = [(piece, texts) for piece, texts in card if isinstance(piece.look, BlockLook)]
+    blocks = [(piece, texts) for piece, texts in card if isinstance(piece.look, SnapshotLook)]
     if len(blocks) != (snapshot is not None):
         yield "snapshot", blocks
         return
     for piece, texts in blocks:
         index, term = snapshot.last_included_index, snapshot.last_included_term
-        if not texts or {*re.findall(r"[#t]\d+", texts[0])} - {f"#{index}", f"t{term}"}:
+        at, tag = next(((at, text) for at, text in enumerate(texts) if "#" in text), (0, ""))
+        if tag.removeprefix("to ") not in (f"#{index}", f"#{index}, t{term}"):
             yield "snapshot", texts
-        values = _values(snapshot.replica, index, effects)
-        true = [" · ".join(["…", *values[at:]]) for at in range(1, len(values))]
-        true += " · ".join(values), f"{len(values)} value{'s' * (len(values) != 1)}"
-        has_room = piece.box.h >= 2.4 * piece.look.size and piece.box.w >= 6 * piece.look.size
-        if (texts[1:] or has_room) and "".join(texts[1:]) not in true:
+        true = _snapshot_parts(snapshot, effects, naming)
+        shown = dict(zip(texts[at + 1 :: 2], texts[at + 2 :: 2], strict=True))
+        has_room = piece.box.h >= 2.4 * piece.look.size and piece.box.w >= 12 * piece.look.size
+        if has_room and snapshot.replica.values and not shown:
             yield "snapshot values", texts
+        for name, text in shown.items():
+            items = true[name]
+            endings = [" · ".join(["…", *items[at:]]) for at in range(1, len(items) + 1)]
+            if text not in (" · ".join(items), *endings):
+                yield "snapshot values", texts
+
+
+def _snapshot_parts(snapshot, effects, naming):
+    """Return the items of each part of a snapshot."""
+    values = _values(snapshot.replica, snapshot.last_included_index, effects)
+    sessions = [naming.name(key) if key < 0 else f"#{key}" for key in snapshot.replica.sessions]
+    parts = {"seats": values, "values": values, "sessions": sessions}
+    if members := snapshot.configuration:
+        old, new = (" ".join(map(naming.name, it)) for it in (members.outgoing, members.voters))
+        learners = sorted({*members.members} - {*members.outgoing, *members.voters})
+        brackets = f" ({' '.join(map(naming.name, learners))})" * bool(learners)
+        parts["members"] = [(f"old {old} · new {new}" if old else new) + brackets]
+    return parts
 
 
 def _progress_faults(card, host, moment):

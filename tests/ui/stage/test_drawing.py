@@ -20,6 +20,7 @@ from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.stage import drawing
 from raftviz.ui.stage.logs import painter as logs_painter
@@ -58,7 +59,7 @@ class Recorder(QPainter):
 
         def look(look, box, *rest):
             self.owner = self.in_picture(QRectF(*box))
-            if isinstance(look, TileLook | BlockLook):
+            if isinstance(look, TileLook | BlockLook | SnapshotLook):
                 self.tiles.append(self.owner)
             return draw_look(look, box, *rest)
 

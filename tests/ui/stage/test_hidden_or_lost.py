@@ -9,13 +9,14 @@ from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Figure
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.theme import DARK, LIGHT, contrast
 from raftviz.ui.base.theme.tile_shape import fill_and_ink
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import CardNeeds, LogsRoom
 from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.pieces import BlockLook, MachineLook, Piece, TextLook
+from raftviz.ui.stage.logs.pieces import MachineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
@@ -86,9 +87,9 @@ def test_a_stale_read_is_red_before_the_lesson_names_its_bug():
     assert stage_state(session.moment, session.violations).harm.receipts
 
 
-def test_a_snapshot_is_solid_like_the_entries_that_it_replaces():
-    (snapshot,) = pieces_of(board(f"{COMMITTED}; compact S1"), BlockLook)
-    assert first_figure(snapshot).fill == LIGHT.term(1).solid
+def test_a_snapshot_is_neutral():
+    (snapshot,) = pieces_of(board(f"{COMMITTED}; compact S1"), SnapshotLook)
+    assert first_figure(snapshot).fill == LIGHT.surface
 
 
 def test_a_value_lacks_the_border_of_a_tile():

@@ -17,8 +17,9 @@ from raftviz.ui.base.theme.primitives import (
     round_stroke,
     rounded,
 )
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook, snapshot_frame
 from raftviz.ui.base.theme.theme import Theme, blend
-from raftviz.ui.base.theme.tile_shape import corner_of, fill_and_ink
+from raftviz.ui.base.theme.tile_shape import corner_of
 from raftviz.ui.stage.bug_badge import RulesMark, draw_rules_mark
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
@@ -26,7 +27,6 @@ from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.logs.head_glyphs import draw_head
 from raftviz.ui.stage.logs.session_glyphs import draw_repeat_arrow, draw_sessions
 from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
-from raftviz.ui.stage.model.cards.notes import wordings
 
 _POINTERS = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),
@@ -86,6 +86,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from draw_band(look, box, theme, typeface)
         case pieces.CommittedLook():
             yield from draw_committed(look, box, theme, typeface)
+        case SnapshotLook():
+            yield from snapshot_frame(box, look, theme, typeface)
         case pieces.BlockLook():
             yield from _block(look, box, theme, typeface)
         case pieces.PointerLook(name):
@@ -118,14 +120,10 @@ def _heartbeat(box: Box, ink: str, theme: Theme) -> Drawing:
 
 
 def _block(look: pieces.BlockLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    inner, size = box.grown(-1, -1), look.size
-    outline = Stroke(theme.term(look.term).line, (2 if look.term else 1) * theme.stroke)
-    fill, ink = fill_and_ink(look.term, look.commit, theme)
-    yield Figure(rounded(inner, corner_of(inner)), outline, fill)
-    title = cards.first_fitting(look.titles, size, box.w - 6, typeface)
-    texts = (text for (text,) in wordings((look.values,)))
-    lines = tuple(filter(None, (title, cards.first_fitting(texts, size, box.w - 8, typeface))))
-    yield from _lines(lines, box.grown(-2, 0), size, ink, typeface)
+    inner = box.grown(-1, -1)
+    yield Figure(rounded(inner, corner_of(inner)), Stroke(theme.muted, theme.stroke), theme.surface)
+    title = cards.first_fitting(look.titles, look.size, box.w - 6, typeface)
+    yield typeface.in_box(title, box, look.size, theme.text)
 
 
 def _fold(look: pieces.FoldLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

@@ -14,7 +14,7 @@ from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.tile_shape import Commitment
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.sessions import SessionRow
@@ -193,13 +193,10 @@ class CommittedLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class BlockLook(msgspec.Struct, frozen=True, gc=False):
-    """An outlined block for a snapshot or for unknown entries. It shows the first of its ``titles`` that fits."""
+    """An outlined block for unknown entries. It shows the first of its ``titles`` that fits."""
 
     titles: tuple[str, ...]
     size: int
-    term: int = 0
-    values: str = ""
-    commit: Commitment = "hidden"
 
 
 class FoldLook(msgspec.Struct, frozen=True, gc=False):
@@ -268,6 +265,7 @@ Look = (
     | BandLook
     | CommittedLook
     | BlockLook
+    | SnapshotLook
     | PointerLook
     | AnswerLook
     | BadgeLook

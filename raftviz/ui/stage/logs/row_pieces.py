@@ -8,7 +8,7 @@ from raftviz.core.sim.secrecy.viewpoint import PREVIOUS
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import TileLook, serial_text, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.logs.columns import Column, column_text
 from raftviz.ui.stage.logs.grid import LogGrid, RowShape
@@ -226,16 +226,8 @@ def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
     box = Box(shape.left + 2, 0, right - shape.left - 4, shape.high)
     if "entries" in body.unknown:
         return Piece(BlockLook((f"unknown to #{index}", "unknown", "?"), size), box)
-    term, last = body.log.snapshot_term, f"#{index}"
-    titles: tuple[str, ...] = f"snapshot {last}", "snapshot", f"to {last}", last
-    if marks.has_terms:
-        last += f", {short_terms(f't{term}')}"
-    titles = f"snapshot to {last}", f"snapshot {last}", *titles
-    # The block ends at its last index. The free columns before it show how much room it saves.
-    needed = max(text_width(text, size) for text in (titles[0], body.state)) + size
-    width = min(box.w, round(needed))
-    box = box._replace(x=box.x + box.w - width, w=width)
-    return Piece(BlockLook(titles, size, term, body.state, commitment(index, body.known)), box)
+    term = body.log.snapshot_term * marks.has_terms
+    return Piece(SnapshotLook(index, term, size, body.parts), box)
 
 
 def _stub(shape: RowShape) -> int:

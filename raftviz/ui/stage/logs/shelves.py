@@ -41,7 +41,7 @@ def shelf_pieces(
     if not is_crashed:  # The row of a crashed server already has the log on its disk.
         is_same = disk.stored.log.snapshot_index == body.log.snapshot_index
         body = RowBody(
-            disk.stored.log, state=body.state * is_same, naming=body.naming, changes=body.changes
+            disk.stored.log, parts=body.parts * is_same, naming=body.naming, changes=body.changes
         )
         marks = replace(marks, harmed=(), gaps=())
     for piece in body_pieces(replace(body, known=None), marks, shape):

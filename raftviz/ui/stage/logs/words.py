@@ -14,6 +14,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Text, as_phrase, say
 from raftviz.system.word_lists import listed
 from raftviz.ui.stage.logs.shelves import queue_tokens
+from raftviz.ui.stage.model.cards.snapshots import parts_words
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
 
@@ -115,7 +116,7 @@ def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:
     log = row.body.log
     if log.snapshot_index and row.body.unknown.isdisjoint(("log", "entries")):
         term = f" of term {log.snapshot_term}" if row.head.term_text else ""
-        values = f": {row.body.state}" if row.body.state else ""
+        values = f" ({parts_words(row.body.parts)})" if row.body.parts else ""
         yield f"Snapshot up to entry {log.snapshot_index}{term}{values}"
     if row.machine and row.machine.values:
         texts = [chip.words for chip in row.machine.values]
@@ -142,7 +143,7 @@ def cell_words(table: LogsTable, row: LogRow, index: int, details: Iterable[str]
         return f"The recording does not contain the entries of {name} up to entry {log.snapshot_index}."
     if index <= log.snapshot_index:
         words = f"{name} has a snapshot of all entries up to entry {log.snapshot_index}."
-        return f"{words}\nIt contains: {body.state}" if body.state else words
+        return f"{words}\nIt contains {parts_words(body.parts)}" if body.parts else words
     has_tile = body.first <= index <= log.last_index
     title = _title(log[index], body.naming, body.changes) if has_tile else ""
     return _text(table, (title, *details, *_mark_lines(table, row, index)))

@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.logs.pieces import (
     BandLook,
     BlockLook,
@@ -150,8 +151,8 @@ cell:harmed | Entries in conflict | Red entries contradict each other, or the re
     their column. This never happens in correct Raft.
 cell:fold | Folded entries | Scroll to see these entries. If a log ends among them, the text shows
     its last index.
-cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries. The block shows
-    the last index and term, and the values. It is solid, because all its entries are committed.
+cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries. The frame shows
+    the index and term of the last one, and the values, sessions and members that it stores.
 snapshot:part | Partial snapshot | A bar shows how much of the leader's snapshot has arrived.
 cell:memory | Not on disk yet | A hatched entry, term or vote would be lost in a crash.
 shelf | Memory and disk | Where the disk is the topic, a card has two shelves. A crash empties the
@@ -312,6 +313,7 @@ def kind_of(look: MessageLook) -> str:
 _ROWS_OF_LOOKS: dict[type, str] = {
     BandLook: "cell:committed",
     BlockLook: "cell:snapshot",
+    SnapshotLook: "cell:snapshot",
     FoldLook: "cell:fold",
     ProgressLook: "snapshot:part",
     ShelfLook: "shelf",

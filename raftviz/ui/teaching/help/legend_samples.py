@@ -15,9 +15,9 @@ from raftviz.ui.base.theme.cluster_symbols import BodyForm
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import (
-    BlockLook,
     CardLook,
     CommittedLook,
     FoldLook,
@@ -148,7 +148,7 @@ SAMPLES: dict[str, Sample] = {
     "cell:struck": (_tile(commit="hidden", is_struck=True),),
     "cell:harmed": (_tile(-26, is_harmed=True), _tile(26, term=3, text="x=2", is_harmed=True)),
     "cell:fold": (Piece(FoldLook(12), _TILE),),
-    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1", "known"), _TILE.grown(24, 0)),),
+    "cell:snapshot": (Piece(SnapshotLook(4, 2, 12), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
     "shelf": (Piece(ShelfLook("disk", ShelfValues("term 2"), 2, 12, indent=8, head=80), _CARD),),
     "shelf:write": (Piece(SavingLook(0.6, 2, 12), _TILE),),

@@ -8,6 +8,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook, SnapshotPart
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs import pieces as looks
 from raftviz.ui.stage.logs.glyphs import draw_look
@@ -136,8 +137,14 @@ def test_a_session_without_room_has_a_shorter_wording():
 
 
 def test_a_narrow_snapshot_marks_the_values_that_it_leaves_out():
-    look = looks.BlockLook(("snapshot",), 12, 1, NotePart("Ann · Bob · Cy", "… · Cy"))
-    assert fixed_texts(look, 70, 40) == ["snapshot", "… · Cy"]
+    look = SnapshotLook(
+        4, 1, 12, (SnapshotPart("seats", ("Ann · Bob · Cy · Dan · Eve", "… · Eve")),)
+    )
+    assert fixed_texts(look, 130, 40)[2:] == ["seats", "… · Eve"]
+
+
+def test_a_snapshot_without_room_keeps_its_last_index_and_term():
+    assert fixed_texts(SnapshotLook(4, 2, 12), 46, 40) == ["snap.", "#4, t2"]
 
 
 def test_a_thin_deleted_tile_shows_only_its_term():
@@ -169,17 +176,17 @@ def test_a_partial_snapshot_shows_its_progress():
     assert (bar.look.share, texts(line.look, line.box)) == (0.5, ["has half"])
 
 
-def test_a_snapshot_ends_at_its_last_index_and_frees_the_first_column():
+def test_a_snapshot_reaches_from_index_1_to_its_last_index():
     requests = "request x=1 to S1; " * 6
     table = table_at(board(f"elect S1 with S2; {requests}copy S1 -> S2; compact S1", "3").moment)
-    (block,) = (it.box for it in shown(table, looks.BlockLook))
+    (block,) = (it.box for it in shown(table, SnapshotLook))
     first, last = (grid_for(table, ROOM).cell(index, 0) for index in (1, 6))
-    assert block.x > first.x + first.w
+    assert block.x == pytest.approx(first.x, abs=2)
     assert block.x + block.w == pytest.approx(last.x + last.w, abs=2)
 
 
 def test_a_fold_is_no_block():
-    blocks = shown(table_with(3, 30), looks.FoldLook | looks.BlockLook)
+    blocks = shown(table_with(3, 30), looks.FoldLook | looks.BlockLook | SnapshotLook)
     assert [type(it.look) for it in blocks] == [looks.FoldLook] * 3
 
 

@@ -8,10 +8,8 @@ from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
-    Figure,
-    Stroke,
-    rounded,
 )
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook, snapshot_frame
 from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
@@ -84,18 +82,21 @@ class EndDrawing(PanelDrawing):
                 is_compared = (lane, index, log.term_at(index)) in self._scope.cited.outlined
                 if is_compared and not now.secrecy.hides_marks:
                     yield symbols.halo(cell(index, y), theme.accent, theme)
-            if covered := sum(index <= log.snapshot_index for index in columns):
-                box = cell(columns[0], y)
-                box = box._replace(w=covered * (box.w + 2) - 2)
-                yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
-                yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
+            if covered := [index for index in columns if index <= log.snapshot_index]:
+                box = cell(covered[-1], y)
+                start = left + 2 if columns[0] > 1 else cell(1, y).x
+                frame = SnapshotLook(
+                    log.snapshot_index, log.snapshot_term * now.secrecy.shows_terms, font
+                )
+                box = box._replace(x=start, w=box.x + box.w - start)
+                yield from snapshot_frame(box, frame, theme, self._sizes.typeface)
             if 0 < log.last_index < columns[0]:
                 room = Box(left + 2, y - font, self._panel.frame.right - left - 2, 2 * font)
                 words = "ends at" if columns[1:] else "up to"
                 yield self._text(f"{words} #{log.last_index}", room, theme.muted, -1)
                 continue
             for x, is_folded in (
-                (left, columns[0] > 1 and log.last_index),
+                (left, columns[0] > 1 and log.last_index and not covered),
                 (cell(columns[-1], y).at(1, 0)[0] + 1, log.last_index > columns[-1]),
             ):
                 if is_folded:

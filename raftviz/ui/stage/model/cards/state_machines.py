@@ -10,7 +10,6 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
-from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.known_commits import waiting_read
 from raftviz.ui.stage.model.cards.waits import NotePart
@@ -100,7 +99,7 @@ def machine_view(state: StageState, host: Host) -> MachineView | None:
     if "machine" in host.unknown:
         return MachineView(is_unknown=True)
     replica, key = server.replica, state.harm.key
-    keys = _newest_keys(moment, replica, server.last_applied)
+    keys = newest_keys(moment, replica, server.last_applied)
     has_seats = moment.history.settings.options.machine == "seats"
     is_harmed = _has_harmed_value(state, server)
     if key and key in replica.values:
@@ -142,21 +141,6 @@ def machine_facts(state: StageState, host: Host) -> tuple[str, ...]:
     return tuple(facts)
 
 
-def snapshot_values(state: StageState, host: Host) -> str:
-    """Return the newest values in a server's snapshot, such as “x=1 · y=2”, unless they are unknown or hidden."""
-    snapshot = (host.disk.durable if host.status is CRASHED else host.server).snapshot
-    if snapshot is None or not host.unknown.isdisjoint(("snapshot", "entries")):
-        return ""
-    if "snapshots" not in state.details and not state.moment.secrecy.shows_values:
-        return ""
-    moment, replica = state.moment, snapshot.replica
-    keys = _newest_keys(moment, replica, snapshot.last_included_index)
-    older = len(replica.values) - len(keys)
-    texts = [value_text(moment, replica, key) for key in keys]
-    lists = [" · ".join(["…", *texts[at:]] if older + at else texts) for at in range(len(texts))]
-    return NotePart(lists[0], *lists[1:], counted(len(replica.values), "value")) if lists else ""
-
-
 def incoming_snapshot(state: StageState, host: Host) -> IncomingSnapshot | None:
     """Return the progress of the snapshot that a follower is receiving, or None."""
     role = host.server.role
@@ -176,7 +160,7 @@ def _part_words(part: str, index: int) -> NotePart:
     return NotePart(f"has {part} of snapshot #{index}", f"{part} of #{index}")
 
 
-def _newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:
+def newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:
     """Return the names of the values that changed last, the newest at the end.
 
     The order comes from the committed entries, because a snapshot forgets it. So equal states look equal.

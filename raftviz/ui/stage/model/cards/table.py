@@ -43,6 +43,7 @@ from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
+from raftviz.ui.base.theme.snapshot_frame import SnapshotPart
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_of
 from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
 from raftviz.ui.stage.model.cards.heads import RowHead, head_of
@@ -57,6 +58,7 @@ from raftviz.ui.stage.model.cards.notes import (
     uses_facts,
 )
 from raftviz.ui.stage.model.cards.sessions import SessionTable, card_sessions, shows_sessions
+from raftviz.ui.stage.model.cards.snapshots import snapshot_parts
 from raftviz.ui.stage.model.cards.state_machines import (
     IncomingSnapshot,
     MachineView,
@@ -66,7 +68,6 @@ from raftviz.ui.stage.model.cards.state_machines import (
     machine_title,
     machine_view,
     shown_skips,
-    snapshot_values,
     values_name,
 )
 from raftviz.ui.stage.model.cards.storage import DiskShelf, disk_shelf
@@ -84,14 +85,14 @@ class RowBody(msgspec.Struct, frozen=True, gc=False):
     """The entries of a row. Servers with equal logs share its picture.
 
     ``known`` is the commit index of the server, or None if that is hidden or unknown. Entries after
-    ``durable`` are not on its disk. ``state`` is the content of the snapshot. The row of a request
+    ``durable`` are not on its disk. ``parts`` are the content of the snapshot. The row of a request
     has no tiles before the index ``first``.
     """
 
     log: Log
     known: int | None = None
     durable: int = NEVER
-    state: str = ""
+    parts: tuple[SnapshotPart, ...] = ()
     unknown: frozenset[str] = NOTHING
     first: int = 0
     skipped: frozenset[int] = frozenset()
@@ -433,8 +434,6 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         elif has_confirmed(host):
             # The follower has the entries of the leader's snapshot, but perhaps no snapshot.
             body = msgspec.structs.replace(body, unknown=frozenset({"entries"}))
-        elif log.snapshot_index:
-            body = msgspec.structs.replace(body, state=f"term {log.snapshot_term}")
         if has_indexes and has_confirmed(host):
             pointers = (("match_index", log.last_index),)
         if has_indexes and server in next_index:
@@ -467,12 +466,12 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
 
 def _body(state: StageState, host: Host, known: int | None) -> RowBody:
     durable = durable_index(host) if shows_saving(state, host) else NEVER
-    log, values = shown_log(host), snapshot_values(state, host)
+    log = shown_log(host)
     return RowBody(
         log,
         known,
         durable if durable < log.last_index else NEVER,
-        values,
+        snapshot_parts(state, host),
         host.unknown,
         naming=state.moment.naming,
         changes=changes_in_log(state.moment, host),

@@ -25,6 +25,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
 from raftviz.ui.stage.diagram.events.marks import meanings_of
 from raftviz.ui.stage.diagram.events.model import TILE_FORMS, LaneNote, LaneSign
@@ -224,7 +225,7 @@ class _StageSearch:
                 return True
             case "value", pieces.SessionsLook():
                 return bool(self._pointer.words)
-            case "snapshot", pieces.BlockLook():
+            case "snapshot", SnapshotLook() | pieces.BlockLook():
                 return piece.entry is None
             case "count", pieces.NoteLook(note=note):
                 return any(isinstance(line, CountPart) for line in note.lines)

@@ -59,7 +59,7 @@ def test_the_newest_value_of_a_map_comes_last():
 def test_a_server_that_got_a_snapshot_looks_like_one_that_applied_the_entries():
     writes = (f"request {key}=1 to S1" for key in "zyx")
     rows = table(cluster("crash S3", *writes, "compact S1", "restart S3")).rows
-    assert rows[2].body.state == "z=1 · y=1 · x=1"
+    assert rows[2].body.parts[0].wordings[0] == "z=1 · y=1 · x=1"
     assert rows[1].machine == rows[2].machine
 
 
@@ -106,7 +106,7 @@ def test_a_repeat_that_a_bug_executed_is_not_called_skipped(before, between):
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
 def test_an_open_question_hides_values_and_skipped_entries(secrecy):
     rows = table(played(repeated(), "compact S2"), secrecy).rows
-    assert not any(row.machine or row.body.skipped or row.body.state for row in rows)
+    assert not any(row.machine or row.body.skipped or row.body.parts for row in rows)
 
 
 def test_the_key_calls_hidden_state_machines_by_their_heading():

@@ -175,8 +175,8 @@ def test_the_detail_snapshots_shows_the_state_in_a_snapshot():
     do(world, "compact S1")
     secrecies = [Secrecy(details=BASIC_DETAILS | more) for more in (set(), {"snapshots"})]
     moments = [attrs.evolve(now(world), secrecy=secrecy) for secrecy in secrecies]
-    states = [table_at(moment).rows[0].body.state for moment in moments]
-    assert states == ["", "x=5"]
+    parts = [table_at(moment).rows[0].body.parts[:1] for moment in moments]
+    assert parts == [(), (("values", ("x=5",)),)]
 
 
 def test_the_conflicts_are_where_two_logs_begin_to_differ():
