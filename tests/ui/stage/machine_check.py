@@ -134,8 +134,9 @@ def _snapshot_faults(card, host, effects, naming):
         if tag.removeprefix("to ") not in (f"#{index}", f"#{index}, t{term}"):
             yield "snapshot", texts
         true = _snapshot_parts(snapshot, effects, naming)
-        shown = dict(zip(texts[at + 1 :: 2], texts[at + 2 :: 2], strict=True))
-        has_room = piece.box.h >= 2.4 * piece.look.size and piece.box.w >= 12 * piece.look.size
+        shown = dict(zip(texts[at + 1 :: 2], texts[at + 2 :: 2], strict=False))
+        high, wide = piece.box.h / piece.look.size, piece.box.w / piece.look.size
+        has_room = (high >= 2.4 and wide >= 9.5) or (high >= 3.5 and wide >= 6)
         if has_room and snapshot.replica.values and not shown:
             yield "snapshot values", texts
         for name, text in shown.items():

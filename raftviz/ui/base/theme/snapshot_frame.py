@@ -1,5 +1,6 @@
 """The frame of a snapshot, on cards and at the ends of a diagram's lanes."""
 
+from itertools import product
 from typing import NamedTuple
 
 import msgspec
@@ -9,10 +10,10 @@ from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, 
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme
 
-_TITLE = "snapshot"
+_TITLES = "snapshot", "snap."
 
-_LINE, _TWO_LINES, _PADDING = 1.3, 2.3, 0.35
-"""In text sizes: the usual height of a line, the least height for two lines, and the room beside a text."""
+_LINE, _LEAST_LINE, _PADDING = 1.3, 1.15, 0.35
+"""In text sizes: the usual and the least height of a line, and the room beside a text."""
 
 
 class SnapshotPart(NamedTuple):
@@ -36,30 +37,39 @@ def snapshot_frame(box: Box, look: SnapshotLook, theme: Theme, typeface: Typefac
     size, pad = look.size, _PADDING * look.size
     outline = Stroke(theme.muted, 1.5 * theme.stroke)
     yield Figure(rounded(box.grown(-1, -1), 3), outline, theme.surface)
-    has_two = box.h >= _TWO_LINES * size
-    high = min(_LINE * size, (box.h - 4) / (1 + has_two))
-    whole = Box.around(*box.at(0.5, 0.5), box.w / 2 - pad, high / 2)
-    upper, lower = (whole.moved(0, has_two * side * high / 2) for side in (-1, 1))
+    room = box.grown(-pad, -2)
+    most_lines = max(1, int(box.h / (_LEAST_LINE * size)))
     last = f"#{look.index}" + f", {short_terms(f't{look.term}')}" * bool(look.term)
     tags = {text: typeface.width(text, size) + 2 * pad for text in (f"to {last}", last)}
-    title = typeface.width(_TITLE, size) + pad
-    if tag := next((text for text, wide in tags.items() if title + wide <= whole.w), ""):
-        first = upper if look.parts else whole
+    words = {word: typeface.width(word, size) + pad for word in _TITLES}
+    for word, tag in product(_TITLES if look.parts else _TITLES[:1], tags):
+        if (title := words[word]) + tags[tag] > room.w:
+            continue
+        first, *others = _lines(room, min(most_lines, 2 if look.parts else 1), size)
         gap = first._replace(x=first.x + title + pad, w=first.w - title - tags[tag] - 2 * pad)
-        yield typeface.in_box(_TITLE, first, size, theme.text, align=-1)
+        yield typeface.in_box(word, first, size, theme.text, align=-1)
         place = first._replace(x=first.x + first.w - tags[tag], w=tags[tag])
         yield from _tag(tag, place, look, theme, typeface)
-        yield from _parts(look, [lower, gap] if has_two else [gap], theme, typeface)
+        yield from _parts(look, [*others, gap], theme, typeface)
         return
     # In a narrow frame, the last entry matters most, because elections and requests compare it.
-    upper, lower = upper.grown(pad - 2, 0), lower.grown(pad - 2, 0)
-    if has_two:
-        word = _TITLE if title - pad <= upper.w else "snap."
-        yield typeface.in_box(word, upper, size, theme.text)
-    fitting = (text for text, wide in tags.items() if wide - 2 * pad <= lower.w)
+    room = box.grown(-2, -2)
+    lines = _lines(room, min(most_lines, 3 if look.parts else 2), size)
+    if lines[1:]:
+        word = next((word for word in words if words[word] - pad <= room.w), _TITLES[-1])
+        yield typeface.in_box(word, lines.pop(0), size, theme.text)
+    fitting = (text for text, wide in tags.items() if wide - 2 * pad <= room.w)
     tag = next(fitting, f"#{look.index}")
-    place = lower.grown(min(0, (typeface.width(tag, size) - lower.w) / 2 + pad), 0)
+    place = lines.pop(0).grown(min(0, (typeface.width(tag, size) - room.w) / 2 + pad), 0)
     yield from _tag(tag, place, look, theme, typeface)
+    yield from _parts(look, [line.grown(2 - pad, 0) for line in lines], theme, typeface)
+
+
+def _lines(room: Box, count: int, size: float) -> list[Box]:
+    """Return the places of lines in the middle of a room."""
+    high = min(_LINE * size, room.h / count)
+    top = room.y + (room.h - count * high) / 2
+    return [room._replace(y=top + at * high, h=high) for at in range(count)]
 
 
 def _tag(text: str, box: Box, look: SnapshotLook, theme: Theme, typeface: Typeface) -> Drawing:
