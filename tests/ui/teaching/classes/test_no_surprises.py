@@ -309,7 +309,8 @@ class TestIncludedPlans:
     def test_a_what_if_tells_a_new_harm_once(self, person: Person) -> None:
         present_slide(person, "A stale read", 1).detours.begin()
         controller = person.window.controller
-        controller.dispatch(act_from_text("request get to S1 from C1", 3))
+        for action in "variant-on read_unconfirmed", "request get to S1 from C1":
+            controller.dispatch(act_from_text(action, 3))
         controller.travel(person.session.go_to_end)
         assert projected(person).count(controller.point.headline.sentence) == 1
         assert controller.point.headline.is_violation

@@ -4,6 +4,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.properties.properties import LINEARIZABILITY
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Crash, Elect, Partition
 from raftviz.core.sim.events import Lost
@@ -131,6 +132,8 @@ def test_the_cards_with_the_votes_stay_in_a_what_if(person: Person) -> None:
 @pytest.mark.usefixtures("shipped", "one_screen")
 def test_the_stale_read_of_a_story_is_one_harm(person: Person) -> None:
     show = present_slide(person, "A stale read")
+    show.detours.begin()
+    person.window.controller.dispatch(act_from_text("variant-on read_unconfirmed", 3))
     ask(person, "A story…", "The old leader misses a write and gets a read")
     while not show.detours.story.run.is_over:
         show.detours.forward()
