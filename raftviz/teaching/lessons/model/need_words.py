@@ -76,7 +76,7 @@ NEED_WORDS = (
     NeedWords("members", _ON_PICTURE, r"(?i)\b(?:members|voters)\b",
               "“members”, “voters”", "Cards keep their members after a change."),
     NeedWords("repeat", _ON_PICTURE, r"(?i)\b(?:session|skipped)\b|'s request\b",
-              "“session”, “skipped”, “Bob's request”", "The note on a skipped request stays."),
+              "“session”, “skipped”, “Bob's request”", "The session of a skipped request stays."),
     NeedWords("name", WordPlace.QUESTION | WordPlace.SLIDE, r"\b(?![a-z\d])(\w+)",
               "a name, such as “Bob” or “C1”", "This client stays, and so does its seat or lock."),
     NeedWords("value", _ON_PICTURE, r"(?i)(?<!\w)(?=(\w+ ?= ?-?\w+(?:[-.:]\w+)*|seat \d+|-?\d+\b))",

@@ -112,8 +112,8 @@ def test_a_skipped_tile_keeps_its_term_and_widens_no_column(servers):
     table = with_first_row(plain, body=replace(plain.rows[0].body, skipped=frozenset({2, 4, 5})))
     assert grid_for(table, ROOM) == grid_for(plain, ROOM)
     tiles = shown(table, TileLook)
-    texts = {it.entry.index: {*fixed_texts(it.look, *it.box[2:])} for it in tiles}
-    assert [at for at, it in texts.items() if "t1 ↺" in it or it >= {"t1", "repeat"}] == [
+    texts = [(it.entry, {*fixed_texts(it.look, *it.box[2:])}) for it in tiles]
+    assert [entry.index for entry, it in texts if "t1 ↺" in it or it >= {"t1", "repeat"}] == [
         2,
         4,
         5,
