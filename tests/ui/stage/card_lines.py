@@ -188,14 +188,6 @@ def _leader_counts(host, members, moment, named):
     server, role = host.server, host.server.role
     if not host.is_up or not isinstance(role, Leader):
         return
-    for read in role.tasks.reads[:1]:
-        heard = {other for other, last in role.tasks.confirmed.items() if last >= read.round}
-        names, need = _count(heard | {host.id}, members)
-        if brief := _beside_tally(host, heard | {host.id}, members, named, "still leader?"):
-            yield f"a read {brief}"
-        elif need:
-            names = "" if names == f"S{host.id}" else names
-            yield f"a read waits: leadership {_confirmed(names)}{need}"
     waiting = [entry for entry in server.log if entry.index > server.commit_index]
     if own := [entry.index for entry in waiting if entry.term == server.current_term]:
         stored = {other for other, last in role.match_index.items() if last >= own[0]} - {host.id}

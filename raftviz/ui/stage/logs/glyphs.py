@@ -1,7 +1,5 @@
 """Draws the pieces of the rows. A symbol needs a look in ``pieces.py``, and a case in ``draw_look``."""
 
-from itertools import starmap
-
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_glyph
 from raftviz.ui.base.theme.cluster_symbols import ticket, ticket_ink
 from raftviz.ui.base.theme.entry_tile import TileLook, tile
@@ -25,14 +23,9 @@ from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.logs.head_glyphs import draw_head
+from raftviz.ui.stage.logs.read_glyphs import draw_applied, draw_flag, draw_pole
 from raftviz.ui.stage.logs.session_glyphs import draw_repeat_arrow, draw_sessions
 from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
-
-_POINTERS = {
-    "next_index": ((0.5, 0), (1, 1), (0, 1)),
-    "read_index": ((0.5, 0), (1, 0.5), (0.5, 1), (0, 0.5)),
-}
-"""The outlines of signs, in parts of their width and height."""
 
 
 def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> Drawing:  # noqa: C901, PLR0912, PLR0915 - one case for each look
@@ -90,8 +83,15 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from snapshot_frame(box, look, theme, typeface)
         case pieces.BlockLook():
             yield from _block(look, box, theme, typeface)
+        case pieces.FlagLook():
+            yield from draw_flag(look, box, theme, typeface)
+        case pieces.AppliedLook():
+            yield from draw_applied(look, box, theme, typeface)
+        case pieces.PointerLook("read_index"):
+            yield from draw_pole(box, theme)
         case pieces.PointerLook(name):
-            shape = polygon(starmap(box.at, _POINTERS[name])) if name in _POINTERS else oval(box)
+            triangle = polygon((box.at(0.5, 0), box.at(1, 1), box.at(0, 1)))
+            shape = triangle if name == "next_index" else oval(box)
             yield Figure(shape, round_stroke(theme.surface, 3))
             yield Figure(shape, fill=theme.text)
         case pieces.CapsuleLook():

@@ -60,7 +60,8 @@ def key_symbols(
 ) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
-    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
+    poles = {"read_index" for row in table.rows if row.read and row.read.index is not None}
+    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted({*names, *poles})))]
     known = [row.body.known for row in table.rows if row.body.log.last_index]
     is_mixed = of_cards and None in known and len({*known}) > 1
     if known and None not in known:
@@ -85,7 +86,7 @@ def key_symbols(
     if is_mixed and any("commit_index" in row.body.unknown for row in table.rows):
         words = {**words, _HIDDEN: ("commits are unknown",)}
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
-        stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
+        stored = {PointerLook(name): POINTER_WORDS[name] for name in names}
         words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
     tiles = _colored_samples(table)
     return tuple([tuple([(tiles.get(it, it), words[it]) for it in group]) for group in groups])

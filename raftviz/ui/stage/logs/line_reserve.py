@@ -22,7 +22,7 @@ def needed_lines(table: LogsTable, grid: LogGrid) -> int:
         last = row.body.log.last_index
         is_replaced = any(entry.index <= last for entry in table.focus.deleted_by(row.server))
         lines = bool(row.note) + bool(row.sessions or facts or row.pointers or row.incoming)
-        most = max(most, 2 if is_long or is_replaced else lines)
+        most = max(most, 2 if is_long or is_replaced or row.read else lines)
     return most
 
 

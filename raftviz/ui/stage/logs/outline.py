@@ -97,7 +97,9 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         max(2 * (has_tables and len(whole.rows) <= FEW_SERVERS), *map(_lines_below, rows)),
         max(2 if has_band else 1, *map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
-        note=0 if has_tables or any(row.pointers or row.incoming for row in rows) else beside,
+        note=0
+        if has_tables or any(row.read or row.pointers or row.incoming for row in rows)
+        else beside,
         machine=machine,
     )
     if least:
@@ -154,6 +156,7 @@ def _lines_below(row: LogRow) -> int:
     return max(
         bool(row.note) + bool(row.sessions or row.facts or row.machine_facts or row.incoming),
         int(bool(row.pointers)),
+        max(1, len(row.read.conditions)) if row.read else 0,
     )
 
 

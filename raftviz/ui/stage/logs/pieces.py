@@ -17,6 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.read_flags import ReadFlag
 from raftviz.ui.stage.model.cards.sessions import SessionRow
 from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.storage import ShelfValues
@@ -212,6 +213,20 @@ class PointerLook(msgspec.Struct, frozen=True, gc=False):
     name: str
 
 
+class FlagLook(msgspec.Struct, frozen=True, gc=False):
+    """The banner of a read, with its client and its conditions."""
+
+    flag: ReadFlag
+    size: int
+
+
+class AppliedLook(msgspec.Struct, frozen=True, gc=False):
+    """The bar below the entries up to the last applied ``index``."""
+
+    index: int
+    size: int
+
+
 class BadgeLook(msgspec.Struct, frozen=True, gc=False):
     """The badge of the enabled bugs, in a picture without a ring."""
 
@@ -267,6 +282,8 @@ Look = (
     | BlockLook
     | SnapshotLook
     | PointerLook
+    | FlagLook
+    | AppliedLook
     | AnswerLook
     | BadgeLook
     | CapsuleLook

@@ -24,6 +24,7 @@ from raftviz.ui.stage.logs.pieces import (
     RepeatArrowLook,
     TextLook,
 )
+from raftviz.ui.stage.logs.read_glyphs import flag_pieces
 from raftviz.ui.stage.logs.session_glyphs import session_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.notes import wordings
@@ -111,6 +112,9 @@ def beside_tiles(
     if row.machine_facts:  # A narrow line would omit plain texts before these facts.
         indexes = [NotePart(words, words) for words in indexes]
     facts = *row.facts, *indexes, *row.machine_facts
+    flag = _flag(row, grid, taken, has_facts=bool(facts))
+    yield from flag
+    taken += [it.box.grown(0, -2) for it in flag if min(it.box.w, it.box.h) >= size]
     if row.incoming:
         facts = row.incoming.words, *facts
         if lines and not taken:
@@ -150,6 +154,21 @@ def _beside_texts(piece: Piece) -> Box:
     if isinstance(look, RepeatArrowLook) and not look.label:
         return box._replace(x=box.x + look.points[-2][0], w=box.w - look.points[-2][0])
     return box
+
+
+def _flag(row: LogRow, grid: LogGrid, taken: list[Box], *, has_facts: bool) -> list[Piece]:
+    """Return the flag of a read. A harm keeps its line, and so do all other words once the read is answered."""
+    if row.read is None:
+        return []
+    places, line, has_words = grid.places, grid.note, bool(row.note or has_facts)
+    shares = bool(row.note and row.note.harm_lines) or (row.read.is_answered and has_words)
+    room = None if shares else line
+    if places.lines > shares:
+        top = places.high + _BELOW_TILE + 1
+        bottom = line.y if shares and row.note else max(line.y + line.h, places.high + places.gap)
+        room = widest_span(line._replace(y=top, h=bottom - top), taken)
+    is_alone = not (has_facts or taken or (row.note and places.lines < 2))
+    return [*flag_pieces(row.read, grid, room, is_alone=is_alone)]
 
 
 def widest_span(line: Box, taken: Iterable[Box]) -> Box:
@@ -249,9 +268,7 @@ def _pointer(name: str, index: int, grid: LogGrid) -> Piece:
     """Return the sign of an index, on the lower edge of its tile."""
     shape = grid.shape
     half = round(0.36 * shape.small)
-    if name == "read_index":  # It ends the entries to apply, and leaves room for the other signs.
-        x = shape.end_of(index)
-    elif column := shape.column_of(index):
+    if column := shape.column_of(index):
         x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
         if grid.room.fits_contents and not column.is_fold:  # The command reaches the lower edge.
             x = column.x + 2 * half

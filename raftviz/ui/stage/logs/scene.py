@@ -77,6 +77,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
         if (
             row.sessions
+            or row.read
             or row.note
             or row.pointers
             or row.facts

@@ -88,6 +88,7 @@ def row_words(table: LogsTable, row: LogRow, details: Iterable[str] = ()) -> str
         *row.facts,
         *_machine_lines(table, row),
         note,
+        *(row.read.words if row.read else ()),
         *_pointer_lines(row),
     )
     return _text(table, (*lines, *details))
@@ -103,9 +104,6 @@ def _disk_lines(row: LogRow) -> Iterator[str]:
 
 
 def _pointer_lines(row: LogRow) -> Iterator[str]:
-    pointers = dict(row.pointers)
-    if read_index := pointers.get("read_index"):
-        yield f"A read waits with the read index {read_index}"
     names = {"match_index": "matchIndex", "next_index": "nextIndex"}
     if stored := [f"{names[name]} {index}" for name, index in row.pointers if name in names]:
         yield f"The leader {row.index_owner} stores for {row.head.name}: {', '.join(stored)}"

@@ -53,6 +53,31 @@ REWORDED = (
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 
 
+def lines_of_read(index: int | None, leadership: str) -> tuple[str, ...]:
+    """Return the lines that the flag of a read has replaced. ``leadership`` is its first condition."""
+    need = leadership.rpartition(" · ")[2]
+    counts = (
+        f"{subject} {need} {noun}"
+        for subject in ("a read", "the leader check")
+        for noun in ("confirmation", "confirmations")
+    )
+    lines = (
+        f"a read waits: {leadership}",
+        leadership.replace(" · ", ", "),
+        "checks that it leads",
+        *counts,
+    )
+    if index is None:
+        return lines
+    waits = f"a read waits until #{index} is applied", f"waits to apply #{index}"
+    return (
+        *lines,
+        *waits,
+        f"has a read with read index {index}",
+        leadership.replace("leadership", "read"),
+    )
+
+
 def wordings_of(text: str, quote: str) -> list[str]:
     """Return a drawn text and the wordings that it had in earlier releases."""
     return former_wordings(text, quote, REWORDED)

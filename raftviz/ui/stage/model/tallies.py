@@ -154,7 +154,7 @@ def _just_reached(
         return None
     branch, last = moment.branch, moment.count - 1
     is_unanswered = awaited is None or awaited.agreed in ((), (host.id,))
-    since = _first_recent(moment) if is_unanswered and type(host.server.role) is Leader else last
+    since = first_recent(moment) if is_unanswered and type(host.server.role) is Leader else last
     number = branch.last_change(host.id, moment.count)
     while number is not None and number >= since:
         record = branch[number]
@@ -168,7 +168,7 @@ def _just_reached(
     return None
 
 
-def _first_recent(moment: Moment) -> int:
+def first_recent(moment: Moment) -> int:
     """Return the first event of the last move, or of the last half second at *Auto* speed."""
     if moment.network.is_whiteboard:
         move = last_move(moment)

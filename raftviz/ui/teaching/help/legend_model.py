@@ -13,9 +13,11 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.logs.pieces import (
+    AppliedLook,
     BandLook,
     BlockLook,
     CardLook,
+    FlagLook,
     FoldLook,
     Look,
     MachineLook,
@@ -171,8 +173,9 @@ mark:match_index | matchIndex | The leader knows that this follower's log matche
     up to this entry. Select the leader to see it.
 mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the
     leader to see it.
-mark:read_index | Read index | A read waits at this server. The server must apply its log up to here
-    before it answers.
+mark:read_index | Read | The flag stands after the read index, and names the client. Each condition of
+    the answer is met (tick), waiting (ring) or skipped (dash).
+mark:applied | Applied | While a server has a read, this bar shows how far it has applied its log.
 
 Message diagram
 diagram:lane | Lane | The events of a server, from left to right, in the color of its term. Heartbeats and retries
@@ -322,6 +325,8 @@ _ROWS_OF_LOOKS: dict[type, str] = {
     CardLook: "card",
     MachineLook: "machine",
     SessionsLook: "machine:session",
+    FlagLook: "mark:read_index",
+    AppliedLook: "mark:applied",
 }
 
 

@@ -18,8 +18,10 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import (
+    AppliedLook,
     CardLook,
     CommittedLook,
+    FlagLook,
     FoldLook,
     HeadLook,
     Look,
@@ -34,6 +36,7 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.read_flags import ReadFlag
 from raftviz.ui.stage.model.cards.sessions import SessionRow
 from raftviz.ui.stage.model.cards.state_machines import MachineView, ValueChip
 from raftviz.ui.stage.model.cards.storage import ShelfValues
@@ -157,7 +160,12 @@ SAMPLES: dict[str, Sample] = {
     "line:voters": (Piece(TextLook("members: S1 S2", 12), _TILE.grown(30, 0)),),
     "mark:match_index": _marked_tile(PointerLook("match_index"), 0, 20),
     "mark:next_index": _marked_tile(PointerLook("next_index"), 0, 20),
-    "mark:read_index": _marked_tile(PointerLook("read_index"), 23, 18, 7),
+    "mark:read_index": (
+        _tile(-26),
+        Piece(FlagLook(ReadFlag("Ann"), 12), Box(_X, _Y - 14, 42, 30)),
+        Piece(PointerLook("read_index"), Box(_X - 3, _Y - 22, 6, 42)),
+    ),
+    "mark:applied": (Piece(AppliedLook(1, 12), Box.around(_X, _Y, 34, 8)),),
     # Timeline
     **{f"band:{role.name.lower()}": _band(role) for role in RoleCode},
     **{f"band:{status.name.lower()}": _band(status=status) for status in StatusCode},

@@ -36,6 +36,7 @@ from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     CommittedLook,
     FactsLook,
+    FlagLook,
     HeadLook,
     Look,
     MachineLook,
@@ -288,6 +289,8 @@ class LogTracks:
             about = ", ".join(filter(None, (look.head.name, look.head.role, look.head.stored)))
         elif type(look) is NoteLook:
             about = ", ".join(look.note.lines + look.facts)
+        elif type(look) is FlagLook:
+            about = ", ".join(look.flag.words)
         elif type(look) is FactsLook:
             about = ", ".join(look.facts)
         elif type(look) is MachineLook:

@@ -261,24 +261,6 @@ def test_the_tiles_of_a_figure_do_not_move_for_a_question():
     assert [tile.box for tile in told] == [tile.box for tile in asked]
 
 
-READING = f"{COMMITTED}; request get x to S1", "5 reads=index"
-
-
-def test_a_read_that_waits_marks_its_read_index():
-    assert after(*READING).rows[0].pointers == (("read_index", 1),)
-
-
-def test_the_whiteboard_says_what_a_read_waits_for():
-    note = after(*READING).rows[0].note
-    assert note.lines == ("a read waits: leadership not confirmed yet · needs 2 more",)
-
-
-def test_an_open_question_hides_the_read_index():
-    moment = attrs.evolve(board(*READING).moment, secrecy=Secrecy().only_facts)
-    table = logs_table(still_frame(moment).state)
-    assert (table.rows[0].pointers, table.rows[0].note.lines) == ((), ("a read waits",))
-
-
 def test_the_whiteboard_tells_members_from_other_servers():
     table = after("elect S1 with S2", "4 members=3")
     assert [row.head.role for row in table.rows[2:]] == ["follower", "not a member"]

@@ -274,10 +274,10 @@ def test_a_voter_that_has_lost_its_reason_to_refuse_can_be_asked_again(moves):
 
 
 @pytest.mark.parametrize("height", [300, 540])
-def test_the_note_of_a_waiting_read_hides_no_button(height):
+def test_the_flag_of_a_waiting_read_hides_no_button(height):
     session = board(f"{COMMITTED}; request get x to S1; elect S3", "5 reads=index")
     offers = offers_of(session, LogsRoom(600, height, has_buttons=True))
-    assert offers.table.rows[0].note
+    assert offers.table.rows[0].read
     buttons = [offer.move for offer in offers.all if offer.look and not offer.is_quiet]
     assert acts.ReachVoters(3, (1,)) in buttons
 

@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
-from raftviz.ui.stage.model.cards.waits import waits_of
+from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
@@ -300,13 +300,13 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
 @pytest.mark.parametrize(
     ("before", "server", "lines"),
     [
-        ((), 1, ["a read waits: leadership not confirmed yet · needs 1 more"]),
+        ((), 1, ["leadership not confirmed yet · needs 1 more"]),
         ((), 2, ["waits for a read index"]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
             1,
-            ["a read waits: leadership not confirmed yet · needs 1 more", "waits to apply #2"],
+            ["leadership not confirmed yet · needs 1 more", "apply up to #2"],
         ),
     ],
 )
@@ -314,7 +314,8 @@ def test_a_server_says_what_its_read_waits_for(before, server, lines) -> None:
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
     start = "cluster 3 reads=index", "timeout S1", "until S1.commit_index == 1 and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    assert [*waits_of(stage_state(now(seen)), seen.hosts[server])] == lines
+    flag = read_flag(stage_state(now(seen)), seen.hosts[server])
+    assert [it.wordings[0] for it in flag.conditions if it.state == "waiting"] == lines
 
 
 def test_a_crashed_server_has_no_timer() -> None:

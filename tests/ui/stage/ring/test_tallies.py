@@ -199,7 +199,6 @@ def test_the_tokens_of_a_leader_keep_clear_of_its_tally(leader):
     [
         (ASKS, RING, "needs 1 more vote"),
         (WROTE, RING, "#1 needs 2 more confirmations"),
-        (READS, RING, "a read needs 1 more confirmation"),
         (JOINT, RING, "#3 needs 1 more confirmation from the old list, 1 from the new"),
         (ASKS, (0, 0), "votes from S1 S2 · needs 1 more"),
         (ASKS.replace("5", "9"), RING, "votes from S1 S2 · needs 3 more"),

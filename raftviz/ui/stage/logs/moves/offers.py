@@ -15,6 +15,7 @@ from raftviz.ui.stage.logs.pieces import (
     SELECTION,
     CapsuleLook,
     FactsLook,
+    FlagLook,
     Look,
     MishapsLook,
     NoteLook,
@@ -238,7 +239,7 @@ def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
     boxes = [button.box for button in buttons if isinstance(button.look, CapsuleLook | MishapsLook)]
     for piece in pieces:
         box = piece.box
-        if isinstance(piece.look, NoteLook | FactsLook):
+        if isinstance(piece.look, NoteLook | FactsLook | FlagLook):
             box = _free_part(box, round(TEXT_LINE * piece.look.size), boxes)
         if isinstance(piece.look, CapsuleLook) and piece.look.kind == "conflict":
             tops = [button.y for button in boxes if button.x == box.x and button.touches(box)]

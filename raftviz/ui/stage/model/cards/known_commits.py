@@ -16,23 +16,9 @@ def known_commit(state: StageState, host: Host) -> int | None:
     return host.server.commit_index
 
 
-def read_indexes(state: StageState) -> dict[int, int]:
-    """Return the read index of each server at which a read waits. An open question hides them."""
-    if (
-        state.setting.around.cluster.options.reads == "log"
-        or state.moment.secrecy.hides_explanations
-    ):
-        return {}
-    return {
-        server: read.index
-        for server, host in state.cluster.hosts.items()
-        if host.is_up and (read := waiting_read(host.server)) and read.index
-    }
-
-
-def waiting_read(server: Server) -> PendingRead | FollowerRead | None:
-    """Return the server's oldest unanswered read, or None."""
+def waiting_reads(server: Server) -> tuple[PendingRead | FollowerRead, ...]:
+    """Return the server's unanswered reads, the oldest first."""
     role = server.role
-    if type(role) is Leader and role.tasks.reads:
-        return role.tasks.reads[0]
-    return role.reads[0] if type(role) is Follower and role.reads else None
+    if type(role) is Leader:
+        return role.tasks.reads
+    return role.reads if type(role) is Follower else ()

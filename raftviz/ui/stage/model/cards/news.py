@@ -189,7 +189,6 @@ def _read_news(leader: Server, flight: Flight) -> dict[int, Lines]:
     news: dict[int, Lines] = dict.fromkeys(confirmed, ("✓ has responded for the read",))
     when = "after" if flight.message.round >= read.round else "before"
     news[flight.source] = f"was asked {when} the read", *news.get(flight.source, ())
-    news[leader.id] = (f"has a read with read index {read.index}",)
     return news
 
 

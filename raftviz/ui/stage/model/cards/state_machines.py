@@ -11,7 +11,7 @@ from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.model.cards.known_commits import waiting_read
+from raftviz.ui.stage.model.cards.known_commits import waiting_reads
 from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.detail_words import (
     MACHINE_TITLES,
@@ -133,10 +133,10 @@ def machine_facts(state: StageState, host: Host) -> tuple[str, ...]:
     server, kept = host.server, state.kept
     facts = []
     if state.moment.secrecy.shows_known_commits and "last_applied" not in host.unknown:
-        index, read = server.last_applied, waiting_read(server)
+        index = server.last_applied
         lags = index != server.commit_index and "commit_index" not in host.unknown
-        is_awaited = read is not None and (read.index or 0) > index
-        if lags or is_awaited or kept.has(("applied", host.id)):
+        # The flag of a read has a bar for this index.
+        if (lags or kept.has(("applied", host.id))) and not waiting_reads(server):
             facts.append(NotePart(*applied_wordings(index)))
     return tuple(facts)
 

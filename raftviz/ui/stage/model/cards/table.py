@@ -47,7 +47,7 @@ from raftviz.ui.base.theme.snapshot_frame import SnapshotPart
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_of
 from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
 from raftviz.ui.stage.model.cards.heads import RowHead, head_of
-from raftviz.ui.stage.model.cards.known_commits import known_commit, read_indexes
+from raftviz.ui.stage.model.cards.known_commits import known_commit
 from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
 from raftviz.ui.stage.model.cards.notes import (
     Lines,
@@ -57,6 +57,7 @@ from raftviz.ui.stage.model.cards.notes import (
     note_of,
     uses_facts,
 )
+from raftviz.ui.stage.model.cards.read_flags import ReadFlag, read_flag
 from raftviz.ui.stage.model.cards.sessions import SessionTable, card_sessions, shows_sessions
 from raftviz.ui.stage.model.cards.snapshots import snapshot_parts
 from raftviz.ui.stage.model.cards.state_machines import (
@@ -77,7 +78,7 @@ from raftviz.ui.stage.model.state import StageState
 _MOST_TICKETS = 30
 """With the clock, tickets are shown up to this commit index, because finding them takes time in each frame."""
 
-Pointer = Literal["match_index", "next_index", "read_index"]
+Pointer = Literal["match_index", "next_index"]
 Pointers = tuple[tuple[Pointer, int], ...]
 
 
@@ -117,6 +118,7 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     """The name of the leader that stores the matchIndex and the nextIndex among the ``pointers``."""
     disk: DiskShelf | None = None
     sessions: SessionTable | None = None
+    read: ReadFlag | None = None
 
     @property
     def drawn_body(self) -> RowBody:
@@ -286,8 +288,8 @@ class RowBuilder:
                 lagging_learners(state, host.server),
                 skipped_followers(state, host.server),
             )
-            owner = index_owner if indexes and indexes[0][0] != "read_index" else ""
-            basis = shown, lines, indexes, owner, incoming, commits, clients, tally, lagging
+            owner, read = index_owner if indexes else "", read_flag(state, host)
+            basis = shown, lines, indexes, owner, incoming, commits, clients, tally, lagging, read
             if last is None or last[0] is not host or last[1] != basis:
                 skipped = shown_skips(state, host)
                 body = _body(state, host, known_commit(state, host))
@@ -304,6 +306,7 @@ class RowBuilder:
                     owner,
                     disk_shelf(state, host),
                     sessions=card_sessions(state, host, skipped),
+                    read=read,
                 )
                 last = self._last[server] = host, basis, row
             yield last[2]
@@ -339,7 +342,7 @@ def logs_table(
     election = election_of(state, subject)
     leader, followers = _chosen_leader(state, leaders, selected, request)
     # On the card of another leader, the indexes would look like its own.
-    pointers = _pointers(state, leader, {*followers}.difference(host.id for host in leaders))
+    pointers = _pointers(leader, {*followers}.difference(host.id for host in leaders))
     owner = moment.naming.name(leader.id) if leader else ""
     # On a slide, another line would change the size of all texts.
     is_chosen = request is not None or isinstance(selected, PickedServer)
@@ -442,7 +445,8 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         facts = facts_of(state, host, body.known)
         head, owner = head_of(state, host), state.moment.naming.name(you) if pointers else ""
         row = LogRow(server, head, body, note, pointers, facts=facts, index_owner=owner)
-        rows.append(replace(row, disk=disk_shelf(state, host)))
+        read = read_flag(state, host) if server == you else None
+        rows.append(replace(row, read=read, disk=disk_shelf(state, host)))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
@@ -547,8 +551,8 @@ def _selected_request(state: StageState, selected: Picked | None) -> Flight | No
     return flight if is_request else None
 
 
-def _pointers(state: StageState, leader: Host | None, followers: set[int]) -> dict[int, Pointers]:
-    """Return the read indexes, and the indexes that one leader stores for its followers."""
+def _pointers(leader: Host | None, followers: set[int]) -> dict[int, Pointers]:
+    """Return the indexes that one leader stores for its followers."""
     pointers: dict[int, Pointers] = {}
     if leader:
         role = leader.server.as_leader
@@ -561,8 +565,6 @@ def _pointers(state: StageState, leader: Host | None, followers: set[int]) -> di
             pointers[server] = tuple(
                 [(name, stored[name][server]) for name in known if server in stored[name]]
             )
-    for server, index in read_indexes(state).items():
-        pointers[server] = *pointers.get(server, ()), ("read_index", index)
     return pointers
 
 

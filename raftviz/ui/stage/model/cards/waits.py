@@ -10,18 +10,15 @@ from raftviz.core.sim.host import PAUSED, Host, shown_log
 from raftviz.core.sim.moment_counts import counts_at, has_own_rule, hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.whiteboard import has_held_write
-from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, PreCandidate, Server
 from raftviz.system.plurals import counted
-from raftviz.ui.stage.model.cards.known_commits import waiting_read
+from raftviz.ui.stage.model.cards.known_commits import waiting_reads
 from raftviz.ui.stage.model.servers import is_candidate
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.tallies import label_of
 
-READ_WAITS = "a read waits"
-AWAITS_READ_INDEX = "waits for a read index"
 AWAITS_APPLY = "waits to apply #{}"
 AWAITS_RESEND = "waits to resend to {}"
 _UNCONFIRMED = "not confirmed yet"
@@ -53,7 +50,7 @@ class ResendPart(NotePart):
 
 
 def waits_of(state: StageState, host: Host) -> Iterator[str]:
-    """Yield what a server waits for besides votes and its disk, the most important first."""
+    """Yield what a server waits for besides votes, reads and its disk, the most important first."""
     if not host.is_up:
         if host.status is PAUSED and host.backlog:
             yield f"{counted(len(host.backlog), 'message')} waiting"
@@ -61,7 +58,6 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
     server = host.server
     concludes = state.moment.secrecy.shows_commit_hints
     counts = counts_at(state.moment, host) if type(server.role) is Leader else {}
-    yield from _read_words(state, server, counts.get(Counted.READ))
     if concludes and type(server.role) is Leader:
         yield from _transfer_words(state, server)
         copies = counts.get(Counted.COPIES)
@@ -70,7 +66,7 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
         yield from commit_words or _follower_words(state, server)
         if skipped := skipped_followers(state, server):
             yield ResendPart(AWAITS_RESEND.format(_names(state, skipped)))
-    if concludes and host.applies and not waiting_read(server):
+    if concludes and host.applies and not waiting_reads(server):
         yield AWAITS_APPLY.format(server.last_applied + 1)
 
 
@@ -132,40 +128,15 @@ def _unsaved(state: StageState, host: Host) -> str:
     return "its term" if has_new_term and "terms" in state.details else "its state"
 
 
-def _read_words(state: StageState, server: Server, count: QuorumCount | None) -> Iterator[str]:
-    """Yield what the oldest unanswered read of a server waits for."""
-    if (read := waiting_read(server)) is None:
-        return
-    if state.moment.secrecy.hides_explanations:
-        yield READ_WAITS
-        return
-    if (
-        count
-        and isinstance(read, PendingRead)
-        and (any(count.missing) or server.last_applied >= read.index)
-    ):
-        # A leader counts itself, but this alone says nothing about its leadership.
-        is_alone = count.agreed == (server.id,) and not count.is_reached
-        confirmed = _UNCONFIRMED if is_alone else _confirmed(state, count)
-        texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
-        if state.has_brief_notes:  # The class may vote next on whether the read waits.
-            texts = f"leadership {confirmed}", "checks that it leads", "leader check"
-        if not _is_on_ring(state, server, count):
-            yield _with_need(state, count, *texts)
-        elif state.moment.secrecy.hides_conclusions:
-            yield texts[-1]
-        else:
-            subject = "the leader check" if state.has_brief_notes else "a read"
-            yield _need(count, "confirmation", subject)
-        if server.last_applied < read.index <= server.commit_index:
-            yield AWAITS_APPLY.format(read.index)
-        return
-    if read.index is None:
-        yield AWAITS_READ_INDEX
-    else:
-        yield NotePart(
-            f"{READ_WAITS} until #{read.index} is applied", AWAITS_APPLY.format(read.index)
-        )
+def leadership_words(state: StageState, count: QuorumCount, *, is_done: bool) -> NotePart:
+    """Say which servers have confirmed a leader for a read, and how many more it needs."""
+    confirmed = _confirmed(state, count)
+    if is_done:
+        return NotePart(f"leadership {confirmed}", confirmed, "confirmed")
+    # A leader counts itself, but this alone says nothing about its leadership.
+    if len(count.agreed) < 2:
+        return _with_need(state, count, f"leadership {_UNCONFIRMED}", "not confirmed")
+    return _with_need(state, count, f"leadership {confirmed}", confirmed)
 
 
 def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iterator[str]:

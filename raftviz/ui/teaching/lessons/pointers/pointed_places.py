@@ -34,8 +34,10 @@ from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark, P
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
-from raftviz.ui.stage.model.former_words import wordings_of
+from raftviz.ui.stage.model.detail_words import applied_wordings
+from raftviz.ui.stage.model.former_words import lines_of_read, wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
@@ -221,6 +223,7 @@ class _StageSearch:
                 ("card" | "server", pieces.CardLook())
                 | ("value", pieces.MachineLook())
                 | ("button", pieces.MishapsLook())
+                | ("count", pieces.FlagLook())
             ):
                 return True
             case "value", pieces.SessionsLook():
@@ -246,6 +249,9 @@ class _StageSearch:
         elif isinstance(look, pieces.SessionsLook):
             wordings = [wording for row in look.rows for wording in row.wordings]
             if any(_contains(wording, words) for wording in (text, *wordings)):
+                yield piece.box
+        elif isinstance(look, pieces.FlagLook | pieces.AppliedLook):
+            if any(_contains(line, words) for line in (text, *_read_lines(look))):
                 yield piece.box
         elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
             yield from _places_of(words, labels)
@@ -280,6 +286,8 @@ class _StageSearch:
         state = stage_state(self._moment)
         host = state.cluster.hosts[tally.server]
         lines = tally.words, *vote_count(state, host), *waits_of(state, host)
+        if flag := read_flag(state, host):
+            lines += _read_lines(pieces.FlagLook(flag, 0))
         return any(_contains(line, self._pointer.words) for line in lines)
 
     def _signs(self, picture: ClusterPicture) -> Iterable[Sign]:
@@ -328,6 +336,15 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
     if not found and any(_contains(text, words) for text in joined):
         return [_enclosing([*map(_box_of, labels)])]
     return found
+
+
+def _read_lines(look: pieces.FlagLook | pieces.AppliedLook) -> tuple[str, ...]:
+    """Return all words with which a link can quote a part of a read's flag."""
+    if isinstance(look, pieces.AppliedLook):
+        return applied_wordings(look.index)
+    flag = look.flag
+    texts = [text for condition in flag.conditions for text in condition.wordings]
+    return *flag.words, *texts, *lines_of_read(flag.index, texts[0] if texts else "")
 
 
 def _contains(text: str, words: str) -> bool:

@@ -12,6 +12,7 @@ from raftviz.core.sim.staging import (
     Staging,
 )
 from raftviz.ui.stage.model.cards.notes import RowNote, fact_wordings, facts_of, note_of, wordings
+from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
@@ -80,18 +81,14 @@ def test_each_note_has_a_wording_for_a_narrow_card(script):
 
 def test_a_slide_does_not_say_that_a_read_waits_during_the_check_of_the_leader():
     moment = now(after(f"cluster 3 reads=index; {LED}; {READ}"))
-    note = parts(attrs.evolve(moment, staging=Staging(is_slide=True)))
-    assert note[0] == "leadership not confirmed yet, needs 1 more"
-    assert not any("wait" in wording for wording in note[0].shorter)
+    state = stage_state(attrs.evolve(moment, staging=Staging(is_slide=True)))
+    texts = read_flag(state, moment.state.hosts[1]).conditions[0].wordings
+    assert texts[0] == "leadership not confirmed yet, needs 1 more"
+    assert not any("wait" in text for text in texts)
 
 
 def test_a_count_of_copies_does_not_name_a_lagging_learner():
     assert parts(now(after(LEARNS)), 3) == ("#2 confirmed by S3 · needs 1 more",)
-
-
-def test_a_read_has_both_counts_in_joint_consensus():
-    first = parts(now(after(f"{JOINT}; {READ}")))[0]
-    assert first == "a read waits: leadership not confirmed yet · needs 1 more old, 2 more new"
 
 
 @pytest.mark.parametrize(
@@ -183,7 +180,6 @@ def test_the_line_for_facts_is_there_during_the_whole_run_or_never(action, is_us
         (JOINT, "2 more new", "1 more new"),
         (JOINT, "by S1", "by S1 S2"),
         (JOINT, "members: S1 S2 S3", "members: S1 S2"),
-        (f"{JOINT}; {READ}", "leadership not confirmed yet", "leadership confirmed by S2"),
         (OLD, NOTES[OLD], ""),
     ],
 )
