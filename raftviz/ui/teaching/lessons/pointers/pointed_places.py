@@ -246,12 +246,8 @@ class _StageSearch:
             title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
             if any(_is_title(words, wording) for wording in wordings_of(title, words)):
                 yield piece.box
-        elif isinstance(look, pieces.SessionsLook):
-            wordings = [wording for row in look.rows for wording in row.wordings]
-            if any(_contains(wording, words) for wording in (text, *wordings)):
-                yield piece.box
-        elif isinstance(look, pieces.FlagLook | pieces.AppliedLook):
-            if any(_contains(line, words) for line in (text, *_read_lines(look))):
+        elif isinstance(look, pieces.SessionsLook | pieces.FlagLook | pieces.AppliedLook):
+            if any(_contains(wording, words) for wording in (text, *_meanings(look))):
                 yield piece.box
         elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
             yield from _places_of(words, labels)
@@ -287,7 +283,7 @@ class _StageSearch:
         host = state.cluster.hosts[tally.server]
         lines = tally.words, *vote_count(state, host), *waits_of(state, host)
         if flag := read_flag(state, host):
-            lines += _read_lines(pieces.FlagLook(flag, 0))
+            lines += _meanings(pieces.FlagLook(flag, 0))
         return any(_contains(line, self._pointer.words) for line in lines)
 
     def _signs(self, picture: ClusterPicture) -> Iterable[Sign]:
@@ -338,8 +334,10 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
     return found
 
 
-def _read_lines(look: pieces.FlagLook | pieces.AppliedLook) -> tuple[str, ...]:
-    """Return all words with which a link can quote a part of a read's flag."""
+def _meanings(look: pieces.SessionsLook | pieces.FlagLook | pieces.AppliedLook) -> tuple[str, ...]:
+    """Return all words with which a link can quote a table of sessions, or a part of a read's flag."""
+    if isinstance(look, pieces.SessionsLook):
+        return tuple(wording for row in look.rows for wording in row.wordings)
     if isinstance(look, pieces.AppliedLook):
         return applied_wordings(look.index)
     flag = look.flag

@@ -25,13 +25,14 @@ from tests.ui.worlds import now
 READ = "request get x to S1 from C2"
 WAITS = f"{COMMITTED}; {READ}"
 ELECTED = (
-    "option no_op on; elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S2 with S3 S4"
+    "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S2 with S3 S4"
 )
 NEW_LEADER = f"{ELECTED}; request get x to S2 from C2; copy S2 -> S3 S1 up to 2"
 
 
 def table_after(moves, **changes):
-    return logs_table(stage_state(attrs.evolve(board(moves, "5 reads=index").moment, **changes)))
+    world = after(f"cluster 5 reads=index; whiteboard on; {moves}")
+    return logs_table(stage_state(attrs.evolve(now(world), **changes)))
 
 
 def conditions(moves, server=1):
@@ -98,14 +99,14 @@ def test_an_open_question_does_not_tell_how_a_read_was_answered():
 
 def test_a_screen_reader_hears_the_read_index():
     table = table_after(WAITS)
-    assert "C2's read waits, with the read index 1" in row_words(table, table.rows[0])
+    assert "C2's read waits, with the read index 2" in row_words(table, table.rows[0])
 
 
 def test_the_pole_follows_the_read_index_and_the_bar_ends_at_the_applied_entry():
     table = table_after(f"{WAITS}; request x=2 to S1 from C1")
     grid = grid_for(table, LogsRoom(900, 600))
     boxes = {type(it.look): it.box for it in logs_pieces(table, grid) if grid.row_at(it.box.y) == 0}
-    end = grid.shape.end_of(1)
+    end = grid.shape.end_of(2)
     assert boxes[PointerLook].at(0.5, 0)[0] == boxes[FlagLook].x == end
     assert boxes[AppliedLook].at(1, 0)[0] == end - 2
 
