@@ -100,6 +100,9 @@ def picture_of(sheet, side=0):
 
     def seen_mark(placed):
         signs, notes = (tuple(part for part, _ in parts) for parts in (placed.signs, placed.notes))
+        # An arrow joins a mark to the words on the bar of a client.
+        joined = (it.note for bar in places.bars for it in bar.xs if it.spot == placed.mark.spot)
+        notes += tuple(it for it in joined if it.form in [own.form for own in placed.mark.notes])
         return SeenMark(
             lane_at(placed.box.at(0, 0.5)[1]), placed.box, signs, notes, placed.box.x < places.edge
         )

@@ -102,7 +102,7 @@ def test_a_later_start_has_the_role_the_term_and_the_log_of_each_lane():
     since = session.count
     starts = DiagramDraft(scope_of(play(session, "copy S1 -> S4"))).diagram(since).starts
     assert [[sign.text or sign.kind for sign in starts[lane].signs] for lane in (1, 2, 3)] == [
-        ["term 1", "x=A", Kind.WIN],
+        ["term 1", Kind.WIN, "x=A"],
         ["term 1", "x=A"],
         ["term 1", "crashed"],
     ]

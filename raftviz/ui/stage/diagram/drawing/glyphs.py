@@ -25,6 +25,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_drawing
+from raftviz.ui.stage.diagram.drawing.client_glyphs import ClientDrawing
 from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH, EndDrawing
 from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
@@ -89,6 +90,7 @@ def sheet_drawing(
             continue
         items = shown_items(panel.places, now)
         yield from frame.sections(marked_section)
+        yield from ClientDrawing(sheet, panel, theme, now).clients()
         yield from lanes.lanes()
         yield from lanes.tears()
         yield from lanes.events(items, selected)

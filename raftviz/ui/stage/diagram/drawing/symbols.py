@@ -190,6 +190,13 @@ def cross(at: Point, theme: Theme, font: float) -> Figure:
     return Figure(glyphs.cross(0.25 * font, at), round_stroke(theme.text, 0.15 * font))
 
 
+def arrow_head(start: Point, tip: Point, color: str, font: float) -> Figure:
+    """Return the head of a thin arrow."""
+    dx, dy = LineSegment(*start, *tip).direction
+    corners = (0, 0), (-dx - 0.42 * dy, -dy + 0.42 * dx), (-dx + 0.42 * dy, -dy - 0.42 * dx)
+    return Figure(polygon(corners, 0.55 * font, tip), fill=color)
+
+
 def arrow_line(
     placed: PlacedArrow, color: str, theme: Theme, font: float, until: float | None
 ) -> Drawing:
@@ -209,9 +216,7 @@ def arrow_line(
         path = *path[:at], line.at(part)
     yield Figure(polylines(path), stroke)
     if fate == "arrived" and until is None:
-        dx, dy = LineSegment(*path[-2], *path[-1]).direction
-        corners = (0, 0), (-dx - 0.42 * dy, -dy + 0.42 * dx), (-dx + 0.42 * dy, -dy - 0.42 * dx)
-        yield Figure(polygon(corners, 0.55 * font, path[-1]), fill=color)
+        yield arrow_head(path[-2], path[-1], color, font)
     elif fate == "flying" or until is not None:
         yield Figure(circle(*path[-1], 0.28 * font), stroke, theme.surface)
     yield Figure(circle(*path[0], 0.22 * font), fill=theme.text)

@@ -19,8 +19,8 @@ from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_description
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, WAITED_FOR_DISK
 from raftviz.ui.stage.diagram.events.model import NETWORK, LaneSign, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
-from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.growth import shown_bars, shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark, Placement
 from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
@@ -59,11 +59,25 @@ def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str
                 for it in shown_starts(panel.places, now)
                 if it.signs or it.notes
             ),
-            *(f"{item_name(item, now)}." for item in shown_items(panel.places, now)),
+            *_event_sentences(panel.places, now),
             *(f"{item_name(line, now)}." for line in panel.frame.roll_call),
         )
         lines.append(" ".join(filter(None, sentences)))
     return "\n".join(lines)
+
+
+def _event_sentences(places: Placement, now: Moment) -> list[str]:
+    """Return a sentence for each mark, each arrow and each event of a client, in the order of time."""
+    told = [
+        (it.mark.number if isinstance(it, PlacedMark) else it.arrow.origin, item_name(it, now))
+        for it in shown_items(places, now)
+    ]
+    for placed in shown_bars(places, now):
+        name = now.naming.name(placed.bar.client)
+        for event in placed.xs:
+            verb = "gets" if event is placed.bar.answer else "asks"
+            told.append((event.number, f"{name} {verb}: {event.note.text}"))
+    return [f"{words}." for _, words in sorted(told, key=lambda pair: pair[0])]
 
 
 def item_name(item: PlacedItem, now: Moment) -> str:

@@ -8,6 +8,7 @@ read, so an old cause takes no longer to draw than a recent one.
 """
 
 from collections.abc import Iterator
+from functools import cached_property
 from itertools import pairwise
 
 import attrs
@@ -29,6 +30,7 @@ from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, MessageIndex, ended_flight
 from raftviz.ui.stage.diagram.events.model import (
     NETWORK,
+    ClientBar,
     Diagram,
     EventMark,
     LaneNote,
@@ -77,6 +79,10 @@ class AnswerDraft(DiagramDraft):
         gaps = self._gaps(sorted(ends.union(number for number, _ in self._marks)))
         self._marks |= {gap.spot: gap for gap in gaps}
         self.marks = [*without_implied_terms(self._marks, self.arrows)] if self._lanes else []
+
+    @cached_property
+    def _bars(self) -> list[ClientBar]:
+        return []
 
     def diagrams(self) -> list[Diagram]:
         """Return versions of the diagram with less and less detail at the start of the lanes.

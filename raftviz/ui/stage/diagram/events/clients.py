@@ -23,7 +23,7 @@ from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
-_LONGEST_TEXT, _MOST_TICKETS = 22, 2
+LONGEST_TEXT, _MOST_TICKETS = 22, 2
 
 RESENT = "(resent)"
 
@@ -55,9 +55,17 @@ class ClientNotes:
         lost = {(lost.client, lost.serial) for lost in self._scope.harm.lost}
         is_torn = flight.id in self.torn or (flight.target, message.serial) in lost
         harms = self._scope.harms
+        if self._scope.has_only_stale_reads:
+            is_torn = self._is_stale(flight, command)
         harmed_at = harms[-1].event if is_torn and harms else NEVER
-        text = elided(text, _LONGEST_TEXT) + f" {RESENT}" * self._is_resent(flight, message.serial)
+        text = elided(text, LONGEST_TEXT) + f" {RESENT}" * self._is_resent(flight, message.serial)
         return LaneNote("ticket", text, harmed_at=harmed_at)
+
+    def _is_stale(self, response: Flight, command: str) -> bool:
+        """Return whether a response is a stale read. The write that it has missed is correct."""
+        numbers = response.cause, self._end.branch.ending_of(response.id)
+        is_read = self._end.history.settings.options.blank.is_read(command)
+        return is_read and any(harm.event in numbers for harm in self._scope.harms)
 
     def _is_resent(self, response: Flight, serial: int) -> bool:
         """Return whether a server has sent the same result for the same request before."""
@@ -136,7 +144,7 @@ class ClientNotes:
             or host.server.leader_id == host.id
         ):
             return None
-        note = LaneNote("request", elided(act.command, _LONGEST_TEXT))
+        note = LaneNote("request", elided(act.command, LONGEST_TEXT))
         return EventMark(number, host.id, Kind.REDIRECT, (self.redirection,), (note,))
 
     def loss(self, number: int) -> EventMark | None:

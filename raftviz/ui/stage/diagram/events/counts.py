@@ -22,9 +22,12 @@ from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.model import EventMark, Spot
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import entry_label
+from raftviz.ui.stage.diagram.events.visibility import shows_message
 
 _LONGEST_NAMES = 32
 """If the names of the counted servers need more characters, the label gives only their number."""
+
+UNCONFIRMED = "asks no server"
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
@@ -52,6 +55,9 @@ def result_labels(
         return words, words
     what = Counted.READ if reason is ANSWER_READS else _COUNTED.get(kind)
     count = counts.get(what) if what else None
+    if what is Counted.READ and count and count.voters[1:] and count.agreed == (change.server.id,):
+        words = ", ".join(filter(None, (words, UNCONFIRMED * shows_count(what, scope.end))))
+        return words, words
     number, earlier = count_words(count, scope, is_short=kind in _COUNTED), ""
     short = "wins" if is_usual and kind is Kind.WIN and number else words
     if is_usual and kind is Kind.COMMIT:
@@ -150,10 +156,18 @@ def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
     arrivals = {
         arrival
         for what, count in counts.items()
-        if has_ticket or shows_count(what, scope.end)
         for arrival in _arrivals(scope, mark, count, since)
+        if has_ticket
+        or shows_count(what, scope.end)
+        or (what is Counted.VOTES and _is_drawn(scope, arrival[0]))
     }
     return attrs.evolve(mark, counted=tuple(sorted(arrivals)))
+
+
+def _is_drawn(scope: DiagramScope, number: int) -> bool:
+    """Return whether the vote that arrives in an event has an arrow, even if the cards show no votes."""
+    flight = ended_flight(scope.end.branch[number]) if number >= 0 else None
+    return flight is not None and shows_message(flight, scope.end.secrecy)
 
 
 def _arrivals(

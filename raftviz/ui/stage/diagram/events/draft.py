@@ -34,6 +34,7 @@ from raftviz.ui.stage.diagram.events.broadcasts import (
     with_joined_follow_ups,
     without_implied_terms,
 )
+from raftviz.ui.stage.diagram.events.client_bars import client_bars
 from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.elections import with_joined_elections
 from raftviz.ui.stage.diagram.events.marks import REFUSALS, MarkMaker
@@ -48,6 +49,7 @@ from raftviz.ui.stage.diagram.events.messages import (
 from raftviz.ui.stage.diagram.events.model import (
     DOT,
     NETWORK,
+    ClientBar,
     Diagram,
     EventMark,
     LaneSign,
@@ -122,7 +124,14 @@ class DiagramDraft:
         marks = [mark for mark in marks if mark.number >= since]
         arrows = [arrow for arrow in arrows if (arrow.end or arrow.origin) >= since]
         starts = starting_marks(scope, since, arrows, self._maker.clients)
-        return Diagram(scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections)
+        bars = tuple(bar for bar in self._bars if not bar.answer or bar.answer.number >= since)
+        return Diagram(
+            scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections, bars=bars
+        )
+
+    @cached_property
+    def _bars(self) -> list[ClientBar]:
+        return client_bars(self.scope, self._numbers, self._marks, self._maker.clients)
 
     @property
     def has_failed_elections(self) -> bool:

@@ -175,6 +175,27 @@ class MessageArrow:
         return None if self.end is None else (self.end, self.flight.target)
 
 
+class BarEvent(NamedTuple):
+    """An event in which a client sends a request or gets the answer. ``spot`` is the server's end of the message."""
+
+    number: int
+    note: LaneNote
+    spot: Spot | None = None
+
+
+class ClientBar(NamedTuple):
+    """A request of a client. If it was sent before the first event that is read, that attempt has the number -1."""
+
+    client: int
+    attempts: tuple[BarEvent, ...]
+    answer: BarEvent | None
+
+    @property
+    def events(self) -> tuple[BarEvent, ...]:
+        """The attempts and the answer, in order."""
+        return (*self.attempts, self.answer) if self.answer else self.attempts
+
+
 @attrs.frozen
 class Diagram:
     """All that happened in a scope from the event ``since`` on. ``starts`` has each lane's state before it."""
@@ -188,6 +209,7 @@ class Diagram:
     """Whether the diagram begins later than its scope."""
     joins_elections: bool = False
     is_crowded: bool = False
+    bars: tuple[ClientBar, ...] = ()
 
     @property
     def crowded(self) -> "Diagram":

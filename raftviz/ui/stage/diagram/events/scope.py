@@ -12,8 +12,15 @@ from raftviz.core.explain.harms.conflicts import harm_at, is_direct_harm
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhyStep
 from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
-from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.properties.properties import (
+    CURRENT_READS,
+    EXACTLY_ONCE_EXECUTION,
+    LINEARIZABILITY,
+    Violation,
+    harmful,
+)
 from raftviz.core.sim.actions.messages import MessageAction
+from raftviz.core.sim.clients.confirmations import response_in
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -153,7 +160,10 @@ class DiagramScope:
         # Unless a promise is broken, the frames belong to the violations that have red notes.
         has_victim = any(map(is_direct_harm, self.harms))
         harm = harm_at(end, self.violations if has_victim else self.first_harms)
-        alike = () if has_victim else self.first_harms[-_MOST_FRAMED:-1]
+        if self.has_only_stale_reads:
+            return attrs.evolve(harm, tiles=frozenset())
+        repeats = [it for it in self.harms if it.property is EXACTLY_ONCE_EXECUTION]
+        alike = repeats[-_MOST_FRAMED:] if has_victim else self.first_harms[-_MOST_FRAMED:-1]
         involved = {server for it in self.violations for server in it.servers}
         involved |= {end.branch[it.earlier].part for it in self.harms if it.earlier >= 0}
         tiles = frozenset(
@@ -162,6 +172,21 @@ class DiagramScope:
             if server in involved or index <= end.state.hosts[server].server.commit_index
         )
         return attrs.evolve(harm, tiles=tiles)
+
+    @cached_property
+    def has_only_stale_reads(self) -> bool:
+        """Whether all harm is that reads have missed writes. Then no entry is at fault."""
+        is_read = self.end.history.settings.options.blank.is_read
+
+        def is_stale(harm: Violation) -> bool:
+            response = response_in(self.end.branch[harm.event])
+            is_wrong_read = response is not None and is_read(response[0].text)
+            return harm.property is CURRENT_READS or (
+                harm.property is LINEARIZABILITY and is_wrong_read
+            )
+
+        direct = [*filter(is_direct_harm, self.harms)]
+        return bool(direct) and all(map(is_stale, direct))
 
     @cached_property
     def harms(self) -> list[Violation]:

@@ -49,8 +49,7 @@ def starting_marks(
         # After a log, the current term would read as that of the last entry.
         signs = (
             *term_signs(shown_term(host) if start.secrecy.shows_terms else 0),
-            *starting_tiles(scope, host, folded),
-            *_role_signs(scope, start, host),
+            *_log_and_role(scope, start, host, folded),
             *(LaneSign("fact", text) for lane, text in agreements if lane == host.id),
         )
         sent = (flight for flight in torn if flight.source == host.id)
@@ -60,6 +59,19 @@ def starting_marks(
     if hosts[1:] and (cuts := network_mark(since - 1, uncut, start.network, start.naming)):
         marks[NETWORK] = cuts
     return marks
+
+
+def _log_and_role(scope: DiagramScope, start: Moment, host: Host, folded: int) -> list[LaneSign]:
+    """Return the tiles and the role of a server. A leader's crown precedes the entries of its term."""
+    log, term = shown_log(host), host.server.current_term
+
+    def place(sign: LaneSign) -> int:
+        if sign.form in ("tile", "unsaved"):
+            return 2 * (log.term_at(sign.indexes[0]) == term)
+        return {"symbol": 1, "fact": 3}.get(sign.form, 0)
+
+    signs = [*starting_tiles(scope, host, folded), *_role_signs(scope, start, host)]
+    return sorted(signs, key=place) if isinstance(host.server.role, Leader) else signs
 
 
 def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[LaneSign]:

@@ -102,7 +102,14 @@ class _Fitter:
         spacing: float,
     ) -> _Fit | None:
         tracks = [
-            Track(diagram, frame.ys, frame.area.x, self.sizes, is_tight=form >= _Form.TIGHT)
+            Track(
+                diagram,
+                frame.ys,
+                frame.client_ys,
+                frame.area.x,
+                self.sizes,
+                is_tight=form >= _Form.TIGHT,
+            )
             for diagram, frame in zip(map(form.shown, diagrams), self.frames, strict=True)
         ]
         borders = sweep(tracks, sections, self.right, self.sizes.font, spacing)

@@ -12,12 +12,14 @@ from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine, RollColumn
 from raftviz.ui.stage.diagram.layout.sizes import (
+    CLIENT_PITCH,
     LEAST_PITCH,
     MOST_PITCH,
     NOTE_HEIGHT,
     ROOMY_PITCH,
     SIGN_HEIGHT,
     DiagramSizes,
+    client_rows,
 )
 
 # These lengths are multiples of the text size.
@@ -56,6 +58,8 @@ class PanelFrame:
     right: float
     """Where the roles and logs end, and the ``roll_call`` begins."""
     roll_call: tuple[PlacedLine, ...] = ()
+    client_ys: dict[int, float] = attrs.Factory(dict)
+    """The lanes of the clients that have bars, above those of the servers."""
 
 
 @attrs.frozen
@@ -86,13 +90,15 @@ def frame_of(
     """
     scope, font, lanes = diagrams[0].scope, sizes.font, lanes_in_order(diagrams)
     lanes[:0] = scope.cited.clients if lanes else ()
+    clients = sorted({bar.client for it in diagrams for bar in it.bars}, reverse=True)
+    rows = client_rows(len(clients)) * font
     column, least_pitch, head, foot = _roll_column(scope, lanes, width, height, sizes)
     most_columns = max(3, int(width / font / _WIDTH_PER_TILE)) - 2 * (ends == "short")
     has_ends = ends != "none" and width >= NARROW * font
     if logs is None:
         logs = log_columns(diagrams, most_columns) if has_ends else range(0)
     left, right = (
-        _names_width(scope, lanes, width, sizes),
+        _names_width(scope, [*clients, *lanes], width, sizes),
         column.left - (_ends_width(diagrams, logs, sizes) if has_ends else 0.3 * font),
     )
 
@@ -106,10 +112,17 @@ def frame_of(
             ruler = Box(
                 left, top + title.h + head, right - left, 0 if top else _RULER_HEIGHT * font
             )
-            area = Box(left, ruler.y + ruler.h, ruler.w, gaps * pitch + 2 * _MARGIN * font)
-            ys = {lane: area.y + _MARGIN * font + at * pitch for at, lane in enumerate(lanes)}
+            area = Box(left, ruler.y + ruler.h, ruler.w, rows + gaps * pitch + 2 * _MARGIN * font)
+            ys = {
+                lane: area.y + rows + _MARGIN * font + at * pitch for at, lane in enumerate(lanes)
+            }
+            client_ys = {
+                it: area.y + (at + 0.45) * CLIENT_PITCH * font for at, it in enumerate(clients)
+            }
             roll = column.lines(ys, top + title.h + 2, area.y + area.h - top - title.h)
-            panels.append(PanelFrame(title, lines, ruler, area, ys, column.left, tuple(roll)))
+            panels.append(
+                PanelFrame(title, lines, ruler, area, ys, column.left, tuple(roll), client_ys)
+            )
             bracket = LINE_HEIGHT * font * (diagram.scope.story.awaited is not None)
             bottom = max(bottom, area.y + area.h + bracket + foot)
             top = bottom if only is None else 0

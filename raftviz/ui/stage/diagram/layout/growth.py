@@ -13,6 +13,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import DUPLICATE, NOT_SENT
 from raftviz.ui.stage.diagram.events.model import Diagram, EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
+from raftviz.ui.stage.diagram.layout.client_track import PlacedBar
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark, Placement
 
 
@@ -36,6 +37,17 @@ def shown_items(places: Placement, present: Moment) -> list[PlacedItem]:
 def shown_starts(places: Placement, present: Moment) -> list[PlacedMark]:
     """Return the starting states of the lanes, as far as they are visible at a moment."""
     return [*_marks(places.starts, _as_seen(places, present).starts.values(), present)]
+
+
+def shown_bars(places: Placement, present: Moment) -> list[PlacedBar]:
+    """Return the bars of clients, with the events that have happened at a moment."""
+    allowed = {it.number for bar in _as_seen(places, present).bars for it in bar.events}
+    bars = []
+    for placed in places.bars if allowed else ():
+        past = [it for it in placed.xs if it.number < present.count and it.number in allowed]
+        xs, words = ({it: own[it] for it in past} for own in (placed.xs, placed.words))
+        bars.append(attrs.evolve(placed, xs=xs, words=words))
+    return bars
 
 
 def _as_seen(places: Placement, present: Moment) -> Diagram:
@@ -70,6 +82,7 @@ def _signs(placed: PlacedMark, seen: EventMark) -> Iterator[tuple[LaneSign, Box]
 def _notes(placed: PlacedMark, seen: EventMark) -> Iterator[tuple[LaneNote, Box]]:
     allowed = [*seen.notes]
     for note, box in placed.notes:
+        allowed.sort(key=lambda other: other.text != note.text)  # A bar can have another ticket.
         if shown := next((other for other in allowed if other.form == note.form), None):
             allowed.remove(shown)
             yield shown.shortened if note.text == note.short else shown, box

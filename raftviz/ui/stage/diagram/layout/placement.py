@@ -97,7 +97,8 @@ class Placement:
             area,
             sizes,
         )
-        self.edge, self._stations = track.edge, track.placed
+        self.edge, self._stations, self._clients = track.edge, track.placed, track.clients
+        self.bars = track.clients.bars
         self._pitch = min((below - above for above, below in pairwise(ys.values())), default=area.h)
         events = [
             placed
@@ -224,6 +225,11 @@ class Placement:
         if arrow.goal is None:
             # In an answer, later results can have their words at the receiver.
             scope = self.diagram.scope
+            present = max(self.xs.values(), default=x) + STUB_WIDTH * font / 2
+            if arrow.fate == "flying" and arrow.note and present - x > _LONG_ARROW * font:
+                # Near its receiver, a delayed message would seem to have arrived.
+                right = min(present, self.area.x + self.area.w - 0.3 * font)
+                return (x, y), (x + 0.6 * font, y + half), (right, y + half)
             short = min(abs(half) / font, 2.4) if scope.cited else 0.9
             # With the clock, a message travels until the present, so it is as slanted as the others.
             travels = arrow.fate == "flying" and not (
@@ -262,11 +268,16 @@ class Placement:
         is_mixed, y = placed.station.is_mixed, placed.box.y
         # The longest arrow chooses first, because it leaves the others their only places.
         for arrow in sorted(placed.station.tokens, key=lambda it: -abs(self.ys[it.lanes[1]] - y)):
-            if arrow.fate == "flying" and self._pitch >= ROOMY_PITCH * self.sizes.font:
+            is_long = len(self._paths.get(arrow, ())) > 2
+            if (
+                arrow.fate == "flying"
+                and not is_long
+                and self._pitch >= ROOMY_PITCH * self.sizes.font
+            ):
                 self._choose(
                     placed, arrow, [*self._beside(self._paths[arrow], placed.notes[arrow])]
                 )
-            elif arrow.goal and arrow not in self._counted:
+            elif (arrow.goal or is_long) and arrow not in self._counted:
                 path, token = self._paths[arrow], placed.notes[arrow]
                 if self._is_branch(arrow) and not is_mixed:
                     continue
@@ -306,6 +317,8 @@ class Placement:
         if mark is None or mark.covered:
             return
         for index, note in enumerate(mark.notes):
+            if self._clients.tells(mark, note):
+                continue
             room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))
             places = note_places(placed, room, self.ys, self.sizes.font)
             if note.form == "ticket":

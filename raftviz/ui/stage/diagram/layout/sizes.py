@@ -19,6 +19,9 @@ _DOT, _TICK, _PADDING, _PADLOCK = 0.6, 1.1, 0.7, 0.85
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """The distances between two lanes at which one row of notes fits, and at which two rows fit."""
 
+CLIENT_PITCH = SIGN_HEIGHT + 0.45
+"""The lanes of clients have their words inside the bars, so they need no rows of notes."""
+
 MOST_PITCH = 5 * SIGN_HEIGHT
 """Lanes that are further apart do not look like one diagram."""
 
@@ -77,6 +80,11 @@ class DiagramSizes:
             boxes.append(box.moved(left + box.w / 2, y))
             left += box.w + 1
         return boxes
+
+
+def client_rows(count: int) -> float:
+    """Return the height of this number of client lanes in text sizes, with room for their arrows."""
+    return count * CLIENT_PITCH + 0.6 * bool(count)
 
 
 def _with_whole_values(text: str) -> str:

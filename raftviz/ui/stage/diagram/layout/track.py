@@ -20,6 +20,7 @@ from raftviz.ui.stage.diagram.events.model import (
     Spot,
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.client_track import ClientTrack
 from raftviz.ui.stage.diagram.layout.counted_lines import Route, covers, routes_into
 from raftviz.ui.stage.diagram.layout.folding import Column, Station, content_of
 from raftviz.ui.stage.diagram.layout.sizes import (
@@ -28,6 +29,7 @@ from raftviz.ui.stage.diagram.layout.sizes import (
     ROOMY_PITCH,
     SIGN_HEIGHT,
     DiagramSizes,
+    client_rows,
 )
 
 # These lengths are multiples of the text size.
@@ -87,9 +89,10 @@ def note_places(
         yield from (room.moved(x, ys[lane] - away), room.moved(x, ys[lane] + away))
 
 
-def _gap_place(band: Box, room: Box, index: int) -> Box:
+def _gap_place(band: Box, room: Box, index: int, clients_height: float) -> Box:
     """Return the place of a gap's note. Its length stands in the ruler, and its content below all lanes."""
-    y = band.y + band.h + (index - 0.5) * (room.h + 0.1) if index else band.y - 1.65 * room.h
+    ruler = band.y - clients_height - 1.65 * room.h
+    y = band.y + band.h + (index - 0.5) * (room.h + 0.1) if index else ruler
     return room.moved(band.at(0.5, 0)[0], y)
 
 
@@ -106,11 +109,14 @@ class Track:
         self,
         diagram: Diagram,
         ys: Mapping[int, float],
+        client_ys: Mapping[int, float],
         left: float,
         sizes: DiagramSizes,
         *,
         is_tight: bool,
     ) -> None:
+        self.clients = ClientTrack(diagram, client_ys, left, sizes, is_tight=is_tight)
+        self._client_rows = client_rows(len(client_ys)) * sizes.font
         self.diagram, self._ys, self._left, self._sizes = diagram, ys, left, sizes
         self._font, self._is_tight = sizes.font, is_tight
         # Lanes that spread over a spare height must not make the diagram wider.
@@ -143,12 +149,19 @@ class Track:
         """Where the last sign ends."""
         return max(self._lane_ends.values(), default=self._left)
 
+    def pass_time(self, count: int) -> None:
+        """Place what clients do before the event ``count``, after the last column."""
+        middles = (placed.signs[0].at(0.5, 0)[0] for placed in self._last)
+        self.clients.advance(count, max([self.border, *middles]) + _GAP * self._font)
+        self.overhang = max(self.overhang, self.clients.right)
+
     def earliest(self, column: Column, spacing: float) -> float:
         """Return the first position at which a column keeps the order, and covers no sign."""
         head, font, ys = column[0], self._font, self._ys
         lane, arrow = head.spot[1], head.incoming
+        self.pass_time(head.spot[0])
         if lane == NETWORK:
-            return max(self.right, self.border) + spacing
+            return max(self.right, self.border, self.clients.last) + spacing
         # The line at the focus must not run through an earlier result.
         is_apart = self.diagram.scope.is_focus(*head.spot) and not all(
             it.station.is_plain for it in self._last
@@ -162,6 +175,7 @@ class Track:
             # A result stands clearly after the signs that it counts.
             across = 1 if head.mark and head.mark.is_result and not self._is_tight else 0.5
             x = max([x, *(placed.signs[-1].at(across, 0)[0] for placed in self._last)]) + spacing
+        x = max(x, self.clients.departures.get(head.spot, 0))
         if arrow is not None:
             x = max(x, self._after_slant(arrow) + spacing)
         if column[1:]:
@@ -270,7 +284,9 @@ class Track:
             for arrow, token in station.tokens.items()
         }
         if mark := station.mark:
-            tickets = [note for note in mark.notes if note.form == "ticket"]
+            tickets = [
+                it for it in mark.notes if it.form == "ticket" and not self.clients.tells(mark, it)
+            ]
             is_focus = self.diagram.scope.is_focus(*mark.spot)
             makes_way = tickets and self.diagram.is_crowded and not is_focus
             for index, note in enumerate(mark.notes):
@@ -278,8 +294,10 @@ class Track:
                     row = index + bool(
                         self.diagram.scope.heading.title
                     )  # A title bar can replace the ruler.
-                    wishes[index] = [_gap_place(placed.box, sizes.note(note), row)]
-                elif note.form != "hint":
+                    wishes[index] = [
+                        _gap_place(placed.box, sizes.note(note), row, self._client_rows)
+                    ]
+                elif note.form != "hint" and not self.clients.tells(mark, note):
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
                     places = sorted(note_places(placed, room, self._ys, font))
                     if makes_way and note.form == "words":

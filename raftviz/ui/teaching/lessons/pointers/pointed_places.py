@@ -29,7 +29,7 @@ from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
 from raftviz.ui.stage.diagram.events.marks import meanings_of
 from raftviz.ui.stage.diagram.events.model import TILE_FORMS, LaneNote, LaneSign
-from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_bars, shown_items, shown_starts
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark, Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
@@ -130,12 +130,23 @@ class _StageSearch:
             )
         if kind == "entry" and not self._moment.secrecy.hides_cards:
             yield from [*self._at_lane_ends(sheet)] or self._on_lanes(panel.places)
+        if kind in ("ticket", "text"):
+            yield from self._on_bars(panel.places)
         for item in shown_items(panel.places, self._moment):
             if isinstance(item, PlacedArrow):
                 if kind == "message" and self._is_named_flight(item.arrow.flight):
                     yield item.box if item.notes else Box.around(*item.path[0], font / 2, font / 2)
             elif kind in ("ticket", "text") and self._server in (0, item.mark.lane):
                 yield from self._in_mark(item)
+
+    def _on_bars(self, places: Placement) -> Iterator[Box]:
+        """Yield the requests or tickets on the lanes of clients that have the quoted words."""
+        for bar in shown_bars(places, self._moment):
+            for (_, note, spot), box in bar.words.items():
+                is_there = not self._server or (spot and spot[1] == self._server)
+                is_wanted = (self._pointer.kind == "ticket") == (note.form == "ticket")
+                if is_there and is_wanted and _contains(note.text, self._pointer.words):
+                    yield box
 
     def _in_mark(self, placed: PlacedMark) -> list[Box]:
         """Return the parts of a mark that have the quoted words, or else its signs if they mean these words."""

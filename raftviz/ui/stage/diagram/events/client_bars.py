@@ -1,0 +1,136 @@
+"""The requests of clients as bars, each from the first attempt to the answer (§8).
+
+A read is stale only if it begins after a write has ended, and a repeat belongs to a request that is still
+open. Both are facts about the times of clients, which the lanes of servers cannot show.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.confirmations import entries_with
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.log import Command
+from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.system.text_rules import elided
+from raftviz.ui.stage.diagram.events.clients import LONGEST_TEXT, ClientNotes
+from raftviz.ui.stage.diagram.events.messages import ended_flight
+from raftviz.ui.stage.diagram.events.model import BarEvent, ClientBar, EventMark, LaneNote, Spot
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.visibility import shown_kinds
+
+MOST_CLIENTS = 4
+"""Further clients have no lane, so their tickets stay at the servers."""
+
+AGAIN = "again"
+
+
+class _Request(NamedTuple):
+    """The messages that a client has sent for a request, and the event that ends it, if any."""
+
+    attempts: list[Flight]
+    endings: list[int]
+
+
+def client_bars(
+    scope: DiagramScope, numbers: Sequence[int], marks: Mapping[Spot, EventMark], notes: ClientNotes
+) -> list[ClientBar]:
+    """Return the bars of the requests that are open in these events, if reads or repeats are the point."""
+    end, records = scope.end, {number: scope.end.branch[number] for number in numbers}
+    if Kind.RESPONSE not in shown_kinds(end) or not end.secrecy.shows("other_servers"):
+        return []
+    if not (main := [*_main_clients(scope, records.values())]):
+        return []
+    requests = _requests(scope, records)
+    harmed = (receipt.command.client for receipt in scope.harm.receipts)
+    ranked = (*harmed, *reversed(main), *(command.client for command in reversed(requests)))
+    clients = [*dict.fromkeys(ranked)][:MOST_CLIENTS]
+    return [
+        ClientBar(
+            command.client,
+            (*_attempts(scope, command, request, marks),),
+            _answer(scope, request.endings[0], notes) if request.endings else None,
+        )
+        for command, request in requests.items()
+        if command.client in clients
+    ]
+
+
+def _main_clients(scope: DiagramScope, records: Iterable[Record]) -> Iterator[int]:
+    """Yield the clients that read, or whose request reaches a log that has it already.
+
+    The regular requests of a workload count only in a run that harms a client.
+    """
+    end = scope.end
+    is_read = end.history.settings.options.blank.is_read
+    for record in records:
+        flight = ended_flight(record)
+        arrived = [flight] if flight and isinstance(record.before, Host) else []
+        for flight in (*record.flights, *arrived):
+            if not isinstance(flight.message, ClientRequest):
+                continue
+            command, client = flight.message.command, end.state.clients.get(flight.source)
+            is_repeat = isinstance(record.before, Host) and entries_with(command, record.before)
+            is_chosen = client and (not client.every_us or scope.harm.receipts)
+            if is_chosen and (is_repeat or is_read(command.text)):
+                yield flight.source
+
+
+def _requests(scope: DiagramScope, records: Mapping[int, Record]) -> dict[Command, _Request]:
+    """Return the requests that are open at the first of these events, or in a later one."""
+    end, first = scope.end, min(records)
+    clients = (end.history.part_at(end.branch, it, first) for it in end.state.clients)
+    waiting = (it.operation for it in clients if isinstance(it, Client) and it.operation)
+    requests = {operation.command: _Request([], []) for operation in waiting}
+    for number in sorted({*records, *_client_events(scope, first)}):
+        record = end.branch[number]
+        if isinstance(record.before, Client) and isinstance(record.after, Client):
+            old, new = record.before.operation, record.after.operation
+            if old and old.command in requests and not (new and new.command == old.command):
+                requests[old.command].endings.append(number)
+        for flight in record.flights if isinstance(record.after, Client) else ():
+            if isinstance(flight.message, ClientRequest) and flight.cause == number:
+                request = requests.setdefault(flight.message.command, _Request([], []))
+                request.attempts.append(flight)
+    return requests
+
+
+def _client_events(scope: DiagramScope, first: int) -> Iterator[int]:
+    """Yield the events of all clients from ``first`` on, also those that a diagram does not read."""
+    for client in scope.end.state.clients:
+        number: int | None = scope.end.count
+        while (number := scope.end.branch.last_change(client, number or 0)) and number >= first:
+            yield number
+
+
+def _attempts(
+    scope: DiagramScope, command: Command, request: _Request, marks: Mapping[Spot, EventMark]
+) -> Iterator[BarEvent]:
+    """Yield the first attempt, and each later one that ends in a mark."""
+    end = scope.end
+    words = elided(command.text, LONGEST_TEXT)
+    # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
+    if end.secrecy.shows("sessions") or (scope.other.end and command.serial > 1):
+        words = f"request {command.serial}: {words}"
+    first = next(iter(request.attempts), None)
+    sender = end.branch[first.cause].after if first else None
+    if not (isinstance(sender, Client) and sender.operation and sender.operation.attempts == 1):
+        first = None
+        yield BarEvent(-1, LaneNote("request", words))
+    for flight in request.attempts:
+        ending = end.branch.ending_of(flight.id) or NEVER
+        spot = (ending, flight.target) if (ending, flight.target) in marks else None
+        if spot or flight is first:
+            note = LaneNote("request", words if flight is first else AGAIN)
+            yield BarEvent(flight.cause, note, spot)
+
+
+def _answer(scope: DiagramScope, number: int, notes: ClientNotes) -> BarEvent:
+    flight = ended_flight(scope.end.branch[number])
+    if not (flight and isinstance(flight.message, ClientResponse)):
+        return BarEvent(number, LaneNote("request", "no answer"))
+    return BarEvent(number, notes.ticket(flight), (flight.cause, flight.source))
