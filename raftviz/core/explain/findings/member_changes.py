@@ -1,17 +1,18 @@
-"""Says what an entry changes about the members: “+S4”, “−S2”, “learner S4” or “joint”.
+"""Names the members in an entry, such as “S1–S3 (S4)”, and what the entry changes, such as “(+S4)”.
 
-An entry contains only the new members. So it is compared with the members that precede it in its log.
+An entry contains only the new members. To find the change, it is compared with the preceding ones in its log.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
+from itertools import groupby
 from typing import NamedTuple
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.raft.addresses import Naming
+from raftviz.raft.addresses import Naming, standard_name
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.quorum import Configuration
@@ -21,11 +22,16 @@ JOINT, SOME_CHANGE = "joint", "members"
 
 
 class MemberChange(NamedTuple):
-    """The ``labels`` for the tile of an entry, the longest first, and the ``words`` for a screen reader."""
+    """The ``labels`` for the tile of an entry, the longest first, and the ``words`` for a screen reader.
+
+    The first label names all members. A high tile can break it into ``lines``.
+    """
 
     entry_index: int
     labels: tuple[str, ...]
     words: str = ""
+    lines: tuple[str, ...] = ()
+    is_joint: bool = False
 
 
 MemberChanges = tuple[MemberChange, ...]
@@ -111,14 +117,45 @@ def members_after(moment: Moment, log: Log, index: int) -> Configuration | None:
     return log.configuration_at(index) or moment.history.cluster.configuration
 
 
+def server_list(servers: Iterable[int], naming: Naming) -> str:
+    """Return names such as “S1–S3 S5”. Only three or more numbered servers in a row become a range."""
+    parts = []
+    for _, run in groupby(enumerate(sorted(servers)), lambda pair: pair[1] - pair[0]):
+        ids = [server for _, server in run]
+        names = [*map(naming.name, ids)]
+        is_range = len(ids) > 2 and names == [*map(standard_name, ids)]
+        parts += [f"{names[0]}–{names[-1]}"] if is_range else names
+    return " ".join(parts)
+
+
+def list_lines(members: Configuration, naming: Naming) -> tuple[str, ...]:
+    """Return the voters, or both lists of joint consensus, and then the learners in brackets."""
+    lines = [server_list(members.voters, naming)]
+    if members.outgoing:
+        lines = [server_list(members.outgoing, naming), f"& {lines[0]}"]
+    if learners := [server for server in members.members if not members.has_vote(server)]:
+        lines.append(f"({server_list(learners, naming)})")
+    return tuple(lines)
+
+
 @lru_cache(maxsize=256)
 def change_between(
     before: Configuration | None, after: Configuration, index: int, naming: Naming
 ) -> MemberChange:
-    """Return how the entry at ``index`` changes the voters, or else the learners."""
+    """Return the members of the entry at ``index``. Its shorter labels say only what changes."""
+    lines, is_joint = list_lines(after, naming), bool(after.outgoing)
+    shorter, words = _difference(before, after, naming)
+    whole = " ".join((JOINT, *lines) if is_joint else lines)
+    return MemberChange(index, (whole, *shorter), words, lines, is_joint)
+
+
+def _difference(
+    before: Configuration | None, after: Configuration, naming: Naming
+) -> tuple[tuple[str, ...], str]:
+    """Return in labels and in words how the voters change, or else the learners."""
     if after.outgoing:
-        return MemberChange(index, (JOINT,), "begins joint consensus")
-    unnamed = MemberChange(index, (SOME_CHANGE, "±"))
+        return (JOINT,), "begins joint consensus"
+    unnamed = (SOME_CHANGE,), ""
     if before is None:
         return unnamed
 
@@ -128,7 +165,7 @@ def change_between(
     voters = before.outgoing or before.voters
     added, removed = names(after.voters, voters), names(voters, after.voters)
     if added or removed:
-        return MemberChange(index, _signed(added, removed), _words(added, removed, "voter"))
+        return _signed(added, removed), _words(added, removed, "voter")
     added, removed = names(after.learners, before.learners), names(before.learners, after.learners)
     if added or removed:
         signed = _signed(added, removed)
@@ -136,21 +173,18 @@ def change_between(
         label = f"{noun} {signed[0] if removed else ' '.join(added)}"
         plural = [noun] if added[1:] and not removed else []
         labels = label, *plural, *[f"({text})" for text in signed]
-        return MemberChange(index, labels, _words(added, removed, "learner"))
+        return labels, _words(added, removed, "learner")
     if promoted := names(after.promoted, before.promoted):
         text = " ".join(promoted)
-        labels = f"prepare {text}", f"({text})", "±"
-        return MemberChange(index, labels, f"prepares the promotion of {listed(promoted)}")
+        labels = f"prepare {text}", f"({text})"
+        return labels, f"prepares the promotion of {listed(promoted)}"
     return unnamed
 
 
 def _signed(added: Sequence[str], removed: Sequence[str]) -> tuple[str, ...]:
-    """Return “+S4 +S5”, and shorter forms for narrow tiles."""
-    groups = {sign: names for sign, names in (("+", added), ("−", removed)) if names}
-    named = [sign + name for sign, names in groups.items() for name in names]
-    # “+2” would be read as the server S2.
-    signs = "".join(text[0] for text in named)
-    return " ".join(named), "".join(named), signs, "".join(groups)
+    """Return “+S4 +S5”, and a shorter form for narrow tiles."""
+    named = [f"+{name}" for name in added] + [f"−{name}" for name in removed]
+    return " ".join(named), "".join(named)
 
 
 def _words(added: Sequence[str], removed: Sequence[str], noun: str) -> str:

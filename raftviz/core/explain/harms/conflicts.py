@@ -143,8 +143,11 @@ class _Conflict:
 
     def broken_rule(self) -> Harm:
         """Mark the server that has broken a rule, although no promise may be broken yet."""
-        if self.moment.secrecy.hides_commit_harm and self.violation.property in _ABOUT_COMMITS:
+        secrecy, broken = self.moment.secrecy, self.violation.property
+        if secrecy.hides_commit_harm and broken in _ABOUT_COMMITS:
             return NO_HARM
+        if secrecy.hides_conclusions and broken == properties.OVERLAPPING_MAJORITIES:
+            return NO_HARM  # That two sides can both commit is a conclusion.
         servers, words, sentence = violation_note(self.moment, self.violation)
         places = [(server, self.index) for server in servers]
         notes = tuple([(server, words) for server in servers])

@@ -14,6 +14,7 @@ from raftviz.core.explain.majorities.argument import (
     newer_log_clause,
     premises_of,
 )
+from raftviz.core.explain.majorities.members import member_majorities
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
@@ -164,10 +165,13 @@ def _newer_group(moment: Moment, servers: frozenset[int]) -> ServerGroup:
 def shown_majorities(moment: Moment) -> MajorityArgument | None:
     """If a lesson wants them, return the last majority that stored an entry, and the voters of later leaders.
 
-    Of more than two such groups, it returns the oldest and the newest one.
+    Of more than two such groups, it returns the oldest and the newest one. While the members change, it
+    returns an old and a new majority instead.
     """
     if not (moment.secrecy.shows("majorities") and may_argue(moment)) or quorums_at(moment):
         return None
+    if argument := member_majorities(moment):
+        return argument
     entry, name = _last_majority_entry(moment), moment.naming.mention
     found = [holders_group(moment, entry)] if entry else []
     servers = (host.server for host in moment.state.hosts.values() if host.is_up)

@@ -48,6 +48,9 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     """Whether a request only names the entry. Then its term is bold, and its text is small."""
     shorter: tuple[str, ...] = ()
     """The texts that replace the text of a change of the members if the tile is too narrow."""
+    lists: tuple[str, ...] = ()
+    """The members in a change: the voters, the new ones if it ``is_joint``, and the learners."""
+    is_joint: bool = False
     is_sample: bool = False
     """Whether the tile stands in the key. It has the colors of a tile, but no text."""
 
@@ -60,10 +63,11 @@ def tile_text(entry: Entry) -> str:
 
 
 def with_change(look: TileLook, change: MemberChange | None) -> TileLook:
-    """Return a tile that says how its entry changes the members. Other tiles stay as they are."""
+    """Return a tile that names the members in its entry. Other tiles stay as they are."""
     if change is None or not look.text:
         return look
     text, *shorter = map(for_display, change.labels)
+    look = replace(look, lists=tuple(map(for_display, change.lines)), is_joint=change.is_joint)
     return replace(look, text=text, shorter=tuple(shorter), is_configuration=True)
 
 
@@ -122,7 +126,20 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
             room._replace(h=max(2.2 * small, room.h - word.h)),
             replace(look, is_skipped=False),
         )
-    yield from _content(room, look, typeface, ink)
+    term = _upper_text(room, look, typeface) if look.lists else ""
+    lists = [
+        *member_lists(
+            term,
+            look.lists,
+            room,
+            small,
+            ink,
+            typeface,
+            is_joint=look.is_joint,
+            has_padlock=look.commit == "known",
+        )
+    ]
+    yield from lists or _content(room, look, typeface, ink)
 
 
 def _sample(box: Box, look: TileLook, theme: Theme) -> Drawing:
@@ -157,6 +174,34 @@ def tile_line(
     yield typeface.in_box(text, line.moved(-room / 2, 0), size, ink, bold=bold)
     x, y = line.at(0.5, 0.5)
     yield from padlock((x + (wide + room) / 2 - 0.42 * height, y + 0.04 * size), height, ink)
+
+
+def member_lists(
+    title: str,
+    lists: tuple[str, ...],
+    room: Box,
+    size: int,
+    ink: str,
+    typeface: Typeface,
+    *,
+    is_joint: bool,
+    has_padlock: bool,
+) -> Drawing:
+    """Write the members below a title, in one line or in several. Write nothing if they do not fit."""
+    title = f"{title} {JOINT}".strip() if is_joint else title
+    for px in range(size, min(size, max(_SMALLEST_PX, round(0.7 * size))) - 1, -1) if lists else ():
+        for below in ((" ".join(lists),), lists):
+            lines = [*filter(None, (title, *below))]
+            high = min(1.35 * px, (room.h - 2) / len(lines))
+            if high >= 1.05 * px and all(typeface.width(text, px) <= room.w - 2 for text in lines):
+                for at, text in enumerate(lines):
+                    line = room._replace(
+                        y=room.y + room.h / 2 + (at - len(lines) / 2) * high, h=high
+                    )
+                    yield from tile_line(
+                        text, line, px, ink, typeface, has_padlock=has_padlock and not at
+                    )
+                return
 
 
 def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:

@@ -29,6 +29,9 @@ _SIDE_COLORS = (
 )  # fmt: skip
 """The colors with which the sides of a partition are tinted."""
 
+_VOTER_COLORS = "#C89600", "#3C78F0"
+"""The colors with which the old and the new voters are tinted."""
+
 Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
 
 
@@ -129,6 +132,10 @@ class Theme:
         if term <= 0:
             return TermColor(self.raised, self.raised, self.muted, self.text, self.text)
         return self.terms[(term - 1) % len(self.terms)]
+
+    def group(self, term: int) -> str:
+        """Return the color of a group of servers: that of its term, or of the old (-1) or new (-2) voters."""
+        return _VOTER_COLORS[-term - 1] if term < 0 else self.term(term).line
 
     def side(self, number: int) -> str:
         """Return the tint of a side of a partition. The first side has the number 1."""

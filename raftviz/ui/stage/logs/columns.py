@@ -161,7 +161,8 @@ def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
     entries = _entries_at(logs, index)
     texts = [tile_text(entry) for entry in entries if entry.command]
     # The spaces keep a text away from the border, which is thick around a harm.
-    texts += [f"  {change.labels[0]}  " for change in room.changes if change.entry_index == index]
+    changes = [change for change in room.changes if change.entry_index == index]
+    texts += [f"  {' '.join(change.lines) or change.labels[0]}  " for change in changes]
     texts += [f" {column_text(entry)} " for entry in entries if entry.command is PREVIOUS]
     widths = [text_width(text, room.size) + 5 for text in texts]
     return min(ceil(max([room.tight, *widths])), _WIDEST * room.size) + room.term

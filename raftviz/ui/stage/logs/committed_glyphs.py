@@ -1,6 +1,6 @@
 """Draws the label of the committed log, and its tiles."""
 
-from raftviz.ui.base.theme.entry_tile import tile_line
+from raftviz.ui.base.theme.entry_tile import member_lists, tile_line
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded
 from raftviz.ui.base.theme.theme import Theme
@@ -47,6 +47,21 @@ def draw_committed(look: CommittedLook, box: Box, theme: Theme, typeface: Typefa
     if box.h < _TWO_LINES * size:
         text = _one_line(look, index, room.w, typeface)
         yield from tile_line(text, room, size, ink, typeface, has_padlock=not look.is_disputed)
+        return
+    lists = [
+        *member_lists(
+            index,
+            look.lists,
+            room.grown(0, 1),
+            size,
+            ink,
+            typeface,
+            is_joint=look.is_joint,
+            has_padlock=not look.is_disputed,
+        )
+    ]
+    if lists:
+        yield from lists
         return
     first, second = _two_lines(room, size)
     text = _text(look, room.w, typeface)

@@ -63,7 +63,8 @@ def _tiles(
             place = Box(box.x + rank // down * wide, box.y - 1 + rank % down * high, wide, high)
         command = _command(entry) if marks.has_commands else ""
         shorter: list[str] = []
-        if command and entry.configuration and (change := dict(changes).get(entry)):
+        change = dict(changes).get(entry) if command and entry.configuration else None
+        if change:
             command, *shorter = map(for_display, change.labels)
         look = CommittedLook(
             index,
@@ -75,6 +76,8 @@ def _tiles(
             is_disputed=count > 1,
             rank=rank,
             shorter=tuple(shorter),
+            lists=tuple(map(for_display, change.lines)) if change else (),
+            is_joint=bool(change and change.is_joint),
         )
         yield Piece(look, place)
 

@@ -23,6 +23,7 @@ from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.logs.head_glyphs import draw_head
+from raftviz.ui.stage.logs.list_pointer import draw_list_pointer
 from raftviz.ui.stage.logs.read_glyphs import draw_applied, draw_flag, draw_pole
 from raftviz.ui.stage.logs.session_glyphs import draw_repeat_arrow, draw_sessions
 from raftviz.ui.stage.logs.shelf_glyphs import draw_shelf_part
@@ -94,6 +95,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             shape = triangle if name == "next_index" else oval(box)
             yield Figure(shape, round_stroke(theme.surface, 3))
             yield Figure(shape, fill=theme.text)
+        case pieces.ListPointerLook():
+            yield from draw_list_pointer(look, box, theme, typeface)
         case pieces.CapsuleLook():
             yield from _capsule(look, box, theme, typeface)
         case pieces.MishapsLook():

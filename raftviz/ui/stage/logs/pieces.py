@@ -191,6 +191,8 @@ class CommittedLook(msgspec.Struct, frozen=True, gc=False):
     rank: int = 0
     shorter: tuple[str, ...] = ()
     """The shorter forms of a change of the members."""
+    lists: tuple[str, ...] = ()
+    is_joint: bool = False
 
 
 class BlockLook(msgspec.Struct, frozen=True, gc=False):
@@ -225,6 +227,15 @@ class AppliedLook(msgspec.Struct, frozen=True, gc=False):
 
     index: int
     size: int
+
+
+class ListPointerLook(msgspec.Struct, frozen=True, gc=False):
+    """The list that a server uses, which ``words`` name in full. Its tile is ``tip`` pixels from the left edge."""
+
+    words: str
+    text: str
+    size: int
+    tip: float | None = None
 
 
 class BadgeLook(msgspec.Struct, frozen=True, gc=False):
@@ -282,6 +293,7 @@ Look = (
     | BlockLook
     | SnapshotLook
     | PointerLook
+    | ListPointerLook
     | FlagLook
     | AppliedLook
     | AnswerLook

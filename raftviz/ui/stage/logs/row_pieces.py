@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.logs.columns import Column, column_text
 from raftviz.ui.stage.logs.grid import LogGrid, RowShape
+from raftviz.ui.stage.logs.list_pointer import list_pointer
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     CapsuleLook,
@@ -29,6 +30,7 @@ from raftviz.ui.stage.logs.session_glyphs import session_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
+from raftviz.ui.stage.model.cards.used_lists import UsedList
 from raftviz.ui.stage.model.cards.waits import NotePart
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
@@ -120,6 +122,9 @@ def beside_tiles(
         if lines and not taken:
             taken.append(first._replace(w=3 * size).grown(0, -0.3 * size))
             yield Piece(ProgressLook(row.incoming.share), taken[0])
+    pointer, facts = _with_pointer(facts, row, grid, taken)
+    taken += [piece.box for piece in pointer]
+    yield from pointer
     table = _sessions(row, grid, facts, taken)
     yield from table
     taken += map(_beside_texts, table)
@@ -169,6 +174,23 @@ def _flag(row: LogRow, grid: LogGrid, taken: list[Box], *, has_facts: bool) -> l
         room = widest_span(line._replace(y=top, h=bottom - top), taken)
     is_alone = not (has_facts or taken or (row.note and places.lines < 2))
     return [*flag_pieces(row.read, grid, room, is_alone=is_alone)]
+
+
+def _with_pointer(
+    facts: tuple[str, ...], row: LogRow, grid: LogGrid, taken: list[Box]
+) -> tuple[list[Piece], tuple[str, ...]]:
+    """Return the pointer at a list of members, and the other facts.
+
+    If these do not fit beside the pointer, the list stays among them.
+    """
+    pointer = list_pointer(facts, grid)
+    if pointer is None or any(map(pointer.box.touches, taken)):
+        return [], facts
+    others = tuple(fact for fact in facts if not isinstance(fact, UsedList))
+    texts = (*row.note.lines, *others) if row.note and grid.places.lines < 2 else others
+    free = widest_span(grid.facts, [*taken, pointer.box]).w
+    fits = text_width(" · ".join(texts), grid.shape.small) <= free
+    return ([pointer], others) if fits else ([], facts)
 
 
 def widest_span(line: Box, taken: Iterable[Box]) -> Box:

@@ -6,9 +6,11 @@ from typing import Literal, NamedTuple
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.majorities.argument import MajorityArgument
+from raftviz.core.explain.majorities.members import voter_groups
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.partition import Groups
+from raftviz.core.sim.members import members_of
 from raftviz.raft.addresses import Address
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring_order import Order, Regrouping
@@ -20,7 +22,7 @@ from raftviz.ui.stage.model.tallies import Tally
 _SLOW = 2
 """A link is slow if its fastest message takes this many times as long as the slowest on usual links."""
 
-_MOST_CLIENTS = 3
+_MOST_CLIENTS, _MOST_TINTED = 3, 15
 
 _MOST_LINKED = 7
 """The idle links of more servers would form a mesh."""
@@ -132,7 +134,7 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         faulty,
         tuple(_idle_links(state, faulty)),
         state.tallies,
-        argument if argument and shows_groups(state, argument) else None,
+        argument if argument and shows_groups(state, argument) else voter_tints(state),
         subject,
         setting.is_planned,
     )
@@ -142,6 +144,23 @@ def shows_groups(state: StageState, argument: MajorityArgument) -> bool:
     """Return whether the ring has the groups of an argument. Over a tear, an author must ask for them."""
     has_room = not state.setting.ring_groups or "majorities" in state.details
     return has_room and argument.holds_in(state.cluster)
+
+
+def voter_tints(state: StageState) -> MajorityArgument | None:
+    """Return the old and the new voters during a change, unless the ring is torn.
+
+    A deciding server knows of a change only from its own log.
+    """
+    moment, hosts = state.moment, state.cluster.hosts
+    viewpoint = moment.secrecy.viewpoint
+    known = [hosts[viewpoint.server]] if viewpoint else hosts.values()
+    members = members_of(known, state.setting.around.cluster.configuration)
+    old, new = members.old_voters, members.configuration.voters
+    # The tints of another list end with its commit, which a question can ask for.
+    is_told = members.configuration.outgoing or moment.secrecy.shows_known_commits
+    if not (old and is_told) or state.setting.ring_groups or not {*old, *new} <= {*hosts}:
+        return None
+    return voter_groups(old, new, moment.naming) if len(hosts) <= _MOST_TINTED else None
 
 
 def _own_server(state: StageState) -> int:

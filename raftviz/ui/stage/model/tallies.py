@@ -76,6 +76,16 @@ class Tally(NamedTuple):
         return f"{self.title} confirmed by" if self.entry_index else self.title
 
     @property
+    def verdict(self) -> str:
+        """Which of the two rows of joint consensus lacks its majority, unless a question hides this."""
+        if len(self.rows) < 2 or self.hides_need:
+            return ""
+        lacking = [row.label for row in self.rows if row.empty]
+        if len(lacking) == 1:
+            return f"no {lacking[0]} majority"
+        return "neither majority" if lacking else "both majorities"
+
+    @property
     def words(self) -> str:
         """The tally for screen readers."""
         rows = []

@@ -33,6 +33,8 @@ _DIRECTIONS = [(cos(step * pi / 36), sin(step * pi / 36)) for step in range(72)]
 _NAME_WIDTHS = 13, 10
 """The most room for a name such as “have Bob's booking”, and the room if it is scarce, in text sizes."""
 
+_VOTERS_OPACITY = 0.2
+
 _PADDINGS = (6.0, 2.5)
 """The two areas differ in size and in strength, so that they read without colors."""
 
@@ -168,8 +170,9 @@ def _places(
 
 def draw_groups(sign: GroupsSign, theme: Theme, typeface: Typeface) -> Drawing:
     """Yield the areas and their names."""
-    for area, opacity in zip(sign.areas, (0.4 if theme.dark else 0.22, 0.13), strict=False):
-        color = theme.term(area.term).line
+    for area, strength in zip(sign.areas, (0.4 if theme.dark else 0.22, 0.13), strict=False):
+        color = theme.group(area.term)
+        opacity = _VOTERS_OPACITY if area.term < 0 else strength
         if area.hull:
             yield Figure(polygon(area.hull), fill=color, opacity=opacity)
         else:
@@ -181,5 +184,9 @@ def draw_groups(sign: GroupsSign, theme: Theme, typeface: Typeface) -> Drawing:
     for at in sorted({at for area in sign.areas for at in area.members}):
         yield Figure(circle(*at, sign.rim), fill=theme.floor)
     for text, box, term in sign.names:
-        color = theme.text if term is None else blend(theme.term(term).line, theme.text, 0.3)
+        color = (
+            theme.text
+            if term is None
+            else blend(theme.group(term), theme.text, 0.45 if term < 0 else 0.3)
+        )
         yield typeface.around(text, box.at(0.5, 0.5), sign.font, color, bold=True, most=box.w)

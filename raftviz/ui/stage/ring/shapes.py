@@ -106,6 +106,10 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
             box = Box.around(x, y, form.heading_width / 2, form.font).moved(*form.heading_center)
             draw = partial(glyphs.tally_label, sign.tally.heading, form.font)
             yield _placed(box, ("tally heading", sign.tally.heading, form.font), draw)
+        if form.verdict_height:
+            box = Box.around(x, y - form.heading_center[1] - 1, form.heading_width / 2, form.font)
+            draw = partial(glyphs.tally_label, sign.tally.verdict, form.font)
+            yield _placed(box, ("tally verdict", sign.tally.verdict, form.font), draw)
 
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:

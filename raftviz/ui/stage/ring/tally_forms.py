@@ -17,7 +17,8 @@ _MOST_SLOTS = 8
 class TallyForm(NamedTuple):
     """The measures of a tally. Its label is left of the slots, or above them if it ``is_stacked``.
 
-    The two rows of joint consensus have a heading above them. A stacked label can have two ``label_lines``.
+    The two rows of joint consensus have a heading above them, and their verdict below them.
+    A stacked label can have two ``label_lines``.
     Dots without a label can stand in columns instead of rows. Then the tally ``is_upright``.
     """
 
@@ -31,6 +32,12 @@ class TallyForm(NamedTuple):
     label_lines: int = 1
     is_upright: bool = False
     padding: float = 3
+    has_verdict: bool = False
+
+    @property
+    def verdict_height(self) -> float:
+        """The height of the line below the slots. A tally without a heading has none."""
+        return round(1.3 * self.font) if self.has_verdict and self.heading_width else 0
 
     @property
     def detail(self) -> int:
@@ -53,7 +60,7 @@ class TallyForm(NamedTuple):
                 1.15 * self.font
             ) * self.label_lines
         if self.heading_width:
-            high += round(1.3 * self.font)
+            high += round(1.3 * self.font) + self.verdict_height
         return max(wide + self.label_width, self.heading_width), high
 
     def slot_at(self, row: int, slot: int) -> tuple[float, float]:
@@ -62,7 +69,7 @@ class TallyForm(NamedTuple):
         if self.is_upright:
             return (row + 0.5 - self.rows / 2) * self.pitch, x
         y = self.size[1] / 2 - self.padding - (self.rows - row - 0.5) * self.pitch
-        return x if self.is_stacked else x + self.label_width / 2, y
+        return x if self.is_stacked else x + self.label_width / 2, y - self.verdict_height
 
     def label_at(self, row: int) -> tuple[float, float]:
         """Return the center of a row's label or of a stacked line, relative to that of the tally."""
@@ -86,9 +93,11 @@ def tally_forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
     label = max(text_width(text, font) for text in (rows[-1].label, "votes")) + 0.6 * font
     form = TallyForm(font, len(rows), slots, round(label), has_names=True)
     if len(rows) > 1:
+        widest = tally.heading, "no new majority" if tally.verdict else ""
         form = form._replace(
             label_width=round(text_width(rows[-1].label, font) + 0.6 * font),
-            heading_width=round(text_width(tally.heading, font) + font),
+            heading_width=round(max(text_width(text, font) for text in widest) + font),
+            has_verdict=bool(tally.verdict),
         )
     if plan.has_labels and len(plan.servers) <= MOST_NAMED:
         are_short = all(text_width(name, font) < form.pitch for row in rows for name in row.names)

@@ -60,7 +60,7 @@ broken | Harm | A red outline: the server violates a property of Raft. Its card 
 selected | Selected | A blue outline: you have selected this object.
 highlighted | Subject | A dark outline: the sentence about the present event, or the current lesson step, names
     this object.
-groups | Two majorities | Each tinted area is a group of servers, with its name beside it. The server
+groups | Two majorities | Each tinted area is a group of servers, such as a majority or the old voters. A server
     in both groups has a dark outline, and the sentence below the picture says what follows from this.
     With the clock, the areas appear only in lessons, or if you enable the detail Majorities or ask why an entry is safe.
 
@@ -143,8 +143,9 @@ cell:hidden | Commits are hidden | An empty tile: the picture does not show whet
     of a commit, for example during a question. A crashed server and a disk know of none.
 cell:no-op | No-op | An entry without a command. Each leader begins its term with one. In a narrow
     column, it shows only its term.
-cell:members | New members | “+S4” adds a voter, and “−S2” removes one. “learner S4” or “(+S4)” adds a
-    server without a vote. After “joint”, both the old and the new voters decide.
+cell:members | New members | The tile names the voters, and the learners in brackets. A “joint” tile has
+    the old and the new voters. A narrow tile names only the change, such as “+S4”. While servers disagree,
+    each card points at the list that it uses.
 cell:skipped | Repeat | The server had already executed this command, so it has skipped it. A small tile
     has the sign ↺ instead of the word.
 cell:struck | Deleted | The server has just deleted this entry. If another entry has replaced it, it

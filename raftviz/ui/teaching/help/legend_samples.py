@@ -147,7 +147,7 @@ SAMPLES: dict[str, Sample] = {
     "cell:committed": (Piece(CommittedLook(1, 1, "x=1", 12, is_command=True), _TILE),),
     **{f"cell:{commit}": (_tile(commit=commit),) for commit in ("known", "open", "hidden")},
     "cell:no-op": (_tile(text="", is_no_op=True),),
-    "cell:members": (_tile(text="+S4", is_configuration=True),),
+    "cell:members": (_tile(text="S1–S4", is_configuration=True),),
     "cell:struck": (_tile(commit="hidden", is_struck=True),),
     "cell:harmed": (_tile(-26, is_harmed=True), _tile(26, term=3, text="x=2", is_harmed=True)),
     "cell:fold": (Piece(FoldLook(12), _TILE),),

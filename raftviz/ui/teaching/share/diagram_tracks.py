@@ -19,6 +19,7 @@ from raftviz.ui.stage.model.ring import (
     ring_state,
     shown_clients,
     shows_groups,
+    voter_tints,
 )
 from raftviz.ui.stage.model.servers import ServerState, timer_of
 from raftviz.ui.stage.model.state import StageState
@@ -94,7 +95,11 @@ class DiagramTracks:
                 self._argument if self._argument and shows_groups(state, self._argument) else None
             )
             self._argument = subject.argument or kept
-            self._layers["groups"].note(count, bool(self._argument) and self.groups(subject, state))
+            if self._argument:
+                self._layers["groups"].note(count, self.groups(subject, state))
+            else:
+                tints = voter_tints(state)
+                self._layers["groups"].note(count, self._areas(tints, state) if tints else False)
             planned.append((count, self._plan, state, subject))
         self.messages.note(planned)
 
@@ -102,10 +107,13 @@ class DiagramTracks:
         """Return the symbol of the two groups with which a sentence argues, or None."""
         if subject.argument is None or not shows_groups(state, subject.argument):
             return None
+        return self._areas(subject.argument, state)
+
+    def _areas(self, argument: MajorityArgument, state: StageState) -> Hashable:
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         self.kinds.add("groups")
         sign = groups_sign(
-            plan, subject.argument, tally_signs(plan, state.tallies, state.servers, state.clients)
+            plan, argument, tally_signs(plan, state.tallies, state.servers, state.clients)
         )
         return self._symbols.spot(shapes.groups(sign, plan))
 

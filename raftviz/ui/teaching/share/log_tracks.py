@@ -38,6 +38,7 @@ from raftviz.ui.stage.logs.pieces import (
     FactsLook,
     FlagLook,
     HeadLook,
+    ListPointerLook,
     Look,
     MachineLook,
     NoteLook,
@@ -289,6 +290,8 @@ class LogTracks:
             about = ", ".join(filter(None, (look.head.name, look.head.role, look.head.stored)))
         elif type(look) is NoteLook:
             about = ", ".join(look.note.lines + look.facts)
+        elif type(look) is ListPointerLook:
+            about = look.words
         elif type(look) is FlagLook:
             about = ", ".join(look.flag.words)
         elif type(look) is FactsLook:

@@ -150,8 +150,6 @@ def log_tiles(
             is_harmed=(lane, entry.index) in harm.tiles,
         )
         if change := change_at(members, entry.index):
-            # Unlike a card, a lane has no line about members that would explain “++”.
-            worded = (label for label in change.labels if any(map(str.isalnum, label)))
-            look = with_change(look, change._replace(labels=(*worded, SOME_CHANGE)))
+            look = with_change(look, change._replace(labels=(*change.labels, SOME_CHANGE)))
         tiles[entry.index] = look
     return tiles

@@ -13,6 +13,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import for_display
+from raftviz.ui.stage.model.cards.used_lists import used_list
 from raftviz.ui.stage.model.cards.waits import (
     NotePart,
     ResendPart,
@@ -20,7 +21,7 @@ from raftviz.ui.stage.model.cards.waits import (
     vote_count,
     waits_of,
 )
-from raftviz.ui.stage.model.detail_words import has_unrecorded_members, member_wordings
+from raftviz.ui.stage.model.detail_words import has_unrecorded_members
 from raftviz.ui.stage.model.state import StageState
 
 DAMAGED_DISK = "disk: damaged"
@@ -188,8 +189,7 @@ def _facts(state: StageState, host: Host) -> Iterator[str]:
     if host.disk.bad_bits:
         yield DAMAGED_DISK
     if host.id in cards_with_members(state):
-        members, *shorter = member_wordings(state.moment, host, around.cluster)
-        yield NotePart(members, *shorter) if shorter else members
+        yield used_list(state, host)
     shows_old_vote = around.details >= _DISK_DETAILS and "memory" not in around.details
     if shows_old_vote and "durable" not in host.unknown:
         stored = host.disk.durable

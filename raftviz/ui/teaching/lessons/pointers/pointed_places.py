@@ -257,8 +257,8 @@ class _StageSearch:
             title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
             if any(_is_title(words, wording) for wording in wordings_of(title, words)):
                 yield piece.box
-        elif isinstance(look, pieces.SessionsLook | pieces.FlagLook | pieces.AppliedLook):
-            if any(_contains(wording, words) for wording in (text, *_meanings(look))):
+        elif kind != "count" and (meanings := _meanings(look)):
+            if any(_contains(wording, words) for wording in (text, *meanings)):
                 yield piece.box
         elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
             yield from _places_of(words, labels)
@@ -345,15 +345,21 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
     return found
 
 
-def _meanings(look: pieces.SessionsLook | pieces.FlagLook | pieces.AppliedLook) -> tuple[str, ...]:
-    """Return all words with which a link can quote a table of sessions, or a part of a read's flag."""
-    if isinstance(look, pieces.SessionsLook):
-        return tuple(wording for row in look.rows for wording in row.wordings)
-    if isinstance(look, pieces.AppliedLook):
-        return applied_wordings(look.index)
-    flag = look.flag
-    texts = [text for condition in flag.conditions for text in condition.wordings]
-    return *flag.words, *texts, *lines_of_read(flag.index, texts[0] if texts else "")
+def _meanings(look: pieces.Look) -> tuple[str, ...]:
+    """Return the further words with which a link can quote a symbol, such as those that it has replaced."""
+    match look:
+        case pieces.SessionsLook(rows=rows):
+            return tuple(wording for row in rows for wording in row.wordings)
+        case pieces.AppliedLook(index=index):
+            return applied_wordings(index)
+        case pieces.FlagLook(flag=flag):
+            texts = [text for condition in flag.conditions for text in condition.wordings]
+            return *flag.words, *texts, *lines_of_read(flag.index, texts[0] if texts else "")
+        case TileLook(shorter=shorter) | pieces.CommittedLook(shorter=shorter):
+            return shorter
+        case pieces.ListPointerLook(words=words):
+            return (words,)
+    return ()
 
 
 def _contains(text: str, words: str) -> bool:
