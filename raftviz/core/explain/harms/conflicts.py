@@ -603,7 +603,9 @@ class _Conflict:
     def _name(self, entry: Entry) -> str:
         """Name an entry as its tile does."""
         change = dict(committed_changes(self.moment)).get(entry) if entry.configuration else None
-        return f"“{_short(change.labels[0])}”" if change else _entry_name(entry)
+        if change is None:
+            return _entry_name(entry)
+        return "the joint list" if change.is_joint else f"the list “{_short(change.labels[0])}”"
 
 
 def _entry_name(entry: Entry) -> str:

@@ -76,6 +76,16 @@ def staging_of(
     )
 
 
+def _hides_conclusions(progress: StepProgress) -> bool:
+    """Return whether a step hides conclusions. They return at a later directive that shows majorities."""
+    is_hidden = False
+    for at, block in enumerate(progress.step.blocks):
+        if isinstance(block, ViewDirective):
+            returns = at <= progress.block_index and "majorities" in block.details.shown
+            is_hidden = block.hides_conclusions or (is_hidden and not returns)
+    return is_hidden
+
+
 def secrecy_of(
     progress: StepProgress,
     servers: int,
@@ -98,7 +108,7 @@ def secrecy_of(
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     if is_playing:
         change = attrs.evolve(change, spoiling=frozenset())
-    hides_conclusions = any(directive.hides_conclusions for directive in directives)
+    hides_conclusions = _hides_conclusions(progress)
     hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
     returning = hidden & {"commits", "values", "disks", "memory"}
     if returning and hides_conclusions and progress.answers and not questions:

@@ -173,6 +173,9 @@ def draw_groups(sign: GroupsSign, theme: Theme, typeface: Typeface) -> Drawing:
     for area, strength in zip(sign.areas, (0.4 if theme.dark else 0.22, 0.13), strict=False):
         color = theme.group(area.term)
         opacity = _VOTERS_OPACITY if area.term < 0 else strength
+        if area.term < 0 and {*area.members} < {*sign.areas[0].members}:
+            # Two mixed tints would be gray, and this area has no other part.
+            color, opacity = blend(theme.floor, color, opacity), 1
         if area.hull:
             yield Figure(polygon(area.hull), fill=color, opacity=opacity)
         else:

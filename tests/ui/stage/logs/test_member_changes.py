@@ -1,4 +1,4 @@
-"""A tile says how its entry changes the members."""
+"""A tile names the members in its entry, and a card points at the tile that it uses."""
 
 from functools import cache
 
@@ -58,9 +58,9 @@ def sending(moves):
 @pytest.mark.parametrize(
     ("moves", "texts"),
     [
-        (RETURNED, ["−S5", "learner S5", "+S5"]),
-        (f"{LED}; members S1 S2 S3; {COPY}", ["joint", "−S4 −S5"]),
-        (COMPACTED, ["−S4"]),
+        (RETURNED, ["S1–S4", "S1–S4 (S5)", "S1–S5"]),
+        (f"{LED}; members S1 S2 S3; {COPY}", ["joint S1–S5 & S1–S3", "S1–S3"]),
+        (COMPACTED, ["S1–S3"]),
     ],
 )
 def test_the_tiles_of_a_card_name_their_changes(moves, texts):
@@ -70,12 +70,12 @@ def test_the_tiles_of_a_card_name_their_changes(moves, texts):
 def test_the_committed_log_names_changes_that_all_servers_have_compacted():
     snapshots = "; ".join(f"compact S{server}" for server in range(1, 6))
     tiles = pieces(after(f"{RETURNED}; {COPY} S5; {snapshots}"), CommittedLook, WIDE)
-    assert [tile.look.text for tile in tiles[-3:]] == ["−S5", "learner S5", "+S5"]
+    assert [tile.look.text for tile in tiles[-3:]] == ["S1–S4", "S1–S4 (S5)", "S1–S5"]
 
 
 def test_a_struck_tile_names_its_change():
     tiles = pieces(after(OVERWRITTEN), TileLook, WIDE)
-    assert [tile.look.text for tile in tiles if tile.look.is_struck] == ["−S5"]
+    assert [tile.look.text for tile in tiles if tile.look.is_struck] == ["S1–S4"]
 
 
 def test_a_listener_hears_a_committed_change():
@@ -87,7 +87,7 @@ def test_a_listener_hears_the_change():
     assert text.index("adds the learner S5") < text.index("adds the voter S5")
 
 
-@pytest.mark.parametrize(("moves", "text"), [(LEARNING, "(+S5)"), (COMPACTED, "−S4")])
+@pytest.mark.parametrize(("moves", "text"), [(LEARNING, "(+S5)"), (COMPACTED, "S1–S3")])
 def test_a_token_names_the_change(moves, text):
     words = stage_words(*sending(moves), has_terms=True)
     assert token_face("stack", 1, words, 12).tiles[-1].text == text
@@ -96,7 +96,8 @@ def test_a_token_names_the_change(moves, text):
 def test_a_deciding_server_compares_a_request_with_its_own_log():
     moment, flight = sending(COMPACTED)
     secrecy = Secrecy().seen_from(Viewpoint(2, flight.id))
-    assert first_row(attrs.evolve(moment, secrecy=secrecy)) == ["−S4"]
+    (change,) = table_at(attrs.evolve(moment, secrecy=secrecy)).rows[0].body.changes
+    assert change.labels[:2] == ("S1–S3", "−S4")
 
 
 @pytest.mark.parametrize(
@@ -112,5 +113,5 @@ def test_a_deciding_server_compares_a_request_with_its_own_log():
         ),
     ],
 )
-def test_rare_changes_have_their_own_labels(before, members, label):
-    assert change_between(before, members, 1, STANDARD_NAMING).labels[0] == label
+def test_rare_changes_have_their_own_short_labels(before, members, label):
+    assert change_between(before, members, 1, STANDARD_NAMING).labels[1] == label

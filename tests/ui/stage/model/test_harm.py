@@ -218,7 +218,7 @@ def test_a_note_does_not_name_a_list_of_members_like_servers():
     switched = "elect S3 with S1 S2; request x=1 to S3; copy S3 -> S1 S2; members S1 S2 S3 S4 S5"
     moves = f"{switched}; copy S3 -> S1 S2; copy S3 -> S4 S5; elect S1 with S2"
     session = board(moves, "5 members=3\nvariant direct_switch")
-    assert (1, "leads without “+S4 +S5”") in harm_of(session).notes
+    assert (1, "leads without the list “S1–S5”") in harm_of(session).notes
 
 
 def test_the_sentence_about_a_lost_response_has_its_result():
