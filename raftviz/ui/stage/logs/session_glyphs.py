@@ -39,7 +39,9 @@ def session_pieces(table: SessionTable, grid: LogGrid, text_room: float) -> Iter
     size = shape.small
     if grid.places.lines:
         above = min(size // 2, max(2, grid.places.gap - 2 * TEXT_LINE * size))
-        area = area._replace(y=shape.high + above, h=grid.places.gap - above + 2)
+        area = area._replace(
+            y=shape.high + above, h=grid.places.gap - above + grid.places.padding // 3
+        )
     lines = max(1, int(area.h / (TEXT_LINE * size) + 0.2))
     has_headings = lines > min(2, len(table.rows))
     rows = sorted(table.rows[: lines - has_headings], key=lambda row: abs(row.key))

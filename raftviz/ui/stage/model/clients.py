@@ -22,6 +22,7 @@ from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.explain.wordings.waiting_clients import is_request_deleted
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_names import is_named_after
+from raftviz.core.sim.clients.confirmations import REFUSALS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.partition import groups_of
 from raftviz.raft.addresses import Address
@@ -61,6 +62,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     """The word before the receipts, unless the first one has its own verb."""
     flaw: str = ""
     """What has happened to the seat of a torn ticket, such as “sold twice”."""
+    is_error: bool = False
+    """Whether the last response says that the servers did not execute the request."""
 
     @property
     def statuses(self) -> tuple[str, ...]:
@@ -77,7 +80,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
             if self.flaw:
                 seat = f"{receipts} {self.flaw}", f"seat {self.flaw}"
                 return f"{clause}, now {self.flaw}", *seat, receipts
-            return clause, receipts
+            return (clause, receipts, "error") if self.is_error else (clause, receipts)
         if not self.asked:
             return ("",)
         short = f"waits at {self.asked}", *places, "waits"
@@ -187,6 +190,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
             receipts=(_got(moment, client.id, *response),),
             verb=_verb(moment, *response),
             is_broken=torn is not None,
+            is_error=response[1] in REFUSALS,
             flaw=ticket_flaw(moment, torn) if torn else "",
         )
     return state(is_idle=True)

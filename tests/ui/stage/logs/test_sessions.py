@@ -11,7 +11,8 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.pieces import RepeatArrowLook, SessionsLook
+from raftviz.ui.stage.logs.moves.offers import with_buttons
+from raftviz.ui.stage.logs.pieces import CapsuleLook, Piece, RepeatArrowLook, SessionsLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
@@ -104,3 +105,10 @@ def test_the_first_session_moves_no_card():
     world, room = cluster(), LogsRoom(900, 700)
     before = grid_for(table(world, TOPIC), room).places
     assert grid_for(table(played(world, "request x=1 to S1 from C1"), TOPIC), room).places == before
+
+
+def test_a_table_moves_aside_for_a_button():
+    (piece, *_) = looks(table(repeated(), TOPIC), LogsRoom(900, 700), SessionsLook)
+    button = Piece(CapsuleLook(("Heartbeat",), "button"), piece.box.moved(piece.box.w / 2, 0))
+    moved, _ = with_buttons([piece], [button])
+    assert (moved.look, moved.box.touches(button.box)) == (piece.look, False)

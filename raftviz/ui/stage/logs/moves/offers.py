@@ -20,6 +20,8 @@ from raftviz.ui.stage.logs.pieces import (
     MishapsLook,
     NoteLook,
     Piece,
+    RepeatArrowLook,
+    SessionsLook,
     TextLook,
 )
 from raftviz.ui.stage.logs.row_pieces import widest_span
@@ -235,10 +237,17 @@ class MoveOffers:
 
 
 def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
-    """Yield the pieces of the rows, and then the buttons. Lines of text and gaps give way to them."""
+    """Yield the pieces of the rows, and then the buttons. Texts, sessions and gaps give way to them."""
     boxes = [button.box for button in buttons if isinstance(button.look, CapsuleLook | MishapsLook)]
+    covered = [
+        it.box for it in pieces if type(it.look) is SessionsLook and any(map(it.box.touches, boxes))
+    ]
+    moved = {box: _before_buttons(box, boxes) for box in covered}
+    boxes += [box for box in moved.values() if box.w]
     for piece in pieces:
-        box = piece.box
+        box = moved.get(piece.box, piece.box) if type(piece.look) is SessionsLook else piece.box
+        if type(piece.look) is RepeatArrowLook and any(map(box.touches, covered)):
+            continue
         if isinstance(piece.look, NoteLook | FactsLook | FlagLook):
             box = _free_part(box, round(TEXT_LINE * piece.look.size), boxes)
         if isinstance(piece.look, CapsuleLook) and piece.look.kind == "conflict":
@@ -248,6 +257,12 @@ def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
         if box.w and not is_covered:
             yield replace(piece, box=box)
     yield from buttons
+
+
+def _before_buttons(table: Box, buttons: list[Box]) -> Box:
+    """Return the place of a table of sessions beside the buttons. Without room, it has no width."""
+    free = widest_span(table._replace(x=_GAP, w=table.x + table.w - _GAP), buttons)
+    return table._replace(x=free.x + free.w - table.w, w=table.w if free.w >= table.w else 0)
 
 
 def _free_part(box: Box, line: int, taken: list[Box]) -> Box:
