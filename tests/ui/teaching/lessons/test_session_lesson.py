@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.screenshot import find_lesson, read_with_pictures
+from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
@@ -26,9 +27,13 @@ def test_only_servers_with_sessions_see_the_same_number_again(qtbot):
     view.show_scopes([it.titled_scope for it in refutation(run.questions.answer(1), run).endings])
     view.resize(1400, 900)
     view.show()
-    diagrams = [panel.places.diagram for panel in view.diagram.sheet.panels]
-    texts = [[text for mark in it.marks for text in mark.texts("request")] for it in diagrams]
-    assert texts == [["asks again"], ["request 1 again"]]
+    texts = []
+    for panel in view.diagram.sheet.panels:
+        scope = panel.places.diagram.scope
+        clients = ClientNotes(scope)
+        notes = [it for at in range(scope.end.count) for it in clients.requests(at, has_tile=True)]
+        texts.append(notes[-1].text)
+    assert texts == ["asks again", "request 1 again"]
 
 
 def state_of(run):
