@@ -11,6 +11,7 @@ from raftviz.ui.base.theme.primitives import (
     Typeface,
     polylines,
     round_stroke,
+    rounded,
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme
@@ -75,7 +76,26 @@ class CombSample:
         yield from sign_drawing(DOT, sizes.sign(DOT).moved(trunk, top), theme, sizes)
 
 
-DiagramSample = LaneSample | CombSample
+@attrs.frozen
+class BarSample:
+    """A client's request with its answer."""
+
+    def drawing(self, theme: Theme, typeface: Typeface) -> Drawing:
+        """Draw the sample."""
+        sizes, request, answer = (
+            DiagramSizes(typeface),
+            LaneNote("request", "get"),
+            LaneNote("ticket", "2 sold"),
+        )
+        start, end = (sizes.note(it).moved(0, HEIGHT / 2) for it in (request, answer))
+        yield Figure(
+            rounded(start._replace(x=1, w=WIDTH - 2), 3), Stroke(theme.muted), theme.raised
+        )
+        yield typeface.in_box(request.text, start._replace(x=1), sizes.font, theme.text)
+        yield from note_drawing(answer, end._replace(x=WIDTH - 1 - end.w), theme, sizes)
+
+
+DiagramSample = LaneSample | CombSample | BarSample
 
 
 def _symbols(*kinds: Kind) -> tuple[LaneSign, ...]:
@@ -95,6 +115,7 @@ DIAGRAM_SAMPLES: dict[str, DiagramSample] = {
         _symbols(SHORTFALL), LaneNote("words", "1 vote, needs 2", _TERM)
     ),
     "diagram:ticket": LaneSample(_symbols(Kind.COMMIT), LaneNote("ticket", "Ann: seat 1")),
+    "diagram:request": BarSample(),
     "diagram:storage": LaneSample(
         (*_symbols(Kind.SAVED_ENTRIES), LaneSign("snapshot", "snapshot", _TERM))
     ),

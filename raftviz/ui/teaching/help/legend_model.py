@@ -194,6 +194,8 @@ diagram:tick | Small tick | A follower learns that entries are committed. Not ev
 diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
     than it needs.
 diagram:ticket | Ticket | The server sends this result to a client. If it is “resent”, it is no second ticket.
+diagram:request | Request | A bar on a client's lane lasts from its first request to the answer. A dashed bar
+    has no answer yet.
 diagram:storage | Save, snapshot | The server saves to its disk, or stores a snapshot.
 diagram:faults | Crash, pause, restart | While the server does not run, its lane is dotted.
 diagram:cross | Cross | The message is lost, so this server never receives it.

@@ -8,14 +8,16 @@ import attrs
 import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.secrecy.rules import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.events.counts import UNCONFIRMED
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_bars
 from tests.core.sim.whiteboards import board, play
+from tests.ui.stage.diagram.answers import scope_for
 from tests.ui.stage.diagram.sheets import WHOLE_WIDTH, labels_of, moment_at, scope_of, sheet_of
 from tests.ui.stage.random_runs import random_sale
 from tests.ui.worlds import now
@@ -123,6 +125,20 @@ def test_a_question_that_hides_clients_hides_their_bars():
     places = places_after(STALE)
     secrecy = attrs.evolve(NO_SECRETS, hides_clients=True)
     assert not shown_bars(places, attrs.evolve(places.diagram.scope.end, secrecy=secrecy))
+
+
+def test_a_question_that_hides_the_harm_has_no_red_answer():
+    places = places_after(STALE)
+    secrecy = attrs.evolve(NO_SECRETS, phase=Phase.ASKED)
+    bars = shown_bars(places, attrs.evolve(places.diagram.scope.end, secrecy=secrecy))
+    assert {event.note.harmed_at for it in bars for event in it.words} == {NEVER}
+
+
+def test_the_answer_about_a_stale_read_has_the_bars_of_the_write_and_the_read():
+    session = board(STALE, "3 reads=index")
+    (harm,) = (it for it in session.violations if it.property is LINEARIZABILITY)
+    scope = scope_for(session.moment, [harm.earlier, harm.event - 1, harm.event], (harm,))
+    assert [it.bar.client for it in sheet_of(scope).panels[0].places.bars] == [-2, -1]
 
 
 def test_a_read_that_asks_no_server_says_so():

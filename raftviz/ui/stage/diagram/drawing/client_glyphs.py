@@ -5,9 +5,15 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, round_stroke, rounded, segment
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
+from raftviz.ui.stage.diagram.events.model import ClientBar
 from raftviz.ui.stage.diagram.layout.client_track import PlacedBar
 from raftviz.ui.stage.diagram.layout.growth import shown_bars
 from raftviz.ui.stage.diagram.layout.sizes import SIGN_HEIGHT
+
+
+def _content(bar: ClientBar) -> object:
+    """Return what a request has in common with the same one in a compared branch."""
+    return bar.client, [event.note.text for event in bar.events]
 
 
 class ClientDrawing(PanelDrawing):
@@ -41,7 +47,9 @@ class ClientDrawing(PanelDrawing):
         """Draw a bar. Without an answer, it lasts until the present and has no end."""
         if not placed.xs:
             return
-        theme, font, answer = self._theme, self._font, placed.bar.answer
+        font, answer = self._font, placed.bar.answer
+        others = self._other.bars if self._other else ()
+        theme = self._colors(is_shared=_content(placed.bar) in map(_content, others))
         left, *later = placed.xs.values()
         right = max(box.x + box.w for box in placed.words.values())
         right = right if answer in placed.xs else max(right, self._now_x)

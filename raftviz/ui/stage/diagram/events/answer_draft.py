@@ -22,6 +22,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.raft.messages import agreement_of
 from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals, without_implied_terms
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_citation
+from raftviz.ui.stage.diagram.events.client_bars import client_bars
 from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.faults import faults_in, is_fault, status_change
@@ -82,7 +83,16 @@ class AnswerDraft(DiagramDraft):
 
     @cached_property
     def _bars(self) -> list[ClientBar]:
-        return []
+        """The bars of the requests that have a part in a mark."""
+        if self.scope.cited.clients:
+            return []
+        numbers = sorted(number for number, lane in self._marks if lane != NETWORK)
+        bars = client_bars(self.scope, numbers, self._marks, self._maker.clients)
+        return [
+            bar
+            for bar in bars
+            if any(it.spot in self._marks or it.number in numbers for it in bar.events)
+        ]
 
     def diagrams(self) -> list[Diagram]:
         """Return versions of the diagram with less and less detail at the start of the lanes.

@@ -2,9 +2,12 @@
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
+from raftviz.ui.stage.diagram.events.client_bars import main_clients
 from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.scope import Citations, DiagramScope
 
@@ -24,7 +27,10 @@ def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
     clients = [*dict.fromkeys(_clients(moment, answer, events))][:_MOST_CLIENTS]
     outlined = frozenset(_compared_entries(moment, answer))
     cited = Citations(answer, events, blamed, tuple(clients), outlined)
-    return DiagramScope(moment, min(events, default=moment.count), answer.violations, cited=cited)
+    scope = DiagramScope(moment, min(events, default=moment.count), answer.violations, cited=cited)
+    if any(main_clients(scope, (moment.branch[number] for number in events))):
+        return attrs.evolve(scope, cited=attrs.evolve(cited, clients=()))  # They have bars instead.
+    return scope
 
 
 def _clients(moment: Moment, answer: WhyAnswer, events: frozenset[int]) -> Iterator[int]:

@@ -43,7 +43,7 @@ def client_bars(
     end, records = scope.end, {number: scope.end.branch[number] for number in numbers}
     if Kind.RESPONSE not in shown_kinds(end) or not end.secrecy.shows("other_servers"):
         return []
-    if not (main := [*_main_clients(scope, records.values())]):
+    if not (main := [*main_clients(scope, records.values())]):
         return []
     requests = _requests(scope, records)
     harmed = (receipt.command.client for receipt in scope.harm.receipts)
@@ -60,7 +60,7 @@ def client_bars(
     ]
 
 
-def _main_clients(scope: DiagramScope, records: Iterable[Record]) -> Iterator[int]:
+def main_clients(scope: DiagramScope, records: Iterable[Record]) -> Iterator[int]:
     """Yield the clients that read, or whose request reaches a log that has it already.
 
     The regular requests of a workload count only in a run that harms a client.

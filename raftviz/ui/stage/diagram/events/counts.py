@@ -27,7 +27,7 @@ from raftviz.ui.stage.diagram.events.visibility import shows_message
 _LONGEST_NAMES = 32
 """If the names of the counted servers need more characters, the label gives only their number."""
 
-UNCONFIRMED = "asks no server"
+UNCONFIRMED = "no confirmation"
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 

@@ -124,7 +124,7 @@ class DiagramDraft:
         marks = [mark for mark in marks if mark.number >= since]
         arrows = [arrow for arrow in arrows if (arrow.end or arrow.origin) >= since]
         starts = starting_marks(scope, since, arrows, self._maker.clients)
-        bars = tuple(bar for bar in self._bars if not bar.answer or bar.answer.number >= since)
+        bars = (*filter(None, (bar.since(since) for bar in self._bars)),)
         return Diagram(
             scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections, bars=bars
         )

@@ -195,6 +195,13 @@ class ClientBar(NamedTuple):
         """The attempts and the answer, in order."""
         return (*self.attempts, self.answer) if self.answer else self.attempts
 
+    def since(self, first: int) -> "ClientBar | None":
+        """Return the bar without the retries before an event, or None if it has ended by then."""
+        if self.answer and self.answer.number < first:
+            return None
+        retries = (it for it in self.attempts[1:] if it.number >= first)
+        return self._replace(attempts=(self.attempts[0], *retries))
+
 
 @attrs.frozen
 class Diagram:

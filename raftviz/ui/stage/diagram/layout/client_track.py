@@ -47,8 +47,8 @@ class ClientTrack:
         self._lane_ends = defaultdict[int, float](lambda: left)
         self._left = self.last = left
         """The position of the latest event."""
-        self.departures: dict[tuple[int, int], float] = {}
-        """For each mark at which a request ends, the position at which the client has sent it."""
+        self.bounds: dict[int, float] = {}
+        """The position that a mark must not precede, for each event of a client and each arrival of a request."""
 
     @property
     def right(self) -> float:
@@ -57,6 +57,8 @@ class ClientTrack:
 
     def tells(self, mark: EventMark, note: LaneNote) -> bool:
         """Return whether a bar has the words of a note, which then needs no place at its mark."""
+        if mark.number < self._since:
+            return any(told == note for _, told in self._told)
         return (mark.spot, None if note.form == "request" else note) in self._told
 
     def advance(self, count: int, earliest: float) -> None:
@@ -78,5 +80,6 @@ class ClientTrack:
                 x = left = max(x, free + _GAP * font * (not placed.xs))
             placed.xs[event], placed.words[event] = x, room._replace(x=left)
             self._lane_ends[bar.client], self.last = left + room.w, x
+            self.bounds[event.number] = x
             if event.spot and event is not bar.answer:
-                self.departures[event.spot] = x
+                self.bounds[event.spot[0]] = x

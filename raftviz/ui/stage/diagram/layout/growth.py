@@ -41,12 +41,14 @@ def shown_starts(places: Placement, present: Moment) -> list[PlacedMark]:
 
 def shown_bars(places: Placement, present: Moment) -> list[PlacedBar]:
     """Return the bars of clients, with the events that have happened at a moment."""
-    allowed = {it.number for bar in _as_seen(places, present).bars for it in bar.events}
+    allowed = {(it.client, it.attempts[0].number): it for it in _as_seen(places, present).bars}
     bars = []
-    for placed in places.bars if allowed else ():
-        past = [it for it in placed.xs if it.number < present.count and it.number in allowed]
-        xs, words = ({it: own[it] for it in past} for own in (placed.xs, placed.words))
-        bars.append(attrs.evolve(placed, xs=xs, words=words))
+    for placed in places.bars:
+        if seen := allowed.get((placed.bar.client, placed.bar.attempts[0].number)):
+            past = {it.number: it for it in seen.events if it.number < present.count}
+            xs = {past[it.number]: x for it, x in placed.xs.items() if it.number in past}
+            words = {past[it.number]: box for it, box in placed.words.items() if it.number in past}
+            bars.append(PlacedBar(seen, placed.y, xs, words))
     return bars
 
 

@@ -159,7 +159,7 @@ class Track:
         """Return the first position at which a column keeps the order, and covers no sign."""
         head, font, ys = column[0], self._font, self._ys
         lane, arrow = head.spot[1], head.incoming
-        self.pass_time(head.spot[0])
+        self.pass_time(head.spot[0] + 1)
         if lane == NETWORK:
             return max(self.right, self.border, self.clients.last) + spacing
         # The line at the focus must not run through an earlier result.
@@ -175,7 +175,7 @@ class Track:
             # A result stands clearly after the signs that it counts.
             across = 1 if head.mark and head.mark.is_result and not self._is_tight else 0.5
             x = max([x, *(placed.signs[-1].at(across, 0)[0] for placed in self._last)]) + spacing
-        x = max(x, self.clients.departures.get(head.spot, 0))
+        x = max(x, self.clients.bounds.get(head.spot[0], 0))
         if arrow is not None:
             x = max(x, self._after_slant(arrow) + spacing)
         if column[1:]:
