@@ -4,7 +4,7 @@ import re
 
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Candidate, Leader, PreCandidate
-from raftviz.ui.stage.logs.pieces import FactsLook, NoteLook
+from raftviz.ui.stage.logs.pieces import FactsLook, ListPointerLook, NoteLook
 
 _COUNT = re.compile(r"needs|confirmed|votes? from|has its own|waits for an entry")
 
@@ -54,9 +54,12 @@ def painted_line_faults(painted, rows, moment, ring=None):
         lines = [
             (piece.look, " ".join(texts))
             for server, piece, texts in painted
-            if server == row.server and isinstance(piece.look, FactsLook | NoteLook)
+            if server == row.server
+            and isinstance(piece.look, FactsLook | ListPointerLook | NoteLook)
         ]
-        shown = {*_claims(" | ".join(text for _, text in lines))}
+        # This pointer names no voters. The joint tile above it does.
+        both = [look.words for look, text in lines if text == "uses both lists"]
+        shown = {*_claims(" | ".join([text for _, text in lines] + both))}
         voters, counts = _true_lines(row, hosts, moment, ring)
         true = [[*_claims(line)] for line in (*counts, *voters)]
         for claim in shown.difference(*true):
@@ -72,6 +75,8 @@ def painted_line_faults(painted, rows, moment, ring=None):
 def _claims(text):
     """Yield what a text says in any of its wordings. A list of names also tells their number."""
     text = text.replace(" ·", "").replace(" more", "")
+    text = re.sub(r"S(\d)–S(\d)", lambda run: _names(range(int(run[1]), int(run[2]) + 1)), text)
+    text = re.sub(rf"uses {_NAMES} & ", r"old \1 new ", text).replace("uses S", "members: S")
     text = text.replace("knows of no members yet", "not joined")
     text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
     text = re.sub(r"from the (old|new)(?: list)?", r"\1", text)

@@ -46,8 +46,8 @@ REMOVES = f"{LED}; partition S1; members S1 S2; run 20ms"
         (ASKS, ".*(from|needs).*", "", "no count"),
         (REMOVES, "by S1", "by S2", "wrong line"),
         (REMOVES, "#2", "#1", "wrong line"),
-        (REMOVES, "S1 S2 S3", "S1 S2", "wrong line"),
-        (REMOVES, "members.*", "", "no voters"),
+        (REMOVES, "S1–S3", "S1 S2", "wrong line"),
+        (REMOVES, "uses.*", "", "no voters"),
     ],
 )
 def test_the_check_notices_a_wrong_or_missing_text(script, true, false, kind):

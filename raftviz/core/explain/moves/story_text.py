@@ -307,9 +307,10 @@ class _StoryTeller:
         if self._decision == COMMIT and commit.record.has(DECIDED):
             return
         if commit.kind is Kind.COMMIT or commit.server.leader_id == commit.server.id:
-            is_copied = any(
-                copy.entries[-1] == commit.entries[-1] for copy in self._of_kind(Kind.COPY)
-            )
+            # Beside a commit that names its entries, a bare “commits” would read like a slip.
+            copied = [copy.entries[-1] for copy in self._of_kind(Kind.COPY)]
+            own = [other for other in self._of_kind(Kind.COMMIT) if other.servers == commit.servers]
+            is_copied = all(other.entries[-1] in copied for other in (commit, *own))
             yield self._told(
                 commit, words.COMMITTED_COPY if is_copied else words.WORDINGS[Kind.COMMIT]
             )

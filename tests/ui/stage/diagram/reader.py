@@ -277,7 +277,9 @@ class DiagramReader:
 
     def _commit(self, _sign, mark, server):
         require(server.role == "leader", "a server commits without leading", mark)
-        named = re.search(r"commits (?:[^:,]+ (?:with|&) )?([^:]+?)(?::|, | \(|$)", mark.words)
+        named = re.search(
+            r"commits (?:[^:,]+ (?:with|&) )?([^:]+?)(?::|, | \((?!S\d)|$)", mark.words
+        )
         meant = (
             [
                 at

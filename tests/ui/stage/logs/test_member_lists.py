@@ -10,6 +10,7 @@ import pytest
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.majorities.members import member_majorities
+from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy, Viewpoint
 from raftviz.raft.quorum import is_quorum
@@ -149,3 +150,9 @@ def test_an_open_question_hides_that_a_change_allows_two_majorities(is_asked):
     session = board(DIRECT, "5 members=3")
     harm = harm_at(attrs.evolve(session.moment, secrecy=secrecy), session.violations)
     assert bool(harm.notes) != is_asked
+
+
+def test_a_story_names_both_commits_of_a_move():
+    session = board(f"{JOINT}; request x=2 to S3; copy S3 -> S1 S2 S4 S5", "5 members=3")
+    start = attrs.evolve(session.moment, count=after(JOINT).count)
+    assert not re.search(r"commits[,.]", str(move_text(start, session.moment, is_decisive=False)))

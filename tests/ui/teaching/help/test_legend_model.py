@@ -61,6 +61,8 @@ SHOWN = {
     TileLook: {
         "is_configuration": {"cell:members"},
         "shorter": {"cell:members"},
+        "lists": {"cell:members"},
+        "is_joint": {"cell:members"},
         "is_skipped": {"cell:skipped"},
         "is_no_op": {"cell:no-op"},
         "commit": {"cell:known", "cell:open", "cell:hidden"},

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from raftviz.core.explain.findings.member_changes import change_between, members_after
+from raftviz.core.explain.findings.member_changes import JOINT, change_between, members_after
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.moment_counts import hides_rules
@@ -49,7 +49,9 @@ def entry_label(entry: Entry, log: Log, moment: Moment) -> str:
     """Return the text on the small tile of an entry in a log."""
     if entry.configuration:
         before = members_after(moment, log, entry.index - 1)
-        return change_between(before, entry.configuration, entry.index, moment.naming).labels[0]
+        change = change_between(before, entry.configuration, entry.index, moment.naming)
+        # After “commits”, bare names would read like the servers that have counted.
+        return JOINT if change.is_joint else f"list {change.labels[0]}"
     return elided(tile_text(entry), _LONGEST_TEXT) or NO_OP
 
 

@@ -24,9 +24,7 @@ from tests.ui.worlds import now
 
 READ = "request get x to S1 from C2"
 WAITS = f"{COMMITTED}; {READ}"
-ELECTED = (
-    "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S2 with S3 S4"
-)
+ELECTED = "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S2 with S3 S4"
 NEW_LEADER = f"{ELECTED}; request get x to S2 from C2; copy S2 -> S3 S1 up to 2"
 
 
