@@ -372,7 +372,9 @@ def keep_rival(run, servers, sent, kept, index, term):
     )
 
 
-@says("<servers> confirms? <words> at index <number>, because this request begins inside .*")
+@says(
+    "<servers> skips? <words> at index <number> without a check, because this request begins inside .*"
+)
 def trust_snapshot(run, servers, sent, index):
     return all(
         names(sent, received(run, at, index)) and index <= run.servers[at].log.snapshot_index

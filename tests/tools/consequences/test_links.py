@@ -36,7 +36,7 @@ def test_a_follower_keeps_another_entry_with_equal_index_and_term():
 
 
 def test_a_follower_does_not_compare_an_entry_with_its_snapshot():
-    assert "Bob's booking at index 2, because this request begins inside" in story(SNAPSHOT, YES)[0]
+    assert "Bob's booking at index 2 without a check, because" in story(SNAPSHOT, YES)[0]
 
 
 def test_you_and_another_server_are_a_plural():

@@ -34,8 +34,8 @@ _IS_MISTAKEN = (
 """``_SEEMS_EQUAL`` for students who do not know how logs are compared."""
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
-    "{me} {confirms|confirm} {sent} at index {index}, "
-    "because this request begins inside {its} snapshot{s}, whose entries count as committed"
+    "{me} {skips|skip} {sent} at index {index} without a check, because this request begins inside "
+    "{its} snapshot{s}, and Raft assumes that every leader has those entries"
 )
 
 

@@ -155,3 +155,14 @@ class TestRepeatedResult:
         write = "request x=1 to S1 from C1; copy S1 -> S2"
         session = board(f"elect S1 with S2; {write}; {write}", "3")
         assert tickets(diagram_of(scope_of(session))) == ["ok: x=1"] * 2
+
+
+@pytest.mark.parametrize(("bug", "count"), [("variant-on no_log_check; ", 1), ("", 0)])
+def test_a_follower_says_why_it_accepts_an_entry_that_differs_from_its_snapshot(bug, count):
+    scope = on_clock(
+        f"whiteboard on; {bug}elect S1 with S2 S3; request x=1 to S1; elect S2 with S3; "
+        "request x=2 to S2; copy S2 -> S3; copy S2 -> S3; compact S3; crash S2; crash S1; "
+        "restart S1; elect S1; elect S1 with S3" + "; request x=3 to S1; copy S1 -> S3" * count
+    )
+    notes = [note.text for mark in diagram_of(scope).marks for note in mark.notes]
+    assert notes.count("skips #1: in my snapshot") == count

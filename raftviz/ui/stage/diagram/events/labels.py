@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.wordings.change_words import (
     IGNORED_LABELS,
     INTERRUPTED_LABEL,
@@ -24,7 +25,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.raft.messages import AppendEntriesResponse, entries_of
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.contrast import (
     change_label,
@@ -98,8 +99,29 @@ def word_notes(
         yield LaneNote("words", sender, term * has_result)
     if not (text or sender or has_result or record.has(extensions.TAKE_OVER)):
         yield from (LaneNote("hint", hint) for it in changes if (hint := _hint(it, scope)))
+    if Kind.REJECTION in shown and (index := _unchecked_conflict(record)):
+        yield LaneNote("words", f"skips #{index}: in my snapshot", short=f"skips #{index}")
     if number == scope.focus and scope.other.values:
         yield LaneNote("values", scope.other.values)
+
+
+def _unchecked_conflict(record: Record) -> int:
+    """Return the last index of a follower's snapshot, if it has accepted a request with another term there.
+
+    A request that begins inside a snapshot needs no consistency check (§7). Only a bug can make this wrong.
+    """
+    event, host = record.event, record.before
+    if type(event) is not Delivered or event.waits or not isinstance(host, Host):
+        return 0
+    if event.flight.unknown or host.unknown or Kind.REJECTION in kinds_of(record):
+        return 0
+    log = host.server.log
+    conflicts = (
+        entry.index
+        for entry in entries_of(event.flight.message)
+        if entry.index == log.snapshot_index and entry.term != log.snapshot_term
+    )
+    return next(conflicts, 0) if host.is_up else 0
 
 
 def _has_words(change: Change, scope: DiagramScope) -> bool:
