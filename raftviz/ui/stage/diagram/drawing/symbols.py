@@ -120,7 +120,7 @@ def sign_drawing(
         fill = blend(theme.raised, theme.text, 0.08)
         yield from pill(box, sign.shown_text, fill, theme.text, sizes, theme.muted)
     elif sign.form == "snapshot":
-        yield Figure(rounded(box, 3), round_stroke(color, 1.5), theme.raised)
+        yield Figure(rounded(box, 3), round_stroke(theme.muted, 1.5), theme.surface)
         yield sizes.typeface.in_box(sign.text, box, sizes.font, theme.text)
     elif sign.form == "struck":
         yield Figure(
