@@ -234,7 +234,7 @@ def test_the_indexes_of_a_selected_leader_get_the_line_for_facts():
     [
         ("crash S2; members S1 S2", "members: S1 S2"),
         ("damage S1", "disk: damaged"),
-        ("compact S1", "Snapshot up to entry 2 of term 1: x=1"),
+        ("compact S1", "Snapshot up to entry 2 of term 1 (values: x=1; sessions: C1)"),
     ],
 )
 def test_a_screen_reader_gets_the_facts_of_a_card(action, line):
