@@ -348,7 +348,7 @@ class _Conflict:
         )
 
     def stale_response(self) -> Harm:
-        """Mark a server that has answered a read, and the committed write that the response lacks."""
+        """Mark a server whose response to a read lacks a committed write. That write is not harmed."""
         if (server := self.actor) is None:
             return NO_HARM
         # The contradicted event is that of the client, so there is no witness.
@@ -377,10 +377,9 @@ class _Conflict:
                 receipts = self._receipts(writes[-1:])
                 key = self._written_key(writes[-1], holder)
                 return Harm(
-                    receipts,
-                    self._one_copy(writes[-1], holder.id),
+                    tuple(attrs.evolve(it, is_broken=False) for it in receipts),
                     servers=frozenset({server.id}),
-                    values=self._outdated_and_current(writes[-1], key),
+                    values=self._outdated_and_current(writes[-1], key) & {server.id},
                     key=key,
                     notes=tuple([(server.id, line) for line in lines]),
                     sentence=self._lack(server, "answered a read without", writes[-1], receipts),
@@ -410,7 +409,11 @@ class _Conflict:
             values = self._sellers(earlier, wrong)
             if wrong.entry:  # Alone, the first sale would look like the faulty one.
                 tiles |= self._one_copy(wrong.entry)
-        if earlier and not self.moment.history.settings.options.blank.is_read(earlier.command.text):
+        is_read = self.moment.history.settings.options.blank.is_read
+        if wrong.entry is None and is_read(wrong.command.text):
+            # The read has bypassed the log, and the write that it missed is not harmed.
+            tiles, values = frozenset(), values & violation.servers
+        elif earlier and not is_read(earlier.command.text):
             earlier = earlier.broken  # An earlier read was correct, so it stays whole.
         return Harm(
             (earlier, wrong.broken) if earlier else (wrong.broken,),

@@ -78,11 +78,11 @@ def test_a_stale_read_is_paired_with_the_confirmed_write():
     assert [receipt.text for receipt in harm.receipts] == ["ok: x=2", "read x: 1"]
 
 
-def test_a_stale_read_marks_the_old_and_the_new_value():
+def test_a_stale_read_marks_only_the_old_value():
     session = run(f"{STALE} from C1", "reads=local")
     hosts = session.moment.state.hosts
     values = [hosts[server].server.replica.values["x"] for server in harm_of(session).values]
-    assert sorted(values) == ["1", "2"]
+    assert values == ["1"]
 
 
 def test_a_command_that_is_executed_twice_has_both_entries_marked():
@@ -149,8 +149,9 @@ def test_the_seats_of_other_passengers_are_not_red(play, seat):
     assert harm_of(play()).key == seat
 
 
-def test_a_stale_read_marks_one_copy_of_the_missed_write():
-    assert harm_of(stale_count()).tiles == {(2, 2)}
+def test_a_stale_read_does_not_mark_the_missed_write():
+    harm = harm_of(stale_count())
+    assert (harm.tiles, [it.is_broken for it in harm.receipts]) == (frozenset(), [False, True])
 
 
 def test_a_stale_response_is_paired_with_the_write_before_it_arrives():
