@@ -60,8 +60,7 @@ def key_symbols(
 ) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
-    poles = {"read_index" for row in table.rows if row.read and row.read.index is not None}
-    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted({*names, *poles})))]
+    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
     known = [row.body.known for row in table.rows if row.body.log.last_index]
     is_mixed = of_cards and None in known and len({*known}) > 1
     if known and None not in known:
@@ -70,6 +69,8 @@ def key_symbols(
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
+    if any(row.read and row.read.index is not None for row in table.rows):
+        groups.append((PointerLook("read_index"),))
     if any(row.body.durable < NEVER for row in table.rows) and not of_cards:
         groups.insert(1, (_UNSAVED,))  # Before the others, it moves none of them when it appears.
     # While the committed log is shown, only what each server knows of it is hidden.

@@ -18,7 +18,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.logs.card_glyphs import first_fitting
-from raftviz.ui.stage.logs.grid import TEXT_LINE, LogGrid
+from raftviz.ui.stage.logs.grid import TEXT_LINE, LogGrid, RowShape
 from raftviz.ui.stage.logs.pieces import AppliedLook, FlagLook, Piece, PointerLook
 from raftviz.ui.stage.model.cards.read_flags import ConditionState, ReadCondition, ReadFlag
 
@@ -36,8 +36,8 @@ def flag_pieces(
 ) -> Iterator[Piece]:
     """Yield the parts of a flag. Its banner stays in the ``room``. If it ``is_alone``, its bar has a label."""
     shape, size = grid.shape, grid.shape.small
-    pole = None if flag.index is None else shape.end_of(flag.index)
-    end = shape.left if flag.applied is None else shape.end_of(flag.applied)
+    pole = None if flag.index is None else _end(shape, flag.index)
+    end = shape.left if flag.applied is None else _end(shape, flag.applied)
     banner = room and _banner_box(flag, room, pole, size) if grid.places.lines else room
     if end > shape.left:
         bar = Box(shape.left + 2, shape.high + 1, end - shape.left - 4, _THIN_BAR)
@@ -47,12 +47,20 @@ def flag_pieces(
     if banner and banner.w > 2 * size:
         yield Piece(FlagLook(flag, size), banner)
     if pole is not None:
-        bottom = banner.y + banner.h if banner and grid.places.lines else shape.high + _THIN_BAR
+        bottom: float = shape.high + _THIN_BAR
+        if banner and grid.places.lines and banner.x >= pole:
+            bottom = banner.y + banner.h
         yield Piece(PointerLook("read_index"), Box(pole - 3, -3, 6, bottom + 3))
 
 
+def _end(shape: RowShape, index: int) -> float:
+    """Return where the column of an index ends, even if it is a fold."""
+    column = shape.column_of(index)
+    return column.x + column.w if column else shape.end_of(index)
+
+
 def _banner_box(flag: ReadFlag, room: Box, pole: float | None, size: int) -> Box:
-    """Return the place of a banner: after its pole if the shortest words fit there, or else at the right."""
+    """Return the place of a banner: after its pole if the shortest words fit there, or else before it."""
     is_high = room.h >= 2 * size and bool(flag.conditions)
     title = max(text_width(it, size, bold=True) for it in _title_lines(flag, is_high=is_high))
     least, most = (
@@ -69,7 +77,7 @@ def _banner_box(flag: ReadFlag, room: Box, pole: float | None, size: int) -> Box
     )
     right, x = room.x + room.w, max(room.x, pole or room.x)
     if pole is None or right - x < least:
-        x = max(room.x, right - most)
+        x = max(room.x, min(pole or right, right) - most)
     high = room.h if is_high else min(room.h, round(TEXT_LINE * size) + 2)
     return Box(x, room.y, min(most, right - x), high)
 
@@ -101,21 +109,26 @@ def draw_applied(look: AppliedLook, box: Box, theme: Theme, typeface: Typeface) 
 
 
 def draw_flag(look: FlagLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a banner. With room for one line, it shows the condition that matters most."""
+    """Draw a banner. If room is short, it shows the condition that matters most."""
     flag, size, is_high = look.flag, look.size, box.h >= 2 * look.size
     conditions, lines = flag.conditions, _title_lines(flag, is_high=is_high)
-    if conditions and not is_high:
-        conditions = (min(conditions, key=lambda it: get_args(ConditionState).index(it.state)),)
     wide = max(typeface.width(line, size, bold=True) for line in lines) + _AROUND_TITLE * size
-    tab = box._replace(w=min(wide, box.w))
-    if conditions and box.w > wide + (_SIGN + _NOTCH) * size:
-        edge, notch = box.grown(-0.5, -0.5), 1 - 0.5 * size / box.w
+    tab, body = box._replace(w=min(wide, box.w)), box._replace(x=box.x + wide, w=box.w - wide)
+    widths = [typeface.width(it.wordings[-1], size, bold=True) for it in conditions]
+    is_narrow = max(widths, default=0) + (_SIGN + 0.5) * size > body.w
+    if conditions and (is_narrow or not is_high):
+        conditions = (min(conditions, key=lambda it: get_args(ConditionState).index(it.state)),)
+        if is_high:  # The title moves above this condition.
+            tab, lines = box._replace(h=box.h / 2), _title_lines(flag, is_high=False)
+            body = tab.moved(0, tab.h)
+    if conditions and body.w > (_SIGN + _NOTCH) * size:
+        edge, notch = body.grown(0, -0.5), 1 - 0.5 * size / body.w
         corners = (0, 0), (1, 0), (notch, 0.5), (1, 1), (0, 1)
         outline = polygon(edge.at(*corner) for corner in corners)
         yield Figure(outline, Stroke(theme.text, theme.stroke), theme.surface)
-        high = (box.h - 2) / len(conditions)
+        high = (body.h - 3) / len(conditions)
         for at, condition in enumerate(conditions):
-            line = Box(box.x + wide, box.y + 1 + at * high, box.w - wide - 0.5 * size, high)
+            line = Box(body.x, body.y + 1 + at * high, body.w - 0.5 * size, high)
             yield from _condition(condition, line, size, theme, typeface)
     yield Figure(rounded(tab, 1), fill=theme.text)
     for at, text in enumerate(lines):

@@ -170,7 +170,8 @@ def _flag(row: LogRow, grid: LogGrid, taken: list[Box], *, has_facts: bool) -> l
     room = None if shares else line
     if places.lines > shares:
         top = places.high + _BELOW_TILE + 1
-        bottom = line.y if shares and row.note else max(line.y + line.h, places.high + places.gap)
+        end = max(line.y + line.h, places.high + places.gap + places.padding // 2)
+        bottom = line.y if shares and row.note else end
         room = widest_span(line._replace(y=top, h=bottom - top), taken)
     is_alone = not (has_facts or taken or (row.note and places.lines < 2))
     return [*flag_pieces(row.read, grid, room, is_alone=is_alone)]

@@ -132,7 +132,7 @@ def leadership_words(state: StageState, count: QuorumCount, *, is_done: bool) ->
     """Say which servers have confirmed a leader for a read, and how many more it needs."""
     confirmed = _confirmed(state, count)
     if is_done:
-        return NotePart(f"leadership {confirmed}", confirmed, "confirmed")
+        return NotePart(f"leadership {confirmed}", confirmed, "still leader")
     # A leader counts itself, but this alone says nothing about its leadership.
     if len(count.agreed) < 2:
         return _with_need(state, count, f"leadership {_UNCONFIRMED}", "not confirmed")

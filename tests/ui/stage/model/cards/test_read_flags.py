@@ -158,3 +158,13 @@ def test_the_check_notices_a_wrong_flag(change):
     flag = read_flag(stage_state(moment), host)
     assert is_true(flag, host, moment)
     assert not is_true(replace(flag, **change), host, moment)
+
+
+def test_a_pole_does_not_cross_the_words_of_its_banner():
+    writes = "; ".join(f"request x={n} to S1; copy S1 -> S2 S3" for n in range(8))
+    table = table_after(f"{COMMITTED}; {writes}; {READ}")
+    boxes = {
+        type(it.look): it.box for it in logs_pieces(table, grid_for(table, LogsRoom(600, 600)))
+    }
+    assert boxes[FlagLook].x < boxes[PointerLook].x
+    assert not boxes[PointerLook].touches(boxes[FlagLook].grown(0, -1))
