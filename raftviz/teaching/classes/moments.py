@@ -142,7 +142,7 @@ def parse_slide_question(
     elif not directive.rest:
         raise directive.error(f"after “{{{directive.name}}}”, add the text of the question")
     elif directive.name == "point":
-        question = parse_point(directive, servers, links)
+        question = parse_point(directive, servers, links, {})
     else:
         question = parse_question(directive, servers, (), "", links)
     return attrs.evolve(

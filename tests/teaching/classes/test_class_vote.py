@@ -38,7 +38,7 @@ def test_the_wrong_answer_with_the_most_votes_wins(poll: Poll, sentence: str | N
 def test_one_of_several_right_servers_is_no_wrong_answer() -> None:
     targets = tuple(map(ServerTarget, (1, 2, 3)))
     question = PointQuestion(
-        0, "?", "", options_of(targets, 0), "", targets=targets, where=NEVER, asks_for_all=True
+        0, "?", "", options_of(targets, 0, {}), "", targets=targets, where=NEVER, asks_for_all=True
     )
     assert wrong_vote(question, 3, Poll((9, 2, 1, 0)), 0b011) is None
     assert wrong_vote(question, 3, Poll((1, 2, 9, 0)), 0b011).value == 0b100

@@ -5,7 +5,7 @@ the index of one object, or else a sum of powers of two: the first object counts
 """
 
 import ast
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from itertools import groupby
 from string import ascii_uppercase
 from typing import Literal
@@ -24,6 +24,7 @@ from raftviz.core.sim.state_view import StateView, StoredEntry
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.model.requirements import requirement_of
 
@@ -190,9 +191,11 @@ class PointQuestion(Question):
 _NEVER = Condition("False", lambda _: False)
 
 
-def options_of(targets: tuple[Target, ...], line: int) -> tuple[Option, ...]:
+def options_of(
+    targets: tuple[Target, ...], line: int, ideas: Mapping[Target, WrongIdea]
+) -> tuple[Option, ...]:
     """Return an option for each target. None of them is right before ``asked_in`` has found its target."""
-    return tuple(Option(target.text(), _NEVER, line) for target in targets)
+    return tuple(Option(target.text(), _NEVER, line, idea=ideas.get(target)) for target in targets)
 
 
 def without_answers(secrecy: Secrecy, questions: Iterable[Question]) -> Secrecy:

@@ -24,7 +24,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, nu
 if TYPE_CHECKING:  # The first frame of the window imports this module.
     from raftviz.teaching.lessons.model.lesson import Lesson
 
-EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTILINE)
+EXPLANATION = re.compile(r"^(?:because|believes):.*| `(?:because|believes): [^`]*`", re.MULTILINE)
 """The parts of a question that do not affect which answer is correct."""
 
 _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")

@@ -583,7 +583,10 @@ class _LessonReader:
         return parse_decision(directive, self.servers, self.links, self.decision_ids)
 
     def point(self, directive: Directive) -> Block:
-        return parse_point(directive, self.servers, self.links)
+        question = parse_point(directive, self.servers, self.links, self.ideas)
+        if any(option.idea for option in question.options):
+            self._forget_ideas([option.idea for option in question.options])
+        return question
 
     def case(self, directive: Directive) -> Block:
         created = self.draft.new_servers

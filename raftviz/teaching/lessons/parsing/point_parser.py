@@ -7,13 +7,14 @@ where: can_win(it)
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.tokens import TokenStream, tokenize
 from raftviz.core.scenario.typed_text import comma_separated, keyword
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.model import pointing
+from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.pointing import MOST_TARGETS, PointQuestion, Target
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.question_parser import QuestionParser, within_us
@@ -33,6 +34,7 @@ _SETTINGS = {
     "within",
     "stop_at",
     "because",
+    "believes",
     "id",
     "lesson",
     "you",
@@ -42,7 +44,10 @@ _ENTRIES = re.compile(r"s(\d{1,3}) +(\d{1,6})(?: *- *(\d{1,6}))?")
 
 
 def parse_point(
-    directive: Directive, servers: int, links: dict[tuple[str, str], int]
+    directive: Directive,
+    servers: int,
+    links: dict[tuple[str, str], int],
+    ideas: Mapping[str, WrongIdea],
 ) -> PointQuestion:
     """Parse a question that students answer on the stage, and add its link to ``links``. Raises ScriptError."""
     directive.check_colon(*_FORMS)
@@ -66,12 +71,24 @@ def parse_point(
     choose, at = settings.get("choose", ("all", 0))
     if keyword(choose) not in ("one", "all"):
         raise directive.error("after “choose:”, write “one” or “all”", at)
+    text, at = settings.get("believes", ("", 0))
+    if text and keyword(choose) != "one":
+        raise directive.error("“believes” needs the line “choose: one”", at)
+    refuted = {}
+    for item in comma_separated(text) if text else ():
+        words, _, idea = item.strip().rpartition(" ")
+        if idea not in ideas:
+            raise directive.unknown("idea", idea, ideas, at)
+        named = {*_read(keys[0], words, directive.line_at(at), servers)}
+        if not (named and named <= {*targets}):
+            raise directive.error(f"before “{idea}”, write one of the listed {keys[0]}", at)
+        refuted |= dict.fromkeys(named, ideas[idea])
     is_simulated = "until" in settings or "within" in settings
     return PointQuestion(
         directive.line,
         directive.sentence,
         parser.question_id(),
-        pointing.options_of(targets, directive.line),
+        pointing.options_of(targets, directive.line, refuted),
         settings.get("because", ("", 0))[0],
         until=parser.condition_in("until"),
         within_us=within_us(directive, settings) if is_simulated else 0,

@@ -169,3 +169,44 @@ def test_a_slide_asks_at_its_first_stop_and_answers_at_its_second() -> None:
 def test_the_question_of_a_slide_can_be_homework() -> None:
     run = LessonRun(read_lesson(question_lesson(read_plan(SLIDE).slides[0]), "own"))
     assert run.questions.answer(0b11110).is_right
+
+
+IDEA = """```{idea} a-crash
+- S1 crashes.
+  crash S1
+ending: S1 is gone.
+check: not up(S1)
+```
+
+"""
+
+
+def with_idea(*lines: str) -> str:
+    text = step("entries: S2 1-3", "where: it.index == 3", *lines)
+    return text.replace("```{point}", IDEA + "```{point}")
+
+
+def test_a_wrong_object_has_the_idea_that_its_line_names() -> None:
+    question = start_lesson(
+        with_idea("choose: one", "believes: S2 2 a-crash"), HEAD
+    ).current.question
+    assert [question.idea(answer) is not None for answer in range(3)] == [False, True, False]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("believes: S2 2 a-crash",),
+        ("choose: one", "believes: S2 2 another"),
+        ("choose: one", "believes: S2 4 a-crash"),
+        ("choose: one", "believes: a-crash"),
+    ],
+)
+def test_an_idea_needs_one_listed_object_and_a_known_name(lines: tuple[str, ...]) -> None:
+    with pytest.raises(ScriptError):
+        lesson(with_idea(*lines), HEAD)
+
+
+def test_an_idea_for_an_object_keeps_the_edition() -> None:
+    texts = with_idea("choose: one"), with_idea("choose: one", "believes: S2 2 a-crash")
+    assert len({edition_of((HEAD + text).encode()) for text in texts}) == 1
