@@ -69,8 +69,8 @@ def key_symbols(
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    if any(row.read and row.read.index is not None for row in table.rows):
-        groups.append((PointerLook("read_index"),))
+    has_pole = any(row.read and row.read.index is not None for row in table.rows)
+    groups += [(PointerLook("read_index"),)] * has_pole
     if any(row.body.durable < NEVER for row in table.rows) and not of_cards:
         groups.insert(1, (_UNSAVED,))  # Before the others, it moves none of them when it appears.
     # While the committed log is shown, only what each server knows of it is hidden.

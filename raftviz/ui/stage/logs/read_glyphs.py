@@ -68,7 +68,7 @@ def _banner_box(flag: ReadFlag, room: Box, pole: float | None, size: int) -> Box
         + _AROUND_TITLE * size
         + max(
             [
-                text_width(it.wordings[at], size, bold=True) + (_SIGN + _NOTCH) * size
+                text_width(it.wordings[at], size, bold=it.state != "met") + (_SIGN + _NOTCH) * size
                 for it in flag.conditions
             ],
             default=0,
@@ -145,6 +145,8 @@ def _condition(it: ReadCondition, box: Box, size: int, theme: Theme, typeface: T
         else circle(*center, half)
     )
     yield Figure(sign, round_stroke(theme.good if it.state == "met" else theme.text, 0.14 * size))
-    room, bold = box._replace(x=box.x + _SIGN * size, w=box.w - _SIGN * size), it.state != "met"
-    if text := first_fitting(it.wordings, size, room.w, typeface, bold=bold):
-        yield typeface.in_box(text, room, size, theme.text, bold=bold, align=-1)
+    room = box._replace(x=box.x + _SIGN * size, w=box.w - _SIGN * size)
+    for bold in (it.state != "met", False):
+        if text := first_fitting(it.wordings, size, room.w, typeface, bold=bold):
+            yield typeface.in_box(text, room, size, theme.text, bold=bold, align=-1)
+            return
