@@ -74,7 +74,7 @@ def parse_point(
     text, at = settings.get("believes", ("", 0))
     if text and keyword(choose) != "one":
         raise directive.error("“believes” needs the line “choose: one”", at)
-    refuted = {}
+    refuted: dict[Target, WrongIdea] = {}
     for item in comma_separated(text) if text else ():
         words, _, idea = item.strip().rpartition(" ")
         if idea not in ideas:
