@@ -6,6 +6,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.pieces import CardLook, MachineLook, NoteLook
@@ -66,4 +67,6 @@ def _is_cut(text, look):
         written = [look.text]
     elif isinstance(look, MachineLook):
         written = [value.text for value in look.machine.values]
+    elif isinstance(look, SnapshotLook):
+        written = [part.wordings[0] for part in look.parts]
     return not any(whole.startswith(text[:-1]) for whole in written)

@@ -185,6 +185,7 @@ def _facts(record):
         "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
         "damage": ("disk damaged", after.disk.bad_bits),
         "SHUTDOWN": ("shuts down", not after.is_up),
+        "unchecked": (f"skips #{old.log.snapshot_index}(: in my snapshot)?", receives),
         "no deletion": ("deletes nothing", not loses),
     }
 
