@@ -157,6 +157,10 @@ def _facts(record):
             receives and event.flight.source == new.voted_for,
         ),
         "LOST_VOTE": ("forgets its vote", old.voted_for and not new.voted_for),
+        "unconfirmed": (
+            "no confirmation",
+            leads and receives and isinstance(event.flight.message, raft.ClientRequest),
+        ),
         "APPEND": ("", gains and leads),
         "COPY": ("appends", gains),
         "DELETION": (r"deletes|replaces #\d+", loses),

@@ -102,6 +102,20 @@ def test_clients_have_lanes_only_for_repeats_and_reads(moves, clients):
     assert {it.bar.client for it in places_after(moves).bars} == clients
 
 
+@pytest.mark.parametrize(
+    "moves",
+    [f"{WRITE} but lose result", "request x=1 to S1 from C1; elect S2 with S3; wake C1 to S2"],
+)
+def test_a_client_has_a_lane_if_it_loses_its_result_or_is_told_to_ask_again(moves):
+    assert places_after(f"{LED}; {moves}").bars
+
+
+def test_a_read_that_waits_from_before_the_diagram_has_a_bar():
+    session = board(f"{LED}; {WRITE}; request get x to S1 from C1", "3 reads=index")
+    first = session.count
+    assert sheet_of(scope_of(play(session, "crash S2"), first=first)).panels[0].places.bars
+
+
 def test_only_the_stale_answer_is_red():
     places = places_after(STALE)
     red = [it.bar.answer.note.harmed_at < NEVER for it in places.bars]

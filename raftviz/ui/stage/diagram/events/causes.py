@@ -28,7 +28,7 @@ def why_scope(moment: Moment, answer: WhyAnswer) -> DiagramScope:
     outlined = frozenset(_compared_entries(moment, answer))
     cited = Citations(answer, events, blamed, tuple(clients), outlined)
     scope = DiagramScope(moment, min(events, default=moment.count), answer.violations, cited=cited)
-    if any(main_clients(scope, (moment.branch[number] for number in events))):
+    if any(main_clients(scope, sorted(events))):
         return attrs.evolve(scope, cited=attrs.evolve(cited, clients=()))  # They have bars instead.
     return scope
 

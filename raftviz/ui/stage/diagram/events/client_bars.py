@@ -4,13 +4,15 @@ A read is stale only if it begins after a write has ended, and a repeat belongs 
 open. Both are facts about the times of clients, which the lanes of servers cannot show.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.actions.clients import Wake
+from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.clients.confirmations import entries_with
-from raftviz.core.sim.history import Record
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -40,12 +42,12 @@ def client_bars(
     scope: DiagramScope, numbers: Sequence[int], marks: Mapping[Spot, EventMark], notes: ClientNotes
 ) -> list[ClientBar]:
     """Return the bars of the requests that are open in these events, if reads or repeats are the point."""
-    end, records = scope.end, {number: scope.end.branch[number] for number in numbers}
+    end = scope.end
     if Kind.RESPONSE not in shown_kinds(end) or not end.secrecy.shows("other_servers"):
         return []
-    if not (main := [*main_clients(scope, records.values())]):
+    if not numbers or not (main := [*main_clients(scope, numbers)]):
         return []
-    requests = _requests(scope, records)
+    requests = _requests(scope, numbers[0])
     harmed = (receipt.command.client for receipt in scope.harm.receipts)
     ranked = (*harmed, *reversed(main), *(command.client for command in reversed(requests)))
     clients = [*dict.fromkeys(ranked)][:MOST_CLIENTS]
@@ -60,33 +62,53 @@ def client_bars(
     ]
 
 
-def main_clients(scope: DiagramScope, records: Iterable[Record]) -> Iterator[int]:
-    """Yield the clients that read, or whose request reaches a log that has it already.
+def main_clients(scope: DiagramScope, numbers: Sequence[int]) -> Iterator[int]:
+    """Yield the clients whose read is open in these events, or whose repeat is the point of one.
 
     The regular requests of a workload count only in a run that harms a client.
     """
     end = scope.end
     is_read = end.history.settings.options.blank.is_read
-    for record in records:
+    found = [
+        it.client for it in _open_commands(end, min(numbers, default=end.count)) if is_read(it.text)
+    ]
+    for record in (end.branch[number] for number in numbers):
+        operation = record.after.operation if isinstance(record.after, Client) else None
         flight = ended_flight(record)
-        arrived = [flight] if flight and isinstance(record.before, Host) else []
-        for flight in (*record.flights, *arrived):
-            if not isinstance(flight.message, ClientRequest):
-                continue
-            command, client = flight.message.command, end.state.clients.get(flight.source)
-            is_repeat = isinstance(record.before, Host) and entries_with(command, record.before)
-            is_chosen = client and (not client.every_us or scope.harm.receipts)
-            if is_chosen and (is_repeat or is_read(command.text)):
-                yield flight.source
+        request = flight.message if flight and type(flight.message) is ClientRequest else operation
+        if request and is_read(request.command.text):
+            found.append(request.command.client)
+        elif client := _repeating_client(record):
+            found.append(client)
+    for client in filter(None, map(end.state.clients.get, found)):
+        if not client.every_us or scope.harm.receipts:
+            yield client.id
 
 
-def _requests(scope: DiagramScope, records: Mapping[int, Record]) -> dict[Command, _Request]:
-    """Return the requests that are open at the first of these events, or in a later one."""
-    end, first = scope.end, min(records)
-    clients = (end.history.part_at(end.branch, it, first) for it in end.state.clients)
-    waiting = (it.operation for it in clients if isinstance(it, Client) and it.operation)
-    requests = {operation.command: _Request([], []) for operation in waiting}
-    for number in sorted({*records, *_client_events(scope, first)}):
+def _repeating_client(record: Record) -> int:
+    """Return the client that is told to ask again, loses its result, or reaches a log that has its request."""
+    match record.event, record.after:
+        case Acted(act=Wake() as wake), Client(operation=Operation()) if not wake.only_waits:
+            return record.part
+        case Lost(flight=Flight(message=ClientResponse(), target=client)), _:
+            return client
+        case Delivered(flight=Flight(message=ClientRequest(command=command))), _:
+            is_known = isinstance(record.before, Host) and entries_with(command, record.before)
+            return command.client if is_known else 0
+    return 0
+
+
+def _open_commands(end: Moment, count: int) -> list[Command]:
+    """Return the requests that have no answer after ``count`` events."""
+    clients = (end.history.part_at(end.branch, client, count) for client in end.state.clients)
+    return [it.operation.command for it in clients if isinstance(it, Client) and it.operation]
+
+
+def _requests(scope: DiagramScope, first: int) -> dict[Command, _Request]:
+    """Return the requests that are open at the event ``first``, or in a later one."""
+    end = scope.end
+    requests = {command: _Request([], []) for command in _open_commands(end, first)}
+    for number in sorted(_client_events(scope, first)):
         record = end.branch[number]
         if isinstance(record.before, Client) and isinstance(record.after, Client):
             old, new = record.before.operation, record.after.operation
@@ -102,9 +124,10 @@ def _requests(scope: DiagramScope, records: Mapping[int, Record]) -> dict[Comman
 def _client_events(scope: DiagramScope, first: int) -> Iterator[int]:
     """Yield the events of all clients from ``first`` on, also those that a diagram does not read."""
     for client in scope.end.state.clients:
-        number: int | None = scope.end.count
-        while (number := scope.end.branch.last_change(client, number or 0)) and number >= first:
+        number = scope.end.branch.last_change(client, scope.end.count)
+        while number is not None and number >= first:
             yield number
+            number = scope.end.branch.last_change(client, number)
 
 
 def _attempts(

@@ -78,6 +78,9 @@ class ClientTrack:
                 left = x - room.w
             else:
                 x = left = max(x, free + _GAP * font * (not placed.xs))
+            for earlier, start in placed.xs.items():
+                if (box := placed.words[earlier]).x < start <= left - box.w:
+                    placed.words[earlier] = box._replace(x=start)  # The bar has room after all.
             placed.xs[event], placed.words[event] = x, room._replace(x=left)
             self._lane_ends[bar.client], self.last = left + room.w, x
             self.bounds[event.number] = x
