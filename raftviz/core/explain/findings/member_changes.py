@@ -20,6 +20,8 @@ from raftviz.system.word_lists import listed
 
 JOINT, SOME_CHANGE = "joint", "members"
 
+_SOME_LIST = "list"
+
 
 class MemberChange(NamedTuple):
     """The ``labels`` for the tile of an entry, the longest first, and the ``words`` for a screen reader.
@@ -146,7 +148,7 @@ def change_between(
     lines, is_joint = list_lines(after, naming), bool(after.outgoing)
     shorter, words = _difference(before, after, naming)
     whole = " ".join((JOINT, *lines) if is_joint else lines)
-    return MemberChange(index, (whole, *shorter), words, lines, is_joint)
+    return MemberChange(index, (whole, *shorter, _SOME_LIST), words, lines, is_joint)
 
 
 def _difference(

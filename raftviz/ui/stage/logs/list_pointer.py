@@ -9,6 +9,9 @@ from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.pieces import ListPointerLook, Piece
 from raftviz.ui.stage.model.cards.used_lists import UsedList
 
+_NAMED = 3.6
+"""A narrower tile has no room for its lists, so the pointer names them. In text sizes."""
+
 _SHADE = 0.16
 
 _TIP = 0.45
@@ -23,7 +26,8 @@ def list_pointer(facts: Iterable[str], grid: LogGrid) -> Piece | None:
     line, size = grid.facts, grid.shape.small
     column = grid.shape.column_of(used.entry_index) if used.entry_index else None
     middle = column.x + column.w / 2 if column and not column.is_fold else 0
-    text = used.at_tile if middle else used.alone
+    has_names = middle and column and column.w >= _NAMED * size
+    text = used.at_tile if has_names else used.alone
     wide = round(text_width(text, size) + size)
     x = max(line.x, min(middle - wide / 2, line.x + line.w - wide))
     look = ListPointerLook(used, text, size, middle - x if middle else None)

@@ -5,7 +5,7 @@ from itertools import pairwise, permutations
 from operator import ne
 from typing import NamedTuple
 
-from raftviz.core.explain.findings.member_changes import SOME_CHANGE, change_at, changes_in_log
+from raftviz.core.explain.findings.member_changes import change_at, changes_in_log
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, shown_log
@@ -150,6 +150,6 @@ def log_tiles(
             is_harmed=(lane, entry.index) in harm.tiles,
         )
         if change := change_at(members, entry.index):
-            look = with_change(look, change._replace(labels=(*change.labels, SOME_CHANGE)))
+            look = with_change(look, change)
         tiles[entry.index] = look
     return tiles

@@ -11,7 +11,7 @@ from raftviz.ui.stage.model.state import StageState
 class UsedList(NotePart):
     """The members of a server in words, and the pointer that replaces these words on its card.
 
-    The pointer reads ``at_tile`` below the tile at ``entry_index``, and ``alone`` if the card has no such tile.
+    The pointer reads ``at_tile`` below the tile at ``entry_index``, and ``alone`` if no tile names the members.
     """
 
     entry_index: int
