@@ -137,7 +137,8 @@ def _attempts(
     end = scope.end
     words = elided(command.text, LONGEST_TEXT)
     # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
-    if end.secrecy.shows("sessions") or (scope.other.end and command.serial > 1):
+    is_numbered = end.secrecy.shows("sessions") or (scope.other.end and command.serial > 1)
+    if is_numbered and not end.history.settings.options.blank.is_read(command.text):
         words = f"request {command.serial}: {words}"
     first = next(iter(request.attempts), None)
     sender = end.branch[first.cause].after if first else None

@@ -74,8 +74,8 @@ class ClientTrack:
                 room = room.grown(0, (SIGN_HEIGHT * font - room.h) / 2)
                 x = max(x, free + room.w)
                 left = x - room.w
-            elif self._is_tight and not placed.xs and free + room.w + _GAP * font <= x:
-                left = x - room.w
+            elif self._is_tight and not placed.xs and max(free, self.last) + room.w < x:
+                left = x - room.w  # Beside an earlier bar, these words would seem concurrent.
             else:
                 x = left = max(x, free + _GAP * font * (not placed.xs))
             for earlier, start in placed.xs.items():
