@@ -149,7 +149,8 @@ def _snapshot_faults(card, host, effects, naming):
 def _snapshot_parts(snapshot, effects, naming):
     """Return the items of each part of a snapshot."""
     values = _values(snapshot.replica, snapshot.last_included_index, effects)
-    sessions = [naming.name(key) if key < 0 else f"#{key}" for key in snapshot.replica.sessions]
+    keys = sorted(snapshot.replica.sessions, key=abs)
+    sessions = [naming.name(key) if key < 0 else f"#{key}" for key in keys]
     parts = {"seats": values, "values": values, "sessions": sessions}
     if members := snapshot.configuration:
         old, new = (" ".join(map(naming.name, it)) for it in (members.outgoing, members.voters))

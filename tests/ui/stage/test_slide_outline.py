@@ -271,6 +271,12 @@ def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
     assert min(gaps) >= 0
 
 
+def test_an_installed_snapshot_reads_like_the_one_that_was_sent(stage: Stage):
+    show_last(stage, titled("A snapshot shortens the log"))
+    sender, _, receiver = stage.logs.table.rows
+    assert receiver.body.parts == sender.body.parts
+
+
 def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage):
     show_last(stage, titled("A snapshot shortens the log"))
     for row in stage.logs.table.rows:

@@ -198,7 +198,7 @@ def _key_pieces(key: _KeyLine, line: Box, size: int) -> Iterator[Piece]:
     widths = _key_widths(key, size)
     x = line.x + line.w - sum(widths)
     for (look, text), wide in zip(key.items(), widths, strict=True):
-        half = _KEY_HALF_WIDTHS.get(type(look), 0.36) * size
+        half = min(_KEY_HALF_WIDTHS.get(type(look), 0.36) * size, line.h / 2)
         yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
         box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
         yield Piece(TextLook(text, size, align=-1), box)

@@ -6,6 +6,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import TextLook
@@ -37,6 +38,12 @@ def test_a_long_key_takes_two_lines_to_reach_the_wanted_size(table):
     _, key = key_of(table, 800)
     assert [piece.look.size for piece in key] == [WANTED] * 3
     assert len({piece.box.y for piece in key}) == 2
+
+
+def test_the_samples_of_a_key_in_two_lines_do_not_overlap(table):
+    grid, key = key_of(table, 800)
+    tiles = (piece for piece in logs_pieces(table, grid) if type(piece.look) is TileLook)
+    assert max(tile.box.h for tile in tiles if tile.look.is_sample) <= key[0].box.h
 
 
 def test_a_key_keeps_one_line_if_that_has_room_for_the_wanted_size(table):

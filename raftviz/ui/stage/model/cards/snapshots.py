@@ -43,7 +43,7 @@ def _machine_parts(state: StageState, snapshot: Snapshot) -> Iterator[SnapshotPa
         # The key of a session is the address of its client, or else the index of its registration.
         clients = [
             for_display(moment.naming.name(key)) if key < 0 else f"#{key}"
-            for key in [*replica.sessions][-_MOST_SESSIONS:]
+            for key in sorted(replica.sessions, key=abs)[-_MOST_SESSIONS:]
         ]
         yield SnapshotPart("sessions", _endings(clients, len(replica.sessions)))
 
