@@ -40,8 +40,9 @@ def test_a_long_key_takes_two_lines_to_reach_the_wanted_size(table):
     assert len({piece.box.y for piece in key}) == 2
 
 
-def test_the_samples_of_a_key_in_two_lines_do_not_overlap(table):
-    grid, key = key_of(table, 800)
+@pytest.mark.parametrize("height", range(500, 901, 100))
+def test_the_samples_of_a_key_in_two_lines_do_not_overlap(table, height: int):
+    grid, key = key_of(table, 600, height)
     tiles = (piece for piece in logs_pieces(table, grid) if type(piece.look) is TileLook)
     assert max(tile.box.h for tile in tiles if tile.look.is_sample) <= key[0].box.h
 
