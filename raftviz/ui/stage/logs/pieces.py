@@ -135,7 +135,7 @@ class SessionsLook(msgspec.Struct, frozen=True, gc=False):
 
     rows: tuple[SessionRow, ...]
     size: int
-    shares: tuple[float, ...] = (0.3, 0.35, 0.35)
+    shares: tuple[float, ...] = (0.3, 0.4, 0.3)
     has_headings: bool = True
     omitted: int = 0
 

@@ -140,7 +140,7 @@ SAMPLES: dict[str, Sample] = {
         Piece(MachineLook(MachineView((ValueChip("Bob", seat="2"),), 2), 12), _TILE.grown(12, 0)),
     ),
     "machine:session": (
-        Piece(SessionsLook((SessionRow(1, "Bob", 1, "seat 2"),), 12), _TILE.grown(52, 0)),
+        Piece(SessionsLook((SessionRow(1, "Bob", 1, "ok"),), 11), Box(0, _Y - 18, WIDTH + 14, 36)),
     ),
     "snapshot:part": (Piece(ProgressLook(0.6), _TILE.grown(20, -14)),),
     "cell:skipped": (Piece(TileLook(2, "x=1", commit="known", is_skipped=True), _TILE),),
