@@ -78,8 +78,8 @@ def main_clients(scope: DiagramScope, numbers: Sequence[int]) -> Iterator[int]:
         request = flight.message if flight and type(flight.message) is ClientRequest else operation
         if request and is_read(request.command.text):
             found.append(request.command.client)
-        elif client := _repeating_client(record):
-            found.append(client)
+        elif address := _repeating_client(record):
+            found.append(address)
     for client in filter(None, map(end.state.clients.get, found)):
         if not client.every_us or scope.harm.receipts:
             yield client.id
