@@ -316,11 +316,13 @@ def free_stretch(
     half_h: float,
     barred: tuple[Box, ...],
     area: SideArea | None,
+    within: tuple[float, float] = (0.0, 1.0),
 ) -> tuple[float, float]:
     """Return the positions between which a token covers no server, no ``barred`` box and no arrowhead.
 
     If the lane is too short for two tokens, a token may cover the arrowhead. If it is too short for one, the
-    token stays as far from the servers as it can. If it has room in the ``area``, it stays there.
+    token stays as far from the servers as it can. If it has room in the ``area``, or between the positions
+    ``within``, it stays there.
     """
     boxes = [Box.around(*point, half_w + 1, half_h + 1) for point in lane.points(_STEPS)]
     free = [
@@ -332,6 +334,7 @@ def free_stretch(
         is_leaving = area.faces(lane.at(0))
         farthest_from_tear = free[:1] if is_leaving else free[-1:]
         free = [at for at in free if area.surrounds(boxes[at])] or farthest_from_tear
+    free = [at for at in free if within[0] <= at / _STEPS <= within[1]] or free
     clear = [at for at in free if hypot(*boxes[at].distances(*lane[4:])) > 1.5 * plan.token]
 
     def room(at: int) -> float:

@@ -1,7 +1,7 @@
 """Calculates the token of a message. Its form does not depend on the other messages or on its position."""
 
 from collections.abc import Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import groupby
 from math import ceil, inf
 
@@ -162,10 +162,17 @@ def message_look(
             face = with_badges(face, tag and short_terms(f"t{term}"), is_held=is_held)
     near = lane.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
-    stretch = free_stretch(plan, lane, face.half_w, face.half_h, barred, area)
+    within = 0.0, 1.0
+    if face.tag and tallies is None:
+        # A server can divide a lane. A token that gets its tag in flight must not cross it to the other part.
+        within = message_look(
+            plan, link, shape, term, words, is_held=is_held, has_passed_tear=has_passed_tear
+        ).stretch
+    stretch_beside = partial(free_stretch, plan, lane, face.half_w, face.half_h)
+    stretch = stretch_beside(barred, area, within)
     for at, room in enumerate(rooms):
         if room and room.touches(near):
-            first, last = free_stretch(plan, lane, face.half_w, face.half_h, (*barred, room), area)
+            first, last = stretch_beside((*barred, room), area, within)
             token = Box.around(*lane.at(first), face.half_w, face.half_h)
             is_clear = plan.is_free(token) and not room.touches(token)
             least = _LEAST_TRAVEL[tokens_have_words(plan)][at > 0] * font if tallies is None else 0
