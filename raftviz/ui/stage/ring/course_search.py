@@ -52,6 +52,9 @@ _AHEAD = _PLACES - _PLACES[:, None]
 _MOVE_COSTS = np.where((_AHEAD >= 0) & (_AHEAD <= _FASTEST), 8 * (_AHEAD - 1) ** 2, np.inf)
 """What it costs to move from the place of a row to that of a column. An even speed is free."""
 
+_SKIPPED = np.where((_AHEAD > 1) & (_AHEAD <= _FASTEST), 0.5, 0.0)
+"""For the moves that skip places, how much the first and the last skipped place count."""
+
 _AROUND = np.array([[-0.5], [0.5]])
 """The start and the end of a step. With only its middle, two tokens could slip through each other."""
 
@@ -81,10 +84,9 @@ def best_course(
                 by_tokens[pair] = taken
     if not costs.trace() and not (before and by_tokens):
         return way, Pairs()
-    costs += _AHEAD**2
     if not way.rate:
         # The rest of the course is for the time after the release.
-        place = int(costs[now].argmin())
+        place = int((costs[now] + _AHEAD[now] ** 2).argmin())
         path = [max(place, min(step, place + 2 * (step - now - 1))) for step in _UNDISTURBED]
     elif before:
         # A visible token completes the step that it has begun.
@@ -247,10 +249,16 @@ def _points(lane: Lane, first: float, last: float, steps: int) -> NDArray[np.flo
 
 
 def _path(costs: NDArray[np.float64], past: Sequence[int] = ()) -> list[int]:
-    """Return a place for each step, such that the sum of their costs is least. The ``past`` is fixed."""
+    """Return a place for each step, such that the sum of their costs is least. The ``past`` is fixed.
+
+    A token that hurries also pays for the places that it skips. Otherwise, it would cut the corner of another one.
+    """
+    after, before = np.roll(costs, -1, 1), np.roll(costs, 1, 1)
+    move_costs = _MOVE_COSTS + _SKIPPED * (after[:-1, :, None] + before[1:, None, :])
+    costs = costs + _AHEAD**2
     remaining, moves = costs[STEPS], []
     for step in reversed(range(max(0, len(past) - 1), STEPS)):
-        choices = remaining + _MOVE_COSTS
+        choices = remaining + move_costs[step]
         moves.append(choices.argmin(1))
         remaining = costs[step] + choices[_PLACES, moves[-1]]
     path = [*past] or [int(remaining.argmin())]
