@@ -9,7 +9,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.pieces import CardLook, MachineLook, NoteLook
+from raftviz.ui.stage.logs.pieces import CardLook, MachineLook, NoteLook, SessionsLook
 
 
 class CardCheck:
@@ -62,6 +62,8 @@ def _is_cut(text, look):
     """Return whether a text ends in an ellipsis, although no user wrote it."""
     if not text.endswith("…") or text in getattr(look, "lines", ()):
         return False
+    if isinstance(look, SessionsLook) and text == "…":
+        return not look.omitted
     written = []
     if isinstance(look, TileLook) and not (look.is_configuration or look.is_no_op):
         written = [look.text]

@@ -76,7 +76,8 @@ def _claims(text):
     """Yield what a text says in any of its wordings. A list of names also tells their number."""
     text = text.replace(" ·", "").replace(" more", "")
     text = re.sub(r"S(\d)–S(\d)", lambda run: _names(range(int(run[1]), int(run[2]) + 1)), text)
-    text = re.sub(rf"uses {_NAMES} & ", r"old \1 new ", text).replace("uses S", "members: S")
+    text = re.sub(rf"\buses {_NAMES} & ", r"old \1 new ", text)
+    text = re.sub(r"\buses S", "members: S", text)
     text = text.replace("knows of no members yet", "not joined")
     text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
     text = re.sub(r"from the (old|new)(?: list)?", r"\1", text)

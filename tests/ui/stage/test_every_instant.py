@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.captions.point import event_point
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.core.sim.history import Moment
@@ -22,6 +23,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
+from tests.core.sim.worlds import played
 from tests.random_runs import runs
 from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.card_lines import line_faults, painted_line_faults
@@ -83,18 +85,22 @@ def pauses(end, random):
 
 @attrs.frozen
 class Drawn:
-    """The shapes that the painters get."""
+    """The shapes that the painters get, and the subject of the sentence."""
 
     ring: object
     grid: object
     pieces: list
+    subject: object
 
 
 def drawn_at(stage, moment, *, playing=False):
     stage.set_playing(playing=playing)
-    stage.show_moment(moment)
-    stage.set_subject(event_point(moment, ()).subject)
-    return Drawn(stage.canvas.picture, stage.logs.grid, stage.logs.pieces())
+    subject = event_point(moment, ()).subject
+    stage.show_moment(moment, subject)
+    assert playing or not stage.canvas.picture.has_changing_tokens
+    return Drawn(
+        stage.canvas.picture, stage.logs.grid, stage.logs.pieces(), subject.shown_at(moment)
+    )
 
 
 def drawn_facts(drawn):
@@ -162,7 +168,7 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             assert [*tally_faults(drawn.ring, moment), *covered_by_tallies(drawn.ring)] == [], (
                 moment.count
             )
-            assert token_faults(drawn.ring, moment) == [], moment.count
+            assert token_faults(drawn.ring, moment, drawn.subject) == [], moment.count
             assert [*cards.faults(drawn.pieces)] == [], moment.count
             assert client_faults(drawn, moment) == [], moment.count
             assert [*commit_faults(drawn, moment)] == [], moment.count
@@ -193,6 +199,29 @@ def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stag
 def test_the_committed_log_is_right_in_rare_runs_with_bugs(stage, seed):
     end = with_bugs(Random(seed))
     assert [*commit_faults(drawn_at(stage, end), end)] == []
+
+
+def crowded_election():
+    return now(played("cluster 7 seed=1\ntimeout S1\nrun 1ms\ntimeout S2\nrun 3ms").world)
+
+
+def test_a_small_token_gets_its_words_when_a_sentence_names_it_in_a_pause(stage):
+    drawn = drawn_at(stage, crowded_election())
+    small = next(sign for sign in drawn.ring.tokens if sign.face.words == "?")
+    stage.set_subject(SentenceSubject(messages=frozenset({small.id})))
+    assert stage.canvas.picture.message(small.id).face.text.startswith("vote")
+
+
+def test_the_check_notices_a_token_of_the_wrong_size(stage):
+    moment = crowded_election()
+    drawn = drawn_at(stage, moment)
+    ring, subject = drawn.ring, drawn.subject
+    assert token_faults(ring, moment, subject) == []
+    of_all = SentenceSubject(messages=frozenset(moment.state.flights))
+    assert token_faults(ring, moment, of_all)
+    assert token_faults(replace(ring, tokens=ring.tokens[:8]), moment, subject)
+    with_words = tuple(attrs.evolve(sign, face=sign.way.look.token) for sign in ring.tokens)
+    assert token_faults(replace(ring, tokens=with_words), moment, subject)
 
 
 @pytest.mark.slow
@@ -235,7 +264,10 @@ def test_the_whole_window_works_at_random_times_after_any_actions(stage, shared_
     for moment in islice(pauses(end, random), WINDOW_PAUSES):
         drawn = drawn_at(stage, moment)
         assert differences(drawn, moment) == ([], []), moment.count
-        assert [*token_faults(drawn.ring, moment), *cards.faults(drawn.pieces)] == [], moment.count
+        assert [
+            *token_faults(drawn.ring, moment, drawn.subject),
+            *cards.faults(drawn.pieces),
+        ] == [], moment.count
         assert [*commit_faults(drawn, moment)] == [], moment.count
         if not moment.network.breaks_rules:
             assert line_faults(stage.logs.table.rows, moment, drawn.ring) == [], moment.count

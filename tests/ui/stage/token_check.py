@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterator
 
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.sim.events import Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.links.partition import groups_of
@@ -19,14 +21,36 @@ _REQUESTS = {
 }
 
 
-def token_faults(ring: ClusterPicture, moment: Moment) -> list[str]:
-    """Describe each token that does not say what its message contains."""
+def token_faults(
+    ring: ClusterPicture, moment: Moment, subject: SentenceSubject = NO_SUBJECT
+) -> list[str]:
+    """Describe each token that does not say what its message contains.
+
+    Among more than eight tokens, exactly those that the sentence is not about must be small.
+    """
     has_words = ring.plan.has_labels and tokens_have_words(ring.plan)
-    return [
-        f"{fault}: “{sign.face.words}” for {moment.state.flights[sign.id].message}"
-        for sign in ring.messages
-        for fault in _faults(sign.face, moment.state.flights[sign.id], moment, has_words)
-    ]
+    small = set()
+    if sum(not sign.face.is_dot for sign in ring.messages) > 8:
+        small = {*moment.state.flights} - _messages_of(subject, moment)
+    faults = []
+    for sign in ring.messages:
+        flight, keeps_words = moment.state.flights[sign.id], sign.id not in small
+        found = [*_faults(sign.face, flight, moment, has_words and keeps_words)]
+        # While tokens shrink or grow, they can still have their previous form.
+        previous = _faults(sign.face, flight, moment, has_words and not keeps_words)
+        if not ring.has_changing_tokens or any(previous):
+            faults += [f"{fault}: “{sign.face.words}” for {flight.message}" for fault in found]
+    return faults
+
+
+def _messages_of(subject, moment) -> set[int]:
+    """Return the ids of the messages that a sentence names, or that its events sent, also after a write."""
+    events, ids = {subject.number, *subject.wave}, {*(subject.messages or ())}
+    for number in range(max(0, min(events)), moment.count):
+        record = moment.branch[number]
+        if number in events or (isinstance(record.event, Wrote) and record.cause in events):
+            ids |= {flight.id for flight in record.flights}
+    return ids
 
 
 def _faults(face, flight, moment, has_words) -> Iterator[str]:
