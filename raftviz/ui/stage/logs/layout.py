@@ -260,7 +260,9 @@ def _logs_width(table: LogsTable, last: int) -> float:
         return last * _TERM_ONLY
     extent, size = table.extent, _LARGEST_PX
     term = _TERM_BESIDE * size if table.has_serials else 0
-    room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term, changes=table.changes)
+    # A tile can break its lists of members into lines, so it needs only the width of the longest.
+    broken = (it._replace(lines=(max(it.lines, key=len, default=""),)) for it in table.changes)
+    room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term, changes=frozenset(broken))
     indexes = range(extent.compacted + 1, last + 1)[-_MOST_SLIDE_COLUMNS:]
     tiles = sum(wanted_width(extent.logs, index, room) for index in indexes) / size
     return tiles + SNAPSHOT * bool(extent.compacted)
