@@ -336,9 +336,13 @@ def shipped_files() -> list[Path]:
 
 def shipped_summaries() -> list[LessonSummary]:
     """Return a summary of each lesson and challenge that comes with raftviz, sorted as on the home page."""
-    files = ((path, path.stat()) for path in shipped_files())
-    summaries = (_read_summary(path, file.st_mtime_ns, file.st_size) for path, file in files)
-    return sorted(summaries, key=lambda found: found.place)
+    return sorted(map(shipped_summary, shipped_files()), key=lambda found: found.place)
+
+
+def shipped_summary(path: Path) -> LessonSummary:
+    """Return the summary of one of the ``shipped_files``. The file is read again only if it has changed."""
+    file = path.stat()
+    return _read_summary(path, file.st_mtime_ns, file.st_size)
 
 
 def lesson_numbers(summaries: Sequence[LessonSummary] = ()) -> dict[str, int]:

@@ -5,7 +5,6 @@ The first frame shows these data, so this module reads only the outlines of the 
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cache
 from itertools import chain
 from math import ceil
 from pathlib import Path
@@ -31,6 +30,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     main_path,
     shipped_files,
     shipped_summaries,
+    shipped_summary,
 )
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
 
@@ -125,14 +125,8 @@ def course_item(
 
 def knows_timers(store: ProgressStore) -> bool:
     """Return whether the current student has finished lesson 3, which explains election timers."""
-    ids = _election_lesson()
-    return len(store.standing(ids).steps) == len(ids.steps)
-
-
-@cache
-def _election_lesson() -> LessonIds:
-    (path,) = (path for path in shipped_files() if path.name.startswith("03-"))
-    return lesson_summary(path, path.read_text(encoding="utf-8")).ids
+    lessons = (shipped_summary(path).ids for path in shipped_files() if path.name.startswith("03-"))
+    return any(len(store.standing(ids).steps) == len(ids.steps) for ids in lessons)
 
 
 def final_test_item(store: ProgressStore, number: int) -> CourseItem:

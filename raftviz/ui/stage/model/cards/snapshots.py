@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from raftviz.core.explain.findings.member_changes import list_lines
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.addresses import Naming
 from raftviz.raft.server import Snapshot
@@ -51,13 +52,7 @@ def _machine_parts(state: StageState, snapshot: Snapshot) -> Iterator[SnapshotPa
 def _members(snapshot: Snapshot, naming: Naming) -> Iterator[SnapshotPart]:
     """Yield the members, if they have ever changed. Learners stand in brackets."""
     if members := snapshot.configuration:
-        learners = [server for server in members.members if not members.has_vote(server)]
-        old, new, others = (
-            " ".join(map(naming.name, group))
-            for group in (members.outgoing, members.voters, learners)
-        )
-        voters = f"old {old} · new {new}" if old else new
-        yield SnapshotPart("members", (f"{voters} ({others})" if others else voters,))
+        yield SnapshotPart("members", (" ".join(list_lines(members, naming)),))
 
 
 def _endings(texts: list[str], count: int) -> tuple[str, ...]:
