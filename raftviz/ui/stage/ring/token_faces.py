@@ -179,7 +179,7 @@ def message_look(
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
     small = token_face(shape, term, words, font, is_small=True)
-    small = with_badges(small, face.tag and short_terms(f"t{term}"), is_held=is_held)
+    small = with_badges(small, tag and short_terms(f"t{term}"), is_held=is_held)
     smaller = small if small.half_w < face.half_w else None
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch, smaller, barred)
 
