@@ -154,10 +154,12 @@ def _sessions(row: LogRow, grid: LogGrid, facts: tuple[str, ...], taken: list[Bo
 
 
 def _beside_texts(piece: Piece) -> Box:
-    """Return the room that a piece takes from the texts. An arrow takes only that of its last part."""
+    """Return the room that a piece takes from the texts. An arrow takes only that of its last part and its label."""
     look, box = piece.look, piece.box
-    if isinstance(look, RepeatArrowLook) and not look.label:
-        return box._replace(x=box.x + look.points[-2][0], w=box.w - look.points[-2][0])
+    if isinstance(look, RepeatArrowLook):
+        label = text_width(look.label, look.size) + look.size / 2 if look.label else 0
+        left = look.points[-2][0] - label
+        return box._replace(x=box.x + left, w=box.w - left)
     return box
 
 

@@ -102,7 +102,8 @@ def draw_repeat_arrow(look: RepeatArrowLook, box: Box, theme: Theme, typeface: T
     points = [(box.x + x, box.y + y) for x, y in look.points]
     yield from _arrow(points, look.size, theme)
     if look.label:
-        room = Box(box.x, points[-1][1] - look.size, points[-2][0] - box.x, 2 * look.size)
+        wide = text_width(look.label, look.size) + look.size / 2
+        room = Box(points[-2][0] - wide, points[-1][1] - look.size, wide, 2 * look.size)
         yield typeface.in_box(look.label, room, look.size, theme.text)
 
 
