@@ -9,7 +9,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.pieces import CardLook, MachineLook, NoteLook, SessionsLook
+from raftviz.ui.stage.logs.pieces import CardLook, FlagLook, MachineLook, NoteLook, SessionsLook
 
 
 class CardCheck:
@@ -27,7 +27,11 @@ class CardCheck:
                 continue
             card, texts = max(card for card in cards if card.y <= y), self._texts(piece)
             cards[card] += texts
-            if isinstance(piece.look, NoteLook) and not texts:
+            if (
+                isinstance(piece.look, NoteLook)
+                and not texts
+                and _must_show(piece.look, card, pieces)
+            ):
                 yield "missing", piece.look.note.lines[0]
             for text, box in texts:
                 if not (card.contains(box.x, box.y) and card.contains(*box.at(1, 1))):
@@ -56,6 +60,16 @@ class CardCheck:
                 if isinstance(part, Label) and part.text
             ]
         return self._drawn[key]
+
+
+def is_waiting_read(look):
+    """Return whether a look is the flag of an unanswered read, which takes the place of all lines but a harm."""
+    return isinstance(look, FlagLook) and not look.flag.is_answered
+
+
+def _must_show(look, card, pieces):
+    beside = (piece.look for piece in pieces if card.contains(*piece.box.at(0.5, 0.5)))
+    return look.note.harm_lines or not any(map(is_waiting_read, beside))
 
 
 def _is_cut(text, look):

@@ -5,6 +5,7 @@ import re
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.stage.logs.pieces import FactsLook, ListPointerLook, NoteLook
+from tests.ui.stage.card_check import is_waiting_read
 
 _COUNT = re.compile(r"needs|confirmed|votes? from|has its own|waits for an entry")
 
@@ -47,7 +48,8 @@ def line_faults(rows, moment, ring=None):
 def painted_line_faults(painted, rows, moment, ring=None):
     """Yield each painted count or list of voters that is wrong, and each missing one.
 
-    A card may shorten its lines, but keeps a count that comes first. Only a note can take the place of the voters.
+    A card may shorten its lines, but keeps a count that comes first. Only a note can take the place of the voters,
+    and only a waiting read that of a count.
     """
     hosts = moment.state.hosts
     for row in rows:
@@ -64,6 +66,8 @@ def painted_line_faults(painted, rows, moment, ring=None):
         true = [[*_claims(line)] for line in (*counts, *voters)]
         for claim in shown.difference(*true):
             yield "wrong line", row.server, claim
+        if any(is_waiting_read(piece.look) for server, piece, _ in painted if server == row.server):
+            continue
         follows_decision = row.note and not _COUNT.search(row.note.lines[0])
         if counts and not follows_decision and shown.isdisjoint(true[0]):
             yield "no count", row.server, lines

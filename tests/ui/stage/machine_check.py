@@ -5,7 +5,14 @@ import re
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Leader
 from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
-from raftviz.ui.stage.logs.pieces import FactsLook, MachineLook, NoteLook, SessionsLook
+from raftviz.ui.stage.logs.pieces import (
+    FactsLook,
+    FlagLook,
+    ListPointerLook,
+    MachineLook,
+    NoteLook,
+    SessionsLook,
+)
 from tests.ui.stage.client_check import active_clients
 
 
@@ -86,7 +93,7 @@ def _state_faults(card, host, grid, effects, seats):
 
 
 def _fact_faults(card, host, grid, repeats, moment):
-    """Other facts and a note can take the place of what a card says about its state machine."""
+    """Other facts, a note and a read can take the place of what a card says about its state machine."""
     lines = [texts for piece, texts in card if isinstance(piece.look, FactsLook | NoteLook)]
     words, server = " ".join(text for texts in lines for text in texts), host.server
     index = 0 if host.status is CRASHED else server.last_applied
@@ -98,6 +105,7 @@ def _fact_faults(card, host, grid, repeats, moment):
     tables = [(piece.look, texts) for piece, texts in card if isinstance(piece.look, SessionsLook)]
     skips = {row.repeat for look, _ in tables for row in look.rows}
     has_room = grid.places.lines > 1 and "members:" not in words
+    has_room &= not any(isinstance(piece.look, FlagLook | ListPointerLook) for piece, _ in card)
     if skips - ({index} if is_new else set()) or (is_new and has_room and not skips):
         yield "skipped", words
     if {*re.findall(r"applied (?:up to )?#(\d+)", words)} - {str(index)}:

@@ -49,7 +49,7 @@ def _messages_of(subject, moment) -> set[int]:
     for number in range(max(0, min(events)), moment.count):
         record = moment.branch[number]
         if number in events or (isinstance(record.event, Wrote) and record.cause in events):
-            ids |= {flight.id for flight in record.flights}
+            ids |= {flight.id for flight in record.flights if flight.cause == number}
     return ids
 
 
@@ -72,6 +72,9 @@ def _faults(face, flight, moment, has_words) -> Iterator[str]:
             for group in groups_of(tuple(moment.state.hosts), moment.network)
         )
         is_small = is_isolated and isinstance(message, raft.PreVoteRequest) and not face.text
+        # Between a tear and a leader, a token can lack the room for its words.
+        if _is_cut(flight, moment) and "Vote" not in type(message).__name__:
+            is_small = not face.text and not _indexes(face, getattr(message, "entries", ()))
         yield from _content_faults(face, message, request, moment, has_words and not is_small)
 
 
@@ -108,11 +111,14 @@ def _indexes(face, entries=()) -> list[int]:
     return indexes
 
 
+def _is_cut(flight, moment) -> bool:
+    is_lost = getattr(flight, "caught", flight).lost_why == "cut"
+    return is_lost and moment.network.is_cut(flight.source, flight.target)
+
+
 def _tag(flight, moment) -> str:
     term, host = getattr(flight.message, "term", 0), moment.state.hosts.get(flight.target)
-    is_lost = getattr(flight, "caught", flight).lost_why == "cut"
-    is_cut = is_lost and moment.network.is_cut(flight.source, flight.target)
-    if not term or host is None or is_cut:
+    if not term or host is None or _is_cut(flight, moment):
         return ""
     receiver = host.disk.durable if host.status is CRASHED else host.server
     return f"term {term}" if term < receiver.current_term else ""
