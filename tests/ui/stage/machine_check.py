@@ -150,8 +150,17 @@ def _snapshot_faults(card, host, effects, naming):
         for name, text in shown.items():
             items = true[name]
             endings = [" · ".join(["…", *items[at:]]) for at in range(1, len(items) + 1)]
-            if text not in (" · ".join(items), *endings):
+            if _without_ranges(text) not in (" · ".join(items), *endings):
                 yield "snapshot values", texts
+
+
+def _without_ranges(text):
+    """Return a text in which “S1–S3” has become “S1 S2 S3”."""
+
+    def names(ends):
+        return " ".join(f"S{server}" for server in range(int(ends[1]), int(ends[2]) + 1))
+
+    return re.sub(r"S(\d)–S(\d)", names, text)
 
 
 def _snapshot_parts(snapshot, effects, naming):
@@ -164,7 +173,7 @@ def _snapshot_parts(snapshot, effects, naming):
         old, new = (" ".join(map(naming.name, it)) for it in (members.outgoing, members.voters))
         learners = sorted({*members.members} - {*members.outgoing, *members.voters})
         brackets = f" ({' '.join(map(naming.name, learners))})" * bool(learners)
-        parts["members"] = [(f"old {old} · new {new}" if old else new) + brackets]
+        parts["members"] = [(f"{old} & {new}" if old else new) + brackets]
     return parts
 
 
