@@ -25,7 +25,10 @@ from raftviz.ui.stage.model.cards.sessions import SessionRow, SessionTable
 
 _HEADINGS = "client", "request", "result"
 
-_AROUND_CELL, _WIDEST_CELL, _LEAST_TABLE = 1.1, 9, 9
+_AROUND_CELL, _WIDEST_CELL = 1.1, 9
+_AROUND_TIGHT_CELL, _WIDEST_TIGHT_CELL = 0.4, 6
+"""A tight cell cuts only long names and results."""
+
 _GUTTER, _ARROWHEAD = 1.3, 0.5
 """The room for an arrow on each side of the table, and the length of its head."""
 
@@ -46,18 +49,20 @@ def session_pieces(table: SessionTable, grid: LogGrid, text_room: float) -> Iter
     has_headings = lines > min(2, len(table.rows))
     rows = sorted(table.rows[: lines - has_headings], key=lambda row: abs(row.key))
     cells = [_HEADINGS] * has_headings + [_cells(row, has_headings=has_headings) for row in rows]
-    widths = [
-        min(max(text_width(text, size) for text in texts), _WIDEST_CELL * size)
-        + _AROUND_CELL * size
+    longest = [
+        max(text_width(text, size) for text in texts)
         for texts in zip(*cells, ("", "", "seat 9"), strict=True)
     ]
+    widths = [min(it, _WIDEST_CELL * size) + _AROUND_CELL * size for it in longest]
+    tight = [min(it, _WIDEST_TIGHT_CELL * size) + _AROUND_TIGHT_CELL * size for it in longest]
     gutter, line = _GUTTER * size, min(area.h / len(cells), SESSION_LINE * size)
     wide = min(sum(widths), area.w - 2 * gutter - text_room)
-    if wide < min(sum(widths), _LEAST_TABLE * size):
+    if wide < sum(tight):
         return
     box = Box(area.x + area.w - gutter - wide, area.y, wide, line * len(cells))
     omitted = table.count - sum(not row.is_expired for row in rows)
-    shares = tuple(width / sum(widths) for width in widths)
+    slack = (wide - sum(tight)) / (sum(widths) - sum(tight))
+    shares = tuple((a + slack * (b - a)) / wide for a, b in zip(tight, widths, strict=True))
     look = SessionsLook(tuple(rows), size, shares, has_headings, omitted)
     yield Piece(look, box._replace(w=wide + gutter))
     for at, row in enumerate(rows, has_headings):
