@@ -51,12 +51,17 @@ class Receipt:
         return ticket_holder(self.command.text, self.result)
 
     @property
+    def is_error(self) -> bool:
+        """Whether the response says that the servers did not execute the request."""
+        return self.result in REFUSALS
+
+    @property
     def labels(self) -> tuple[str, ...]:
         """The texts for the receipt above its column, the longest first."""
         is_count = isinstance(self.machine, SeatsMachine) and self.result.isdigit()
         if is_count and not self.is_broken:  # An old count must not look like a current value.
             return f"read: {self.result} sold", f"read: {self.result}"
-        if self.result in REFUSALS:
+        if self.is_error:
             return self.text, self.result, "error"
         if not self.passenger:
             return self.text, result_words(self.command.text, self.result)

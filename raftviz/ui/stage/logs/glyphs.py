@@ -150,6 +150,7 @@ def _capsule(look: pieces.CapsuleLook, box: Box, theme: Theme, typeface: Typefac
         yield from _lines(look.lines, box, look.size, ink, typeface, bold=is_broken)
         return
     line, fill, ink = {
+        "error": (theme.muted, theme.surface, theme.text),
         "fate": (theme.edge, theme.surface, theme.text),
         "conflict": (theme.broken, theme.surface, theme.broken),
         "button": (blend(theme.edge, theme.muted, 0.2), theme.surface, theme.text),

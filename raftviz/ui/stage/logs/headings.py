@@ -117,6 +117,10 @@ def receipts_line(grid: LogGrid) -> Box:
     return Box(0, grid.places.top - grid.places.band - line - 3, grid.room.width, line + 2)
 
 
+def _receipt_look(receipt: Receipt, text: str, size: int) -> CapsuleLook:
+    return CapsuleLook((text,), "error" if receipt.is_error else "receipt", size)
+
+
 def receipt_pieces(
     grid: LogGrid, unabridged: tuple[Receipt, ...], kept: tuple[Receipt, ...], used: int = 0
 ) -> Iterator[Piece]:
@@ -143,13 +147,13 @@ def receipt_pieces(
                 needed = round(text_width(fitting(receipt.labels, size, most - 6), size)) + 8
                 box = box._replace(w=max(box.w, min(needed, most)))
             text = fitting(receipt.labels, size, box.w - 6)
-            placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
+            placed.append(Piece(_receipt_look(receipt, text, size), box))
         elif box and receipt is kept[-1] and receipt.entry and box.x > placed[0].box.x:
             text = f"#{receipt.entry.index} {receipt.labels[0]}"
             start = max(end, *[other.x + other.w for other in taken]) + 2
             box = box._replace(x=start, w=round(text_width(text, size)) + 8)
             if box.x + box.w <= line.w:
-                placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
+                placed.append(Piece(_receipt_look(receipt, text, size), box))
     if placed:
         titles = ("tickets",) if all(receipt.passenger for receipt in unabridged + kept) else _TOLD
         yield Piece(

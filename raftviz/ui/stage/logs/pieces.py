@@ -257,7 +257,7 @@ class CapsuleLook:
 
     lines: tuple[str, ...]
     kind: Literal[
-        "receipt", "harm", "conflict", "fate", "button", "link", "slot", "offer", "pointed"
+        "receipt", "harm", "error", "conflict", "fate", "button", "link", "slot", "offer", "pointed"
     ]
     size: int = 12
 

@@ -27,7 +27,7 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     yield Figure(rounded(whole, sign.corner), round_stroke(edge, theme.stroke), fill)
     if min(whole.h, whole.w - 8) < size:
         return
-    ends = _TICKET_ENDS * (bool(state.receipts) and not sign.button)
+    ends = _TICKET_ENDS * (bool(state.receipts) and not (sign.button or state.is_error))
     status = _status(sign, whole.w - 4 - ends, typeface) if whole.h >= 2.2 * size else ""
     # The words matter more than a large figure.
     needed = 0 if sign.button else typeface.width(status, size) + ends

@@ -66,3 +66,10 @@ def test_a_deleted_booking_strikes_the_name_even_without_room_for_words(offers_r
         return {*draw_client(sign, LIGHT, FixedTypeface())}
 
     assert drawing(is_deleted=True) > drawing(is_deleted=False)
+
+
+@pytest.mark.parametrize("is_error", [False, True])
+def test_an_error_does_not_look_like_a_ticket(is_error):
+    client = ClientState(-1, "Bob", receipts=("result",), is_error=is_error)
+    drawing = draw_client(ClientSign(client, 0, 0, (90, 19), 13, False), LIGHT, FixedTypeface())
+    assert any(getattr(it, "fill", None) == LIGHT.ticket for it in drawing) is not is_error

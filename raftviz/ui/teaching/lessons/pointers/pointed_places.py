@@ -47,7 +47,7 @@ from raftviz.ui.stage.widget import Stage
 
 _WHOLE_LOOKS = TileLook, pieces.CapsuleLook, pieces.BandLook
 _CAPSULES = {
-    "ticket": ("receipt", "harm"),
+    "ticket": ("receipt", "harm", "error"),
     "button": ("button", "link", "slot", "offer", "pointed"),
 }
 _SHELF_TITLES = (
