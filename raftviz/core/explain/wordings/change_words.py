@@ -154,7 +154,7 @@ LABELS = {
 }
 """The words beside the mark of a change in a diagram."""
 
-IGNORED_LABELS = "ignored: older than the read", "ignored: too old"
+IGNORED_LABELS = "ignored: older than the read", "older than read"
 INTERRUPTED_LABEL = "crashes mid-write"
 
 LABELS_WITH_TERMS = {
