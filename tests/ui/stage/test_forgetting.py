@@ -141,5 +141,7 @@ def test_a_card_says_how_far_it_has_applied_while_a_read_waits_for_more():
         "cluster 3 reads=index latency=5ms; timeout S1; until leader == S1",
         "request get x to S1; run 100ms",
     )
-    facts = [table_at(moment).rows[0].machine_facts for moment in moments(world)]
-    assert [shown for shown, _ in groupby(facts)] == [(), ("nothing applied",), ()]
+    flags = [table_at(moment).rows[0].read for moment in moments(world)]
+    applied = [flag.applied if flag and not flag.is_answered else None for flag in flags]
+    assert [shown for shown, _ in groupby(applied)][:2] == [None, 0]
+    assert applied[-1] is None

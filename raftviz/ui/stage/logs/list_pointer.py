@@ -30,7 +30,7 @@ def list_pointer(facts: Iterable[str], grid: LogGrid) -> Piece | None:
     text = used.at_tile if has_names else used.alone
     wide = round(text_width(text, size) + size)
     x = max(line.x, min(middle - wide / 2, line.x + line.w - wide))
-    look = ListPointerLook(used, text, size, middle - x if middle else None)
+    look = ListPointerLook(str(used), text, size, middle - x if middle else None)
     box = Box(x, line.y - _TIP * size, wide, line.h + _TIP * size)
     return Piece(look, box) if wide <= line.w else None
 
