@@ -20,6 +20,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import NotLeader
+from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import SESSION_EXPIRED, Machine, SeatsMachine, passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
@@ -155,7 +156,22 @@ def ticket_flaw(moment: Moment, ticket: Receipt) -> str:
         it for it in (ticket, *receipts_at(moment)) if it.result == ticket.result
     ):
         return "sold twice"
-    return "lost" if is_entry_lost(moment, ticket.entry) else ""
+    if not is_entry_lost(moment, ticket.entry):
+        return ""
+    return "disputed" if _is_upheld(moment, ticket.entry) else "lost"
+
+
+def _is_upheld(moment: Moment, entry: Entry) -> bool:
+    """Return whether a leader of the latest term has committed an entry."""
+    servers = [host.server for host in moment.state.hosts.values()]
+    term = max(server.current_term for server in servers)
+    return any(
+        isinstance(server.role, Leader)
+        and server.current_term == term
+        and server.commit_index >= entry.index
+        and server.log.term_at(entry.index) == entry.term
+        for server in servers
+    )
 
 
 def receipt_in(branch: Branch, number: int) -> Receipt | None:

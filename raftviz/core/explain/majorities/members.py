@@ -10,6 +10,7 @@ from raftviz.core.sim.host import shown_log
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.sentences import say
+from raftviz.raft.server import Leader
 
 OLD_TINT, NEW_TINT = -1, -2
 """They take the place of a group's term, because a list of voters belongs to no term."""
@@ -26,8 +27,9 @@ def voter_groups(old: Collection[int], new: Collection[int], naming: Naming) -> 
 
 
 def member_majorities(moment: Moment) -> MajorityArgument | None:
-    """Return a majority of each of the two latest lists in use. They share as few servers as possible.
+    """Return a majority of the latest list in use, and of an older one. They share as few servers as possible.
 
+    The older list is the first whose own users are a majority of it, or else the previous one.
     If all servers use one joint list, these are majorities of its two halves.
     """
     hosts, first = moment.state.hosts, moment.history.cluster.configuration
@@ -38,20 +40,32 @@ def member_majorities(moment: Moment) -> MajorityArgument | None:
     for server, (_, members) in sorted(latest.items(), key=lambda item: item[1][0]):
         if members.has_vote(server):
             users.setdefault(Configuration(members.voters, members.outgoing), []).append(server)
-    lists = [*users][-2:]
+    lists = [*users]
     if len(lists) == 1 and lists[0].outgoing:
         lists = [Configuration(lists[0].outgoing), Configuration(lists[0].voters)]
     if len(lists) < 2:
         return None
-    old, new = lists
+    *earlier, new = lists
+    old = next((it for it in earlier if is_quorum({*users.get(it, ())}, it)), earlier[-1])
     older = _majority(old, new.members, users.get(old, ()))
     newer = _majority(new, older, users.get(new, ()))
     groups = (
-        ServerGroup(newer, "joint majority" if new.outgoing else "new majority", NEW_TINT),
-        ServerGroup(older, "joint majority" if old.outgoing else "old majority", OLD_TINT),
+        ServerGroup(newer, _name(moment, new, users, "new majority"), NEW_TINT),
+        ServerGroup(older, _name(moment, old, users, "old majority"), OLD_TINT),
     )
     witness = min(older & newer, default=0)
     return MajorityArgument(groups, witness, say(""), "§6", premises_of(moment.state))
+
+
+def _name(
+    moment: Moment, members: Configuration, users: dict[Configuration, list[int]], plain: str
+) -> str:
+    """Name a majority. That of a joint list is only an example, which may never have confirmed anything."""
+    if not members.outgoing:
+        return plain
+    hosts = (moment.state.hosts[server] for server in users[members])
+    leaders = [it.server.id for it in hosts if it.is_up and isinstance(it.server.role, Leader)]
+    return f"{moment.naming.mention(leaders[0])} would need" if leaders else "a leader would need"
 
 
 def _majority(

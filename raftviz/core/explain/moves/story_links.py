@@ -35,7 +35,7 @@ _IS_MISTAKEN = (
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
     "{me} {skips|skip} {sent} at index {index} without a check, because this request begins inside "
-    "{its} snapshot{s}, and Raft assumes that every leader has those entries"
+    "{its} snapshot{s}"
 )
 
 

@@ -14,7 +14,7 @@ from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS
 from raftviz.ui.stage.diagram.events.model import NETWORK, SHORTFALL, TILE_FORMS
 from tests.ui.stage.diagram.sheets import labels_of
 
-_NUMBER = r"(\d+ old \+ )?\d+( (new )?[a-z-]+)?"
+_NUMBER = r"(\d+ old and )?\d+( (new )?[a-z-]+)?"
 _NAMES = r"(pre-votes: |confirmations: )?(old )?S\d+((,| \+ new) S\d+)*"
 _COUNT = rf"({_NUMBER}|{_NAMES})( of \d+( members?)?)?"
 
@@ -189,7 +189,7 @@ def _facts(record):
         "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
         "damage": ("disk damaged", after.disk.bad_bits),
         "SHUTDOWN": ("shuts down", not after.is_up),
-        "unchecked": (f"skips #{old.log.snapshot_index}(: in my snapshot)?", receives),
+        "unchecked": ("(begins in my snapshot: )?no check", receives),
         "no deletion": ("deletes nothing", not loses),
     }
 

@@ -219,7 +219,7 @@ class DiagramReader:
             members = int(named[2] or len(self.servers))
             return is_seen and (bool(groups[1:]) or len(groups[0]) > members / 2)
         seen = len({mark.lane, *(others & senders)})
-        if joint := re.search(rf"(\d+) old \+ (\d+) new {noun}", mark.words):
+        if joint := re.search(rf"(\d+) old and (\d+) new {noun}", mark.words):
             return seen >= max(map(int, joint.groups()))
         said = re.search(rf"(\d+) {noun}\w*(?: of (\d+))?", mark.words)
         said = said or re.search(r"(\d+) of (\d+)", mark.words)

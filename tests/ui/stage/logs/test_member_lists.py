@@ -7,6 +7,7 @@ from random import Random
 import attrs
 import pytest
 
+from raftviz.core.explain.findings.receipts import receipts_at, ticket_flaw
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.majorities.members import member_majorities
@@ -110,6 +111,25 @@ def test_each_drawn_majority_is_one_of_a_list_that_a_server_uses():
 def test_the_majorities_overlap_only_if_they_must(moves, shared):
     new, old = member_majorities(after(moves)).groups
     assert len(new.servers & old.servers) == shared
+
+
+def test_a_joint_majority_is_named_as_a_need():
+    assert member_majorities(after(JOINT)).groups[0].name == "S3 would need"
+
+
+def test_an_old_list_is_drawn_while_its_users_can_decide_alone():
+    moves = f"{DIRECT}; copy S3 -> S4 S5; members S2 S3 S4 S5"
+    assert member_majorities(after(moves)).groups[1].servers == {1, 2}
+
+
+def test_a_ticket_that_the_latest_leader_has_committed_is_only_disputed():
+    moves = (
+        f"elect S3 with S1 S2; request 'book Ann' to S3; copy S3 -> S1 S2; variant-on direct_switch; "
+        f"{ADDING}; copy S3 -> S4 S5; elect S1 with S2; request 'book Bob' to S1; copy S1 -> S2"
+    )
+    moment = board(moves.replace("'", '"'), "5 members=3 machine=seats").moment
+    bob = next(it for it in receipts_at(moment) if it.passenger == "Bob")
+    assert ticket_flaw(moment, bob) == "disputed"
 
 
 def test_the_ring_tints_both_lists():

@@ -51,5 +51,5 @@ def test_only_the_servers_that_have_executed_rival_entries_have_red_tiles():
 def test_an_early_joint_commit_tells_both_counts_before_the_entry_that_it_causes():
     scope = last_wrong_scope("changing-members")
     mark = next(mark for mark in DiagramDraft(scope).marks if mark.number == scope.focus)
-    assert mark.notes[-1].text == "1 old + 3 new copies, needs 2 + 3"
+    assert mark.notes[-1].text == "1 old and 3 new copies, needs 2 old and 3 new"
     assert [sign.form for sign in mark.signs] == ["symbol", "tile"]

@@ -117,7 +117,7 @@ def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: boo
     words = counted(len(count.groups[-1].counted), count.what.value)
     if count.members.outgoing:
         old, new = (len(group.counted) for group in count.groups)
-        words = f"{old} old + {counted(new, f'new {count.what.value}')}"
+        words = f"{old} old and {counted(new, f'new {count.what.value}')}"
     elif len(count.voters) != len(scope.end.servers):
         agreed, voters = len(count.groups[-1].counted), len(count.voters)
         words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
@@ -226,7 +226,8 @@ def missing_copies(scope: DiagramScope, number: int) -> str:
 
 
 def _needs(count: QuorumCount) -> str:
-    return f"needs {' + '.join(str(group.needed) for group in count.groups)}"
+    *old, new = (group.needed for group in count.groups)
+    return f"needs {old[0]} old and {new} new" if old else f"needs {new}"
 
 
 def _has_unknown_copies(moment: Moment, leader: Host, count: QuorumCount) -> bool:

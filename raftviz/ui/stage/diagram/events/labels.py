@@ -99,8 +99,8 @@ def word_notes(
         yield LaneNote("words", sender, term * has_result)
     if not (text or sender or has_result or record.has(extensions.TAKE_OVER)):
         yield from (LaneNote("hint", hint) for it in changes if (hint := _hint(it, scope)))
-    if Kind.REJECTION in shown and (index := _unchecked_conflict(record)):
-        yield LaneNote("words", f"skips #{index}: in my snapshot", short=f"skips #{index}")
+    if Kind.REJECTION in shown and _unchecked_conflict(record):
+        yield LaneNote("words", "begins in my snapshot: no check", short="no check")
     if number == scope.focus and scope.other.values:
         yield LaneNote("values", scope.other.values)
 

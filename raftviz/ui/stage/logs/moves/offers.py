@@ -11,6 +11,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import MARGIN, MENU_BUTTON, MISHAP_ARROW, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.headings import receipts_line
+from raftviz.ui.stage.logs.list_pointer import list_pointer
 from raftviz.ui.stage.logs.pieces import (
     SELECTION,
     CapsuleLook,
@@ -171,7 +172,10 @@ class MoveOffers:
     def _beside_tiles(self, offer: CardOffer, at: int) -> MoveOffer | None:
         """Place a message that can arrive at the end of the second line."""
         grid, size = self.grid, self._size
-        y, high = self._bottom_line(at, grid.machine.h if grid.machine else grid.shape.high)
+        above = grid.machine.h if grid.machine else grid.shape.high
+        if grid.places.lines > 1 and list_pointer(self.table.rows[at].facts, grid):
+            above = max(above, grid.facts.y + grid.facts.h - 1)
+        y, high = self._bottom_line(at, above)
         x, left = grid.note.x + grid.note.w, min(grid.note.x, grid.shape.right)
         for taken in (button_width(label, size) for label in offer.beside):
             if x - taken + self._arrow >= left:

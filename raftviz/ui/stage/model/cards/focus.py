@@ -154,6 +154,8 @@ def _deletions(moment: Moment, records: Iterable[Record]) -> Iterator[Deletion]:
         kept = max(old.last_common_index(new), new.snapshot_index)
         if "entries" in before.unknown and kept < old.snapshot_index:
             continue  # The recording does not contain the deleted entries.
+        if old.snapshot_index < kept == new.snapshot_index:
+            kept -= old.term_at(kept) != new.snapshot_term  # It conflicts with the snapshot.
         if entries := old.slice(max(kept, old.snapshot_index) + 1, old.last_index):
             is_fault = isinstance(record.event, Acted) and has_deleted_data(record)
             is_loss = is_fault or CRASHED in (before.status, after.status)
