@@ -104,16 +104,14 @@ IN_LESSONS = {
             "ending: Bad.",
             "check: crashed(S1)",
         )
-        + block("predict Is it?", "- [x] Yes", "- [ ] No `believes: mine`")
-    ],
-    "decide": DECIDE,
-    "point": [
-        *POINT,
+        + block("predict Is it?", "- [x] Yes", "- [ ] No `believes: mine`"),
         block("idea mine", "- S1 crashes.", "crash S1", "ending: Bad.", "check: crashed(S1)")
         + block(
-            "point Who?", "servers: S1 S2", "where: it == S1", "choose: one", "believes: S2 mine"
+            "point Who?", "servers: S1, S2", "where: it == S1", "choose: one", "believes: S2 mine"
         ),
     ],
+    "decide": DECIDE,
+    "point": POINT,
     "case": question("case Which?", [RULES, *MOVES], *COMMON),
     "write": [block("write may_vote")],
     "do": [block("do", 'bookmark "late"') + block("watch", "diagram: late")],
