@@ -144,6 +144,8 @@ class DiagramScope:
     focus_words: str = ""
     fork: int | None = None
     """The number of events that two compared branches share. The line then stands after them."""
+    is_page: bool = False
+    """Whether the diagram must have all its events, even if its sheet then gets wider than was asked."""
     shows_disks: bool = False
     heading: DiagramHeading = DiagramHeading()
     filter: DiagramFilter = DiagramFilter()

@@ -36,6 +36,9 @@ _FILLED = 0.94
 _ANSWER_GROWTH = 1.35
 """The text of a *Why?* diagram grows at most by this factor, to stay below the answer's size."""
 
+_WIDENING = 1.1
+"""A page that does not fit gets wider by this factor, until it does."""
+
 _SCARCE = 0.85
 """If the narrowest form fills this part of the width, try the forms from narrow to wide."""
 
@@ -215,6 +218,9 @@ def _tight_fit(
         full = with_ends()
         has_room = fit.right <= _Fitter(full.panels, sizes).right
         return (full, fit, _Form.OPEN) if has_room else (short, fit, _Form.FOLDED)
+    if drafts[0].scope.is_page:
+        bare, whole = with_ends(ends="none"), [draft.diagram(draft.scope.first) for draft in drafts]
+        return bare, _Fitter(bare.panels, sizes).fit(whole, _Form.CROWDED), _Form.TIGHT
     starts = _starts(drafts)
     if not may_cut:
         del starts[bisect_left(starts, 1, lo=1, key=lambda at: _is_cut(_begun(drafts, at))) :]
@@ -300,6 +306,8 @@ def lay_out(
         frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes, may_cut=cuts)
     if only is not None and (fit is None or _is_cut(fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes, may_cut=may_cut)
+    if fit is None and drafts[0].scope.is_page:
+        return lay_out(drafts, round(_WIDENING * width) + sizes.font, height, sizes)
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
     fit = _Fitter(frame.panels, sizes).opened(fit, widest)
