@@ -48,6 +48,7 @@ REWORDED = (
     ("Ask for {server}", "Vote {server}?"),
     ("marks #{index} committed", "marks {entry}"),
     ("lost in a crash", "not on disk yet"),
+    ("yes {server}", "yes to {server}"),
     ("not known", "not yet known"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""

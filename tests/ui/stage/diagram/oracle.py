@@ -228,7 +228,12 @@ def _check_mark(mark, end):
             record.after.cuts,
         ), mark
     elif mark.kind is SHORTFALL:
-        assert mark.lane in (record.event.flight.source, record.event.flight.target), mark
+        if mark.words.endswith("so far"):
+            assert isinstance(end.state.hosts[mark.lane].server.role, Candidate | PreCandidate), (
+                mark
+            )
+        else:
+            assert mark.lane in (record.event.flight.source, record.event.flight.target), mark
     elif mark.kind.name == "LOST_MESSAGE":
         assert isinstance(record.event, Lost), mark
         assert mark.lane == max(record.event.flight.source, record.event.flight.target), mark
@@ -349,7 +354,23 @@ def check_positions(places):
             assert boxes[arrow.goal].grown(0.1, 0.1).contains(*tip), arrow
     drawn = {placed.arrow for placed in places.arrows}
     for arrow in {*places.diagram.arrows} - drawn:
-        assert (arrow.is_response, arrow.fate, arrow.note) == (True, "arrived", ""), arrow
+        if arrow.is_implied:
+            _check_implied(arrow, places.diagram)
+        else:
+            assert (arrow.is_response, arrow.fate, arrow.note) == (True, "arrived", ""), arrow
+
+
+def _check_implied(arrow, diagram):
+    """Check that a rival's message without an arrow deposes no leader, and that a pill names a refused rival."""
+    assert arrow.fate != "lost", arrow
+    assert not arrow.note, arrow
+    if arrow.end is not None:
+        assert not _facts(diagram.scope.end.branch[arrow.end])["STEP_DOWN"][1], arrow
+    if arrow.end is not None and not arrow.is_response:
+        source, target = arrow.lanes
+        pill = next(it for it in diagram.marks if it.lane == target and it.number >= arrow.end)
+        (whom,) = (sign.whom for sign in pill.signs if sign.form == "no")
+        assert f"S{source}" in re.findall(r"S\d+", whom), arrow
 
 
 def check_covering(places):

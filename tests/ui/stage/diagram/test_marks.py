@@ -45,9 +45,9 @@ class TestRefusal:
     def test_one_pill_has_the_reason(self):
         texts = [label.text for label in labels_of(sheet_of(on_clock(RIVALS)))]
         assert sorted(text for text in texts if "voted" in text or text == "no") == [
-            "no: voted S1",
-            "no: voted for itself",
-            "no: voted for itself",
+            "no to S1: voted for itself",
+            "no to S2: voted S1",
+            "no to S2: voted for itself",
         ]
 
     def test_it_has_its_reason_while_the_response_waits_for_the_disk(self):
@@ -62,10 +62,10 @@ class TestRefusal:
         scope = on_clock(RIVALS)
         asked = attrs.evolve(scope.end, secrecy=OPEN_QUESTION)
         texts = [label.text for label in labels_of(sheet_of(scope), asked)]
-        assert [text for text in texts if text.startswith("no")] == ["no"] * 3
+        assert sorted(it for it in texts if it.startswith("no")) == ["no to S1", *["no to S2"] * 2]
 
     def test_a_screen_reader_gets_the_reason(self):
-        assert "S3: no: voted S1" in sheet_description(sheet_of(on_clock(RIVALS)))
+        assert "S3: no to S2: voted S1" in sheet_description(sheet_of(on_clock(RIVALS)))
 
     def test_a_lesson_can_quote_the_reason(self):
         scope = on_clock(RIVALS)

@@ -60,11 +60,7 @@ def test_a_refusal_is_not_thick_even_if_its_server_is_counted_later():
     )
     call = RollCall((RollLine(2, Fate.COUNTED, as_phrase("S2 was counted"), events=events),))
     places = sheet_of(answers.scope_for(end, events[:1], roll_call=call)).panels[0].places
-    refusals = {
-        it.arrow.arrival
-        for it in places.arrows
-        if it.arrow.is_response and it.arrow.lanes == (2, 1)
-    }
+    refusals = {it.arrival for it in places.diagram.arrows if it.is_response and it.lanes == (2, 1)}
     assert refusals
     assert refusals.isdisjoint(arrival for it in places.marks for arrival in it.mark.counted)
 

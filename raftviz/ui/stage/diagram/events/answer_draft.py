@@ -20,7 +20,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.messages import agreement_of
-from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals, without_implied_terms
+from raftviz.ui.stage.diagram.events.broadcasts import without_implied_terms
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_citation
 from raftviz.ui.stage.diagram.events.client_bars import client_bars
 from raftviz.ui.stage.diagram.events.counts import with_counted
@@ -40,6 +40,7 @@ from raftviz.ui.stage.diagram.events.model import (
     Spot,
 )
 from raftviz.ui.stage.diagram.events.recent import RecentDraft
+from raftviz.ui.stage.diagram.events.rivals import with_rivals
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
@@ -76,7 +77,7 @@ class AnswerDraft(DiagramDraft):
         for request in self.arrows:
             if request.goal and (response := self._messages.answer(request.flight)):
                 self._add_answer(request.goal, request, response)
-        self._marks |= {it.spot: it for it in votes_among_rivals(scope, self._marks, self.arrows)}
+        self._marks, self.arrows = with_rivals(scope, self._marks, self.arrows, self.since)
         gaps = self._gaps(sorted(ends.union(number for number, _ in self._marks)))
         self._marks |= {gap.spot: gap for gap in gaps}
         self.marks = [*without_implied_terms(self._marks, self.arrows)] if self._lanes else []

@@ -60,7 +60,7 @@ def shortfall_marks(scope: DiagramScope, arrows: Sequence[MessageArrow]) -> Iter
     """Yield a mark after each broadcast that has got too few responses, unless more are about to come."""
     broadcasts, said = defaultdict[Spot, list[MessageArrow]](list), set[object]()
     for arrow in arrows:
-        if arrow.end is not None or not arrow.note:
+        if not arrow.has_rivals and (arrow.end is not None or not arrow.note):
             broadcasts[arrow.broadcast, arrow.lanes[arrow.is_response]].append(arrow)
     ends = {start: max(arrow.end or NEVER for arrow in own) for start, own in broadcasts.items()}
     for (origin, sender), own in broadcasts.items():
@@ -75,29 +75,13 @@ def shortfall_marks(scope: DiagramScope, arrows: Sequence[MessageArrow]) -> Iter
             is_new_round = isinstance(request.flight.message, PreVoteRequest)
             if (content := (sender, request.term, short, is_new_round and origin)) not in said:
                 said.add(content)
-                sign, note = (
-                    LaneSign("symbol", "", request.term, SHORTFALL),
-                    LaneNote("words", short[0], request.term),
-                )
-                yield EventMark(last, sender, SHORTFALL, (sign,), (note,), is_result=True)
+                yield shortfall_mark((last, sender), short[0], request.term)
 
 
-def votes_among_rivals(
-    scope: DiagramScope, marks: Mapping[Spot, EventMark], arrows: Sequence[MessageArrow]
-) -> Iterator[EventMark]:
-    """Yield each vote with the name of its candidate, if the requests of another one are on their way."""
-    requests = [arrow for arrow in arrows if isinstance(arrow.flight.message, RequestVoteRequest)]
-    for request in requests:
-        mark, candidate = marks.get(request.goal) if request.goal else None, request.flight.source
-        rivals = (other for other in requests if other.flight.source != candidate)
-        if mark and any(
-            it.origin < mark.number and request.origin < (it.end or NEVER) for it in rivals
-        ):
-            name = scope.end.naming.name(candidate)
-            signs = (
-                sign._replace(candidate=name) if sign.form == "yes" else sign for sign in mark.signs
-            )
-            yield attrs.evolve(mark, signs=tuple(signs))
+def shortfall_mark(spot: Spot, words: str, term: int) -> EventMark:
+    """Return the mark of a count that is no majority."""
+    sign, note = LaneSign("symbol", "", term, SHORTFALL), LaneNote("words", words, term)
+    return EventMark(*spot, SHORTFALL, (sign,), (note,), is_result=True)
 
 
 def without_implied_terms(

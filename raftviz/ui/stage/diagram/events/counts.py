@@ -187,7 +187,9 @@ def _arrivals(
     yield from ((-1, server) for server in wanted)
 
 
-def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, int] | None:
+def shortfall(
+    scope: DiagramScope, number: int, request: Flight, *, is_open: bool = False
+) -> tuple[str, int] | None:
     """If the sender of a request still lacks responses after an event, return the words and what it counts for."""
     after, message = moment_after(scope.end, number + 1), request.message
     host = after.history.host_at(after.branch, request.source, after.count)
@@ -212,7 +214,7 @@ def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, i
         return None
     if count.what is Counted.COPIES and _has_unknown_copies(after, host, count):
         words = f"knows of {words}"
-    return f"{words}, {_needs(count)}", count.number
+    return f"{words} so far" if is_open else f"{words}, {_needs(count)}", count.number
 
 
 def missing_copies(scope: DiagramScope, number: int) -> str:

@@ -30,7 +30,6 @@ from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.broadcasts import (
     shortfall_marks,
-    votes_among_rivals,
     with_joined_follow_ups,
     without_implied_terms,
 )
@@ -56,6 +55,7 @@ from raftviz.ui.stage.diagram.events.model import (
     MessageArrow,
     Spot,
 )
+from raftviz.ui.stage.diagram.events.rivals import with_rivals
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shown_servers, shows_message
@@ -107,7 +107,7 @@ class DiagramDraft:
         for number, lane in self._marks:
             self._events[lane].append(number)
         self.arrows = with_joined_follow_ups(scope, self._marks, [*self._read_arrows()])
-        self._marks |= {it.spot: it for it in votes_among_rivals(scope, self._marks, self.arrows)}
+        self._marks, self.arrows = with_rivals(scope, self._marks, self.arrows, self.since)
         shortfalls = {mark.spot: mark for mark in shortfall_marks(scope, self.arrows)}
         self.marks = [*without_implied_terms(shortfalls | self._marks, self.arrows)]
 

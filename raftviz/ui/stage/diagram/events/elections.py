@@ -8,15 +8,10 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.messages import (
-    PreVoteRequest,
-    PreVoteResponse,
-    RequestVoteRequest,
-    RequestVoteResponse,
-)
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.diagram.events.lanes import lane_state, term_signs
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
+from raftviz.ui.stage.diagram.events.messages import ELECTING
 from raftviz.ui.stage.diagram.events.model import (
     DOT,
     NETWORK,
@@ -28,8 +23,6 @@ from raftviz.ui.stage.diagram.events.model import (
     Spot,
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-
-_ELECTING = RequestVoteRequest, RequestVoteResponse, PreVoteRequest, PreVoteResponse
 
 
 @attrs.define
@@ -117,7 +110,7 @@ def _attempts(
             attempt.spots.add(mark.spot)
             if mark.kind is Kind.ELECTION:
                 attempt.term = _term_after(scope, mark)
-    for arrow in (arrow for arrow in arrows if isinstance(arrow.flight.message, _ELECTING)):
+    for arrow in (arrow for arrow in arrows if isinstance(arrow.flight.message, ELECTING)):
         asker = arrow.lanes[arrow.is_response]
         own = [
             it

@@ -201,7 +201,11 @@ def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
     verb = LABELS[Kind.REJECTION if Kind.REJECTION in kinds_of(record) else Kind.REFUSAL]
     for sign in mark.signs:
         if sign.reason or (sign.form == "no" and mark.kind is Kind.REDIRECT):
-            yield from (sign.shown_text, f"{verb}: {sign.reason}")
+            yield from (
+                sign.shown_text,
+                sign._replace(whom="").shown_text,
+                f"{verb}: {sign.reason}",
+            )
     for change in changes_of(record, mark.number) if record.part == mark.lane else ():
         for labels in (LABELS, LABELS_WITH_TERMS):
             if change.kind in shown & _MARKED & labels.keys():

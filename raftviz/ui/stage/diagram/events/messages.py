@@ -22,6 +22,13 @@ RESPONSES = (
     raft.RequestVoteResponse,
 )
 
+ELECTING = (
+    raft.RequestVoteRequest,
+    raft.RequestVoteResponse,
+    raft.PreVoteRequest,
+    raft.PreVoteResponse,
+)
+
 DELAYED, DUPLICATE, WAITED_FOR_DISK = "delayed", "duplicate", "waited for the disk"
 SENT_BEFORE = "sent before"
 NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waits for the disk"

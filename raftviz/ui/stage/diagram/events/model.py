@@ -38,15 +38,15 @@ class LaneSign(NamedTuple):
     harmed_at: int = NEVER
     is_committed: bool = False
     """Whether a server knows at the start of its lane that the entries of a tile are committed."""
-    candidate: str = ""
-    """The name that follows a yes, if its term has rivals."""
+    whom: str = ""
+    """Among rivals, the words that name the candidates of an answer, such as “to S2, S5”."""
     reason: str = ""
     """Why the server refuses, if the sign is a “no”."""
 
     @property
     def shown_text(self) -> str:
         """What stands on the sign."""
-        words = f"{self.text} {self.candidate}".rstrip()
+        words = f"{self.text} {self.whom}".rstrip()
         return f"{words}: {self.reason}" if self.reason else words
 
 
@@ -145,6 +145,10 @@ class MessageArrow:
     """The event that makes the ``note`` true. A growing diagram must not tell it earlier."""
     falls_short: bool = False
     """Whether this response was counted, but the count for its broadcast led to no result."""
+    has_rivals: bool = False
+    """Whether it belongs to an election that overlaps one of another server."""
+    is_implied: bool = False
+    """Whether it is not drawn, because it decides nothing among rivals."""
 
     @property
     def lanes(self) -> tuple[int, int]:

@@ -34,6 +34,8 @@ class Station:
     tokens: dict[MessageArrow, LaneNote] = attrs.Factory(dict)
     counted: dict[int, MessageArrow | None] = attrs.Factory(dict)
     """The counted responses that end here, by sender. A response before the diagram is None."""
+    is_refusal: bool = False
+    """Whether it refuses a rival, whose request has no arrow."""
 
     @property
     def is_mixed(self) -> bool:
@@ -44,7 +46,8 @@ class Station:
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
-        return bool(self.incoming) and not asks and not (self.mark and self.mark.is_result)
+        is_reached = bool(self.incoming) or self.is_refusal
+        return is_reached and not asks and not (self.mark and self.mark.is_result)
 
 
 Column = list[Station]
@@ -68,7 +71,7 @@ def _legible(diagram: Diagram) -> dict[int, int]:
     """
     arrows = defaultdict[int, list[MessageArrow]](list)
     for arrow in diagram.arrows:
-        if arrow.end is not None and not arrow.note and min(arrow.lanes) > 0:
+        if arrow.end is not None and not (arrow.note or arrow.is_implied) and min(arrow.lanes) > 0:
             arrows[arrow.broadcast].append(arrow)
     results = {mark.spot for mark in diagram.marks if mark.is_result}
     legible, busy_until = {}, -1
@@ -117,10 +120,11 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
     }
     # Tiles show what a broadcast carries: at its origin, or in a tight diagram also at a receiver.
     evident = tiled | {arrow.start for arrow in diagram.arrows if is_tight and arrow.goal in tiled}
-    stations = {spot: Station(spot, marks.get(spot)) for spot in diagram.spots}
+    refusals = {it.goal for it in diagram.arrows if it.is_implied and not it.is_response}
+    stations = {it: Station(it, marks.get(it), is_refusal=it in refusals) for it in diagram.spots}
     answers = {arrow.goal for arrow in diagram.arrows if not arrow.is_response}
     heads = _counted_heads(diagram)
-    for arrow in diagram.arrows:
+    for arrow in (it for it in diagram.arrows if it in heads or not it.is_implied):
         start, goal = stations.get(arrow.start), stations.get(arrow.goal) if arrow.goal else None
         is_open = (arrow.end or 0) <= opened.get(arrow.broadcast, -1)
         if head := heads.get(arrow):
@@ -192,6 +196,8 @@ def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> b
     """Return False if a sign says what a message contains."""
     if arrow.is_response:
         return arrow.broadcast < diagram.since or arrow.broadcast == arrow.origin
+    if arrow.has_rivals:
+        return False  # The mark of the candidate has the token.
     is_evident = arrow.start in evident and carries_data(arrow.flight.message)
     return not is_evident or arrow.end in (None, diagram.scope.focus)
 

@@ -11,7 +11,13 @@ import attrs
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import DUPLICATE, NOT_SENT
-from raftviz.ui.stage.diagram.events.model import Diagram, EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.model import (
+    Diagram,
+    EventMark,
+    LaneNote,
+    LaneSign,
+    MessageArrow,
+)
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
 from raftviz.ui.stage.diagram.layout.client_track import PlacedBar
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark, Placement
@@ -99,6 +105,8 @@ def _arrows(places: Placement, seen: Diagram, present: Moment) -> Iterator[Place
             or (arrow.noted_at if arrow.note == DUPLICATE else arrow.origin) >= present.count
         ):
             continue
+        if _reveals_vote(arrow, seen, places.diagram, present):
+            continue
         note = arrow.note
         if arrow.noted_at >= present.count:
             note = NOT_SENT if arrow.fate == "unsent" else ""
@@ -111,3 +119,11 @@ def _arrows(places: Placement, seen: Diagram, present: Moment) -> Iterator[Place
             arrow=arrow,
             notes=tuple((arrow.token(seen.since), box) for _, box in placed.notes),
         )
+
+
+def _reveals_vote(arrow: MessageArrow, seen: Diagram, whole: Diagram, present: Moment) -> bool:
+    """Return whether the arrow of a rival's request would tell too early that it is granted."""
+    if not arrow.has_rivals or arrow.is_response or arrow.note:
+        return False
+    hides_votes = seen is not whole and present.secrecy.question_hides_votes
+    return hides_votes or (arrow.end or 0) >= present.count
