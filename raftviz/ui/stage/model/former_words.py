@@ -50,6 +50,9 @@ REWORDED = (
     ("lost in a crash", "not on disk yet"),
     ("yes {server}", "yes to {server}"),
     ("not known", "not yet known"),
+    ("marked as committed", "marked committed"),
+    ("times out", "forced timeout"),
+    ("marks no-op committed", "marks no-op (#{index}) committed"),
 )
 """Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
 

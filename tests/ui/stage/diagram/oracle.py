@@ -4,14 +4,16 @@ import re
 from itertools import combinations, pairwise
 from math import isclose
 
-from raftviz.core.sim.events import Delivered, Lost, Wrote
+import attrs
+
+from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
-from raftviz.ui.stage.diagram.events.model import NETWORK, SHORTFALL, TILE_FORMS
+from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, SHORTFALL, TILE_FORMS
 from tests.ui.stage.diagram.sheets import labels_of
 
 _NUMBER = r"(\d+ old and )?\d+( (new )?[a-z-]+)?"
@@ -40,7 +42,8 @@ def check_diagram(diagram, other_end=None):
             _check_arrow(arrow, diagram)
         _check_token(arrow)
     for mark in diagram.marks:
-        _check_mark(mark, end)
+        if rest := _without_action_name(mark, end.branch[mark.number]):
+            _check_mark(rest, end)
         _check_majority(mark, diagram)
 
 
@@ -219,6 +222,47 @@ def _is_true_value(words, record):
     )
 
 
+def _names_action(words, record):
+    """Return whether some words are the name of the action in an event, or of the drop of its message."""
+    event = record.event
+    if isinstance(event, Lost):
+        return words == event.why == "dropped"
+    if not isinstance(event, Acted) or event.note:
+        return False
+    names = {
+        "timeout": "forced timeout",
+        "variant-on": "rules change",
+        "variant-off": "rules change",
+    }
+    if event.act.word in names:
+        return words == names[event.act.word]
+    if event.act.word in ("crash", "restart", "pause", "resume"):
+        return False
+    verb = (event.act.phrase or event.act.word).split()[0]
+    is_link = event.act.word in ("partition", "heal", "cut", "restore")
+    if is_link and (record.before.groups, record.before.cuts) != (
+        record.after.groups,
+        record.after.cuts,
+    ):
+        return False
+    return (
+        verb.startswith("{")
+        or words.startswith(f"{verb} ")
+        or (event.act.word == "wake" and words.startswith("let "))
+    )
+
+
+def _without_action_name(mark, record):
+    """Return a mark without the true name of its action, or None if it says nothing else."""
+    if not (mark.notes and _names_action(mark.notes[-1].text, record)):
+        return mark
+    if mark.notes[1:] or mark.signs not in ((), (DOT,)):
+        return attrs.evolve(mark, notes=mark.notes[:-1])
+    lane = record.event.flight.target if isinstance(record.event, Lost) else record.part
+    assert mark.lane == max(lane, NETWORK), mark
+    return None
+
+
 def _check_mark(mark, end):
     record = end.branch[mark.number]
     if mark.lane == NETWORK:
@@ -278,6 +322,13 @@ def _check_signs(mark, record, end):
             assert {*re.findall(r"x=\w+", sign.text)} <= {
                 it.command.text for it in entries if it.command
             }, mark
+        elif sign.kind.name == "KNOWN_COMMIT":
+            server = record.after.server
+            terms = (
+                it.log.term_at(min(server.commit_index, it.log.last_index))
+                for it in (record.before.server, server)
+            )
+            assert sign.term in (0, *terms), mark
         else:
             assert sign.term in (0, record.after.server.current_term), mark
         if sign.form in ("yes", "no") and sent and not end.history.is_recording:

@@ -192,7 +192,7 @@ class DiagramReader:
         }
 
     def _learn_commit(self, mark, server):
-        if learned := re.search(r"#(\d+) committed", mark.words):
+        if learned := re.search(r"#(\d+)\)? committed", mark.words):
             server.committed = int(learned[1])
         elif learned := re.search(r"marks (.+?) committed", mark.words):
             named = (at for at, entry in server.log.items() if entry.text == learned[1])

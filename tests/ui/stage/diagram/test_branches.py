@@ -67,7 +67,8 @@ def test_only_the_lost_vote_and_its_replacement_have_color():
             it for it in panel.places.diagram.arrows if it.flight.id not in panel.shared.flights
         )
         assert {it.lanes for it in arrows} == {(1, 3), (4, 3)}
-        assert not colored_marks(panel)
+        marks = (it for it in panel.places.diagram.marks if it.spot not in panel.shared.marks)
+        assert {mark.words for mark in marks} <= {"dropped"}
 
 
 def test_equal_branches_have_no_color_of_a_term():

@@ -56,7 +56,7 @@ class TestRefusal:
 
     def test_a_follower_tells_a_client_that_it_does_not_lead(self):
         ((mark, sign),) = refusals(diagram_of(on_clock(f"{LED}; request x=1 to S2; run 8ms")))
-        assert (sign.shown_text, mark.words) == ("no: not the leader", "")
+        assert (sign.shown_text, mark.words) == ("no: not the leader", "redirects to S1")
 
     def test_a_question_hides_only_the_reason(self):
         scope = on_clock(RIVALS)

@@ -10,6 +10,7 @@ from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.system.text_rules import elided
+from raftviz.ui.stage.diagram.events.action_names import RULES_CHANGE
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds
@@ -71,7 +72,7 @@ def plain_mark(scope: DiagramScope, number: int) -> EventMark:
 
 def _action_words(act: Action) -> str:
     if isinstance(act, VariantAction):
-        return "rules change"  # The name of a bug can be secret.
+        return RULES_CHANGE
     if isinstance(act, MessageAction):
         return f"{act.word} message"
     return elided(act_to_text(act), _LONGEST_ACTION)

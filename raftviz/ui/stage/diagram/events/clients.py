@@ -10,12 +10,12 @@ from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.explain.wordings.message_words import answered_command
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import Request
-from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.client import FOLLOW_HINT, Client
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import elided
@@ -101,7 +101,7 @@ class ClientNotes:
         return [*torn, LaneNote("ticket", counted(len(notes) - len(torn), noun))]
 
     def requests(self, number: int, *, has_tile: bool) -> Iterator[LaneNote]:
-        """Yield the request that has arrived in an event, unless its tile says all about it."""
+        """Yield the request that has arrived in an event, unless its tile says all, and its redirect."""
         end, flight = self._end, ended_flight(self._end.branch[number])
         if not (flight and isinstance(flight.message, ClientRequest)) or end.secrecy.hides_clients:
             return
@@ -116,7 +116,8 @@ class ClientNotes:
             and (entry.command.client, entry.command.text) == (command.client, command.text)
         }
         again = " again" * (command.serial in serials)
-        text = "" if has_tile else self._scope.words_of(flight).label
+        is_redirected = self._scope.names_actions and end.branch[flight.cause].has(FOLLOW_HINT)
+        text = "" if has_tile and not is_redirected else self._scope.words_of(flight).label
         # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
         # Servers without sessions ignore the number, and an author's idea may count in another way.
         bugs = moment_after(end, number).network.variants_of(flight.target)
@@ -127,6 +128,10 @@ class ClientNotes:
             text = f"{text or 'asks'}{again}"
         if text:
             yield LaneNote("request", text)
+        for sent in end.branch[number].flights if self._scope.names_actions else ():
+            leader = sent.message.leader_id if isinstance(sent.message, NotLeader) else 0
+            if leader and self.redirection.reason and "leader_id" not in sent.unknown:
+                yield LaneNote("words", f"redirects to {end.naming.name(leader)}")
 
     def refusal(self, number: int) -> EventMark | None:
         """Return the “no” to a request that the whiteboard does not send, because its receiver does not lead."""
@@ -156,7 +161,9 @@ class ClientNotes:
         if isinstance(flight.message, ClientResponse):
             command = answered_command(self._end, flight, flight.message.serial)
             words = "ticket lost" if passenger_of(command) else "result lost"
-        elif isinstance(flight.message, ClientRequest) and self._is_first_attempt(flight):
+        elif isinstance(flight.message, NotLeader) and self._scope.names_actions:
+            words = "redirect lost"
+        elif isinstance(flight.message, ClientRequest) and self._is_drawn_attempt(flight):
             words = f"“{self._scope.words_of(flight).label}” never arrives"
         else:
             return None
@@ -164,15 +171,24 @@ class ClientNotes:
         return EventMark(number, lane, Kind.LOST_MESSAGE, (cross,), (LaneNote("words", words),))
 
     def wait(self, number: int) -> EventMark | None:
-        """Return the mark of an awaited result, or of a request with which a story ends."""
+        """Return the mark of an awaited result, or of a request that is on its way at the end."""
         scope, record = self._scope, self._end.branch[number]
         if number == scope.story.awaited and (result := ended_flight(record)):
             note = LaneNote("words", "answer arrives")
             return EventMark(number, result.source, Kind.DETAIL, notes=(note,))
-        for flight in record.flights if scope.other.end and number == scope.end.count - 1 else ():
+        ends_story = scope.other.end and number == scope.end.count - 1
+        for flight in record.flights:
+            is_open = (
+                isinstance(flight.message, ClientRequest) and flight.id in scope.end.state.flights
+            )
+            if not (ends_story or (is_open and scope.names_actions and flight.cause == number)):
+                continue
             note = LaneNote("request", f"{scope.words_of(flight).label}, on its way")
             return EventMark(number, flight.target, Kind.REQUEST, notes=(note,))
         return None
 
-    def _is_first_attempt(self, request: Flight) -> bool:
-        return request.cause >= 0 and Kind.RETRY not in kinds_of(self._end.branch[request.cause])
+    def _is_drawn_attempt(self, request: Flight) -> bool:
+        """Return whether a lost request gets a cross. Beside sentences, only the first attempt does."""
+        return request.cause >= 0 and (
+            self._scope.names_actions or Kind.RETRY not in kinds_of(self._end.branch[request.cause])
+        )

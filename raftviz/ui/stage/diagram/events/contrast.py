@@ -23,6 +23,14 @@ _LONGEST_VALUE = 22
 _ALWAYS_TOLD = {*INTERRUPTIONS, Kind.LOST_VOTE, Kind.WIN, Kind.COMMIT}
 
 
+def ends_in_earlier_no_op(change: Change) -> bool:
+    """Return whether the last entry of a change could be taken for the no-op of the server's term."""
+    return any(
+        not (entry.command or entry.configuration) and entry.term != change.term
+        for entry in change.entries[-1:]
+    )
+
+
 def change_label(template: str, change: Change, moment: Moment) -> str:
     """Return the words beside the mark of a change."""
     entry, other = f"#{change.value}", moment.naming.name(change.source)
@@ -31,6 +39,8 @@ def change_label(template: str, change: Change, moment: Moment) -> str:
     )
     if change.kind is Kind.KNOWN_COMMIT and has_name:
         entry = entry_label(change.entries[-1], change.server.log, moment)
+        if ends_in_earlier_no_op(change):
+            entry += f" (#{change.value})"
     phrase = say(template, term=change.term, index=change.value, entry=entry, other=other)
     return str(phrase if moment.secrecy.shows_terms else phrase.without("terms"))
 

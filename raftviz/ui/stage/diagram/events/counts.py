@@ -3,9 +3,11 @@
 from collections.abc import Iterator
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import newly_committed
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment
@@ -63,6 +65,9 @@ def result_labels(
     if is_usual and kind is Kind.COMMIT:
         words = short = "commits"
         if change.entries and not scope.end.secrecy.hides_cards:
+            # A new leader does not commit again what an earlier leader has committed.
+            entries = newly_committed(change, scope.end.branch)
+            change = replace(change, entries=entries or change.entries[-1:])
             last = entry_label(change.entries[-1], change.server.log, scope.end)
             words = short = f"commits {last}"
             others = _earlier_words(change, scope)

@@ -12,7 +12,9 @@ from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import HEARTBEAT_IDS, kinds_of
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
-from raftviz.core.sim.events import Delivered, Lost, Wrote
+from raftviz.core.sim.actions.messages import MessageAction
+from raftviz.core.sim.actions.servers import Timeout
+from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -171,7 +173,7 @@ class DiagramDraft:
         named = {scope.focus, scope.story.awaited, *(harm.event for harm in scope.harms)}
         for number in self._numbers:
             record = self._branch[number]
-            if number not in named and is_routine(record):
+            if number not in named and is_routine(record) and not isinstance(record.event, Acted):
                 continue
             request = ended_flight(record)
             mark = self._maker.mark(number, self._messages.answer(request) if request else None)
@@ -185,7 +187,10 @@ class DiagramDraft:
                 mark.notes,
                 self._move_of(number),
             )
-            is_same = request and mark.kind in _REPEATABLE and kinds_of(record) <= QUIET
+            is_retry = mark.kind in _REPEATABLE or (
+                mark.kind is Kind.LOST_MESSAGE and request and request.source < 0
+            )
+            is_same = request and is_retry and kinds_of(record) <= QUIET
             if not is_same or mark.is_result or number in named:
                 said[mark.lane].clear()
             elif content in said[mark.lane]:
@@ -202,6 +207,18 @@ class DiagramDraft:
         return sorted(self._branch.act_numbers(self.since, self.scope.end.count))
 
     # Arrows
+
+    @cached_property
+    def _acted_on(self) -> set[int]:
+        """The ids of the messages that a named action has changed, or has made a server send."""
+        records = (self._branch[number] for number, _ in self._marks if self.scope.names_actions)
+        return {
+            flight.id
+            for record in records
+            if isinstance(record.event, Acted)
+            and isinstance(record.event.act, MessageAction | Timeout)
+            for flight in record.flights
+        }
 
     def _read_arrows(self) -> Iterator[MessageArrow]:
         messages, secrecy = self._messages, self.scope.end.secrecy
@@ -225,6 +242,7 @@ class DiagramDraft:
             is_news = self._says_something(request) and attempt not in tried
             endings = self._messages.endings
             is_found = any(self.scope.step_concerns(it, endings.get(it.id)) for it in exchange)
+            is_found |= any(it.id in self._acted_on for it in exchange)
             if is_news or is_found or any(map(self._has_effect, exchange)):
                 tried.add(attempt)
                 is_routine_reply = not (is_news or is_found) and self._only_tells_commit(exchange)

@@ -30,6 +30,7 @@ from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.contrast import (
     change_label,
     decision_labels,
+    ends_in_earlier_no_op,
 )
 from raftviz.ui.stage.diagram.events.counts import is_result, result_labels
 from raftviz.ui.stage.diagram.events.model import LaneNote
@@ -126,7 +127,8 @@ def _unchecked_conflict(record: Record) -> int:
 
 def _has_words(change: Change, scope: DiagramScope) -> bool:
     if change.kind is Kind.KNOWN_COMMIT:
-        return change.number in scope.cited or is_telling_commit(change, scope)
+        is_unclear = scope.names_actions and ends_in_earlier_no_op(change)
+        return is_unclear or change.number in scope.cited or is_telling_commit(change, scope)
     return change.kind in WITH_WORDS or bool(own_label(change))
 
 

@@ -21,6 +21,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import ReadIndexResponse, carries_data
 from raftviz.raft.server import Leader
+from raftviz.ui.stage.diagram.events.action_names import with_action_name
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import (
     change_label,
@@ -73,6 +74,9 @@ class MarkMaker:
 
     def mark(self, number: int, response: Flight | None = None) -> EventMark | None:
         """Return the mark of an event in which a server has sent this ``response``, or None if it needs none."""
+        return with_action_name(self._mark_of_changes(number, response), self._scope, number)
+
+    def _mark_of_changes(self, number: int, response: Flight | None) -> EventMark | None:
         scope, record = self._scope, self._end.branch[number]
         before, after = record.before, record.after
         if record.creates_server or not (isinstance(before, Host) and isinstance(after, Host)):
@@ -81,6 +85,13 @@ class MarkMaker:
         tiles = [*changed_tiles(scope, before, after, compacts=record.has(why.COMPACT))]
         term = shown_term(after) * self._end.secrecy.shows_terms
         signs = (*self._signs(changes, tiles, term, response),)
+        if (
+            signs
+            and signs[0].form == "snapshot"
+            and record.has(why.COMPACT)
+            and ended_flight(record)
+        ):
+            signs = DOT, *signs  # An arrow that ends in a snapshot would seem to carry it.
         tickets = self.clients.tickets(number) if Kind.RESPONSE in self._shown else []
         notes = (
             *word_notes(scope, number, changes, self._shown, term),
@@ -175,9 +186,8 @@ class MarkMaker:
                 signs.append(symbol)
             elif change.kind is Kind.APPEND:
                 signs, tiles = signs + tiles, []
-            elif change.kind is Kind.KNOWN_COMMIT:  # The tick precedes the tiles that stay open.
-                covered = sum(it.form == "struck" or it.indexes[-1] <= change.value for it in tiles)
-                tiles = [*tiles[:covered], symbol, *tiles[covered:]]
+            elif change.kind is Kind.KNOWN_COMMIT:
+                tiles = _with_tick(tiles, change, term)
         if Kind.REDIRECT in kinds:
             signs.append(self.clients.redirection)
         elif kinds.intersection(REFUSALS):
@@ -191,6 +201,15 @@ class MarkMaker:
         if kinds & {Kind.TERM, Kind.LOST_TERM}:
             signs = [*(signs or [DOT]), LaneSign("term", f"term {term}", term)]
         return signs
+
+
+def _with_tick(tiles: list[LaneSign], commit: Change, term: int) -> list[LaneSign]:
+    """Add a tick in its entry's color. It precedes the tiles that stay open, and a snapshot that it causes."""
+    last = 0 if commit.record.has(why.COMPACT) else commit.value
+    covered = sum(it.form == "struck" or it.indexes[-1] <= last for it in tiles)
+    if term and commit.entries:
+        term = commit.entries[-1].term
+    return [*tiles[:covered], LaneSign("symbol", term=term, kind=commit.kind), *tiles[covered:]]
 
 
 def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:

@@ -103,6 +103,8 @@ class EventMark:
         signs = tuple(sign for sign in self.signs if sign.kind is not Kind.KNOWN_COMMIT)
         if signs == self.signs or any(it.form == "symbol" and it != DOT for it in signs):
             return self
+        if signs and signs[0].form == "snapshot" and signs[0] != self.signs[0]:
+            signs = DOT, *signs  # An arrow that ends in a snapshot would seem to carry it.
         notes = (it._replace(form="hint") if it.form == "words" else it for it in self.notes)
         return attrs.evolve(self, signs=signs or self.signs, notes=tuple(notes))
 

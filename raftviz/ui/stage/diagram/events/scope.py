@@ -147,6 +147,8 @@ class DiagramScope:
     is_page: bool = False
     """Whether the diagram must have all its events, even if its sheet then gets wider than was asked."""
     shows_disks: bool = False
+    is_staged: bool = False
+    """Whether the diagram illustrates the text of a lesson or a slide."""
     heading: DiagramHeading = DiagramHeading()
     filter: DiagramFilter = DiagramFilter()
     story: StoryOutline = StoryOutline()
@@ -226,6 +228,11 @@ class DiagramScope:
         """The indexes of the followed entry and of harmful violations. Each gets its own tile."""
         indexes = {it.index for it in self.violations if is_direct_harm(it)}
         return indexes | {self.filter.entry.index} if self.filter.entry else indexes
+
+    @property
+    def names_actions(self) -> bool:
+        """Whether each action has its name. Stories, lessons and answers name theirs in sentences."""
+        return not (self.story.stops or self.is_staged or self.cited or self.filter.entry)
 
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""

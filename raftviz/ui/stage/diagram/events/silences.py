@@ -53,23 +53,40 @@ class TimedDraft(DiagramDraft):
         return bool(agrees) and arrow.fate == "arrived" and self._has_effect(arrow.flight)
 
     def _exchanges(self, requests: list[Flight]) -> dict[int, list[Flight]]:
-        """Also draw dropped messages, the first loss at each cut link, and whole broadcasts."""
+        """Also draw the first loss at each cut link, and whole broadcasts."""
         exchanges = super()._exchanges(requests)
         if self.scope.filter.entry:
             return exchanges
-        for request in requests:
-            exchange = [request, *self._messages.responses(request)]
-            if any(map(self._is_dropped, exchange)):
-                exchanges[request.id] = exchange
         requests = [it for it in requests if not isinstance(it.message, RESPONSES)]
         first_losses = {self._cut_of(it): it for it in reversed(requests)}
         shown = [it for it in requests if it.id in exchanges]
         shown += (request for cut, request in first_losses.items() if cut)
         broadcasts = {it.cause for it in shown}
+        broadcasts |= self._earlier_news(requests, broadcasts)
         exchanges = {it.id: [it] for it in requests if it.cause in broadcasts} | exchanges
         for request, *_ in exchanges.values():
             self._add_tick(request)
         return exchanges
+
+    def _earlier_news(self, requests: list[Flight], broadcasts: set[int]) -> set[int]:
+        """Return the broadcasts that first told of the commits which the drawn heartbeats repeat.
+
+        Without them, a heartbeat that ends in no tick would seem not to tell of the commit.
+        """
+        heartbeats = {
+            it.id: (it.cause, (it.source, it.target, it.message.term, it.message.leader_commit))
+            for it in requests
+            if isinstance(it.message, AppendEntriesRequest) and not it.message.entries
+        }
+        drawn = {news for cause, news in heartbeats.values() if cause in broadcasts}
+        ends = self._messages.endings
+        return {
+            cause
+            for id_, (cause, news) in heartbeats.items()
+            if news in drawn
+            and id_ in ends
+            and Kind.KNOWN_COMMIT in kinds_of(self._branch[ends[id_]])
+        }
 
     def _add_tick(self, request: Flight) -> None:
         """If a drawn heartbeat tells its receiver of a commit, give the receiver a tick."""
@@ -80,11 +97,6 @@ class TimedDraft(DiagramDraft):
             self._maker.ticked.add(end)
             if mark := self._maker.mark(end, self._messages.answer(request)):
                 self._marks[mark.spot] = mark
-
-    def _is_dropped(self, flight: Flight) -> bool:
-        end = self._messages.endings.get(flight.id)
-        event = None if end is None else self._branch[end].event
-        return isinstance(event, Lost) and event.why == "dropped"
 
     def _cut_of(self, request: Flight) -> tuple[int, int] | None:
         """If a cut link loses a request, return its sender and how often the network changed."""

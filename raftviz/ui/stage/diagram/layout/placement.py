@@ -235,8 +235,15 @@ class Placement:
             travels = arrow.fate == "flying" and not (
                 arrow.note or scope.cited or scope.end.network.is_whiteboard
             )
+            right = max([x + STUB_WIDTH * font, *(self.xs.values() if travels else ())])
+            # Just before a sign, the message would seem to have caused it.
+            if any(
+                it.station.mark and it.box.grown(font, 0).contains(right, goal_y)
+                for it in self._stations.values()
+            ):
+                short = max(short, abs(half) / font)
             return (x, y), (
-                max([x + STUB_WIDTH * font, *(self.xs.values() if travels else ())]),
+                right,
                 y + half if arrow.fate == "unsent" else goal_y - short * toward,
             )
         goal = self._stations[arrow.goal]

@@ -63,7 +63,9 @@ class GrowingDiagram:
         end = stop.moment
         chosen = DiagramFilter(diagram.servers, diagram.entry_until(end), diagram.has_combs)
         disks = end.secrecy.shows("disks")
-        scope = DiagramScope(end, diagram.first, stop.violations, shows_disks=disks, filter=chosen)
+        scope = DiagramScope(
+            end, diagram.first, stop.violations, shows_disks=disks, is_staged=True, filter=chosen
+        )
         drafts, height = [DiagramDraft(scope)], self._size[1]
         sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
         if sheet.is_cut and scope.deciding_entries:  # The author's own events come first.
