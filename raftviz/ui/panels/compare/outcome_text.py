@@ -142,13 +142,15 @@ class RunOutcome:
         return found
 
 
-def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int, original: int | None) -> str:
+def outcome_sentence(
+    outcomes: Sequence[RunOutcome], fork_us: int, original: int | None, changed: int = 0
+) -> str:
     """Return a sentence that says how two runs differ.
 
     It names a violation if there is one. Otherwise, it compares leaders and tickets, and then
     delays, majorities and single servers.
     ``original`` is the index of the run from which the other run forked, or None. Clients that
-    exist only in this run get a separate sentence.
+    exist only in this run get a separate sentence. The run with the index ``changed`` is told first.
     """
     one, other = outcomes
     if one.moment.secrecy.hides_explanations or other.moment.secrecy.hides_explanations:
@@ -168,7 +170,8 @@ def outcome_sentence(outcomes: Sequence[RunOutcome], fork_us: int, original: int
         lone = outcomes[original].clients.keys() - outcomes[1 - original].clients.keys()
         asks = _Predicate(f"asks only in {names[original]}", f"ask only in {names[original]}")
         apart = dict.fromkeys(sorted(lone), asks)
-    sentence = _harmless_sentence(outcomes, names, fork_us, apart.keys())
+    order = -1 if changed else 1
+    sentence = _harmless_sentence(outcomes[::order], names[::order], fork_us, apart.keys())
     return " ".join([sentence, *(f"{clause}." for clause in _grouped(apart))])
 
 

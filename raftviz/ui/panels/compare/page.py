@@ -246,7 +246,7 @@ class CompareView(QWidget):
                 self._results[side] = BranchResults(cursor.history, cursor.branch)
             outcomes.append(RunOutcome(cursor, self._results[side], name, comparison.shared))
         fork_us = comparison.time_us(0) if beside.passed_differences else beside.session.time_us
-        sentence = outcome_sentence(outcomes, fork_us, runs.original)
+        sentence = outcome_sentence(outcomes, fork_us, runs.original, runs.changed)
         words = sentence, runs.warning if sentence else ""
         if words != self.words and not beside.session.playback.playing:
             announce(self, " ".join(words))

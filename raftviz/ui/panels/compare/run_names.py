@@ -43,6 +43,8 @@ class RunNames:
         older = int(moments[1].branch.number < moments[0].branch.number)
         old, new = moments[older], moments[1 - older]
         self.original = older if _descends(new.branch, old.branch) else None
+        self.changed = max((0, 1), key=lambda at: (bool(self.causes[at]), at != older))
+        """The index of the run that alone has causes, or else of the newer run."""
         self._lacked = 0 if self.original is None else (keys[older] - keys[1 - older]).total()
         old_title = branch_title(old.history, old.branch)
         self.names = [

@@ -218,3 +218,30 @@ def test_each_older_branch_has_the_same_title_as_in_the_history() -> None:
         title = branch_title(session.history, older.branch)
         assert RunNames([session.moment, older]).names[1] == title
     assert branch_title(session.history, session.history.root) == "As it was"
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("drops_first", [True, False])
+def test_the_vote_of_the_run_with_the_action_is_the_replacement(order, drops_first):
+    start = "raft 1\ncluster 5 latency=10ms disk=0ms\ntimeout S3\nrun 15ms\n"
+    drop = "drop RequestVoteResponse S1 -> S3\n"
+    session = Session.of_scenario(parse_scenario(start + drop * drops_first + "run 10ms\n"))
+    session.go_to_end()
+    old = session.branch
+    session.seek(ms(14))
+    if drops_first:
+        session.open_branch()
+    else:
+        session.dispatch(acts.Drop(MessageSelector("RequestVoteResponse", 1, 3)))
+    session.advance_to(ms(25))
+    beside = LinkedCursors(session, old)
+    beside.comparison.read(session.time_us)
+    cursors = beside.cursors[::order]
+    runs = RunNames([it.moment for it in cursors])
+    outcomes = [
+        RunOutcome(it, BranchResults(it.history, it.branch), name, beside.comparison.shared)
+        for it, name in zip(cursors, runs.names, strict=True)
+    ]
+    assert "S4's vote replaces that of S1" in outcome_sentence(
+        outcomes, ms(14), runs.original, runs.changed
+    )

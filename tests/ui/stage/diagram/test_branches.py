@@ -159,3 +159,12 @@ def test_a_tick_that_the_other_diagram_omits_is_gray():
     assert Kind.KNOWN_COMMIT in [it.mark.kind for it in upper.places.marks]
     assert not colored_marks(upper)
     assert {it.flight.id for it in upper.places.diagram.arrows} <= upper.shared.flights
+
+
+def test_votes_for_different_candidates_are_not_gray():
+    start = "raft 1\ncluster 3 latency=10ms disk=0ms\n"
+    runs = (after_script(f"{start}timeout S{it}\nrun 15ms") for it in (2, 3))
+    sheet = sheet_of(*forked(*(DiagramScope(it.moment) for it in runs), after_script(start).count))
+    for panel in sheet.panels:
+        (vote,) = (it.mark for it in panel.places.marks if it.mark.lane == 1)
+        assert vote.spot not in panel.shared.marks

@@ -89,13 +89,16 @@ class Twins:
         """Yield a key, the event number and the mark for each mark.
 
         With the clock, a fault's key includes its time, which can be the only difference between
-        the runs.
+        the runs. The key of a “yes” or a “no” includes the server that has asked.
         """
         end = diagram.scope.end
+        askers = {it.goal: it.flight.source for it in diagram.arrows if not it.is_response}
         for mark in diagram.marks:
             is_timed = is_fault(mark) and not end.network.is_whiteboard
             time_us = end.branch[mark.number].time_us if is_timed else None
-            yield (mark_content(mark), time_us), mark.number, mark
+            is_answer = any(sign.form in ("yes", "no") for sign in mark.signs)
+            asker = askers.get(mark.spot) if is_answer else None
+            yield (mark_content(mark), time_us, asker), mark.number, mark
 
     def shared(self, side: int) -> SharedParts:
         """Return the parts of the diagram ``side`` that the other diagram has, too.
