@@ -20,6 +20,7 @@ from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
 from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
 from raftviz.ui.stage.diagram.layout.frame import NARROW, PanelFrame, SheetFrame, frame_of
 from raftviz.ui.stage.diagram.layout.placement import Placement
+from raftviz.ui.stage.diagram.layout.repeats import drop_repeats
 from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import Track
@@ -95,6 +96,12 @@ class _Fitter:
             columns_of(it, form.open_broadcasts(it), is_tight=form >= _Form.TIGHT)
             for it in map(form.shown, diagrams)
         ]
+        scopes = [diagram.scope for diagram in diagrams]
+        if self.frames[0].ys != self.frames[-1].ys:
+            drop_repeats(scopes, columns)
+        else:  # The diagrams take turns in one place.
+            for scope, own in zip(scopes, columns, strict=True):
+                drop_repeats([scope], [own])
         return self.placed(diagrams, form, aligned(diagrams, columns), 0)
 
     def placed(
