@@ -40,6 +40,9 @@ _LONG_ARROW = 5
 _CROSS_DISTANCE = 0.48
 """A lost message ends this number of text sizes before the lane of its receiver."""
 
+_AT_MARK_COST, _COVER_COST = 1.6, 4
+"""The costs of a token that stays at its mark instead of its arrow, and of a note on another message's arrow."""
+
 
 @attrs.frozen
 class PlacedMark:
@@ -275,23 +278,18 @@ class Placement:
         is_mixed, y = placed.station.is_mixed, placed.box.y
         # The longest arrow chooses first, because it leaves the others their only places.
         for arrow in sorted(placed.station.tokens, key=lambda it: -abs(self.ys[it.lanes[1]] - y)):
-            is_long = len(self._paths.get(arrow, ())) > 2
-            if (
-                arrow.fate == "flying"
-                and not is_long
-                and self._pitch >= ROOMY_PITCH * self.sizes.font
-            ):
-                self._choose(
-                    placed, arrow, [*self._beside(self._paths[arrow], placed.notes[arrow])]
-                )
+            path, token = self._paths.get(arrow, ()), placed.notes[arrow]
+            is_long, is_branch = len(path) > 2, self._is_branch(arrow)
+            has_rows = self._pitch >= ROOMY_PITCH * self.sizes.font
+            if arrow.fate == "flying" and not is_long and has_rows:
+                choices = [*self._beside(path, token)]
             elif (arrow.goal or is_long) and arrow not in self._counted:
-                path, token = self._paths[arrow], placed.notes[arrow]
-                if self._is_branch(arrow) and not is_mixed:
-                    continue
-                choices = self._along(path[:2] if self._is_branch(arrow) else path, token)
-                self._choose(
-                    placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
-                )
+                boxes = self._along(path[:2] if is_branch else path, token)
+                choices = [(min(0.2 * order, _AT_MARK_COST), box) for order, box in enumerate(boxes)]
+            else:
+                continue
+            stays = -1 if is_branch and not is_mixed else _AT_MARK_COST + 0.1
+            self._choose(placed, arrow, [*choices, (stays, token)])
 
     def _beside(self, stub: tuple[Point, ...], token: Box) -> Iterator[tuple[float, Box]]:
         """Yield a cost and a box for each position of a label beside the arrow ``stub``."""
@@ -315,7 +313,7 @@ class Placement:
         for x, y in centers:
             yield from (
                 Box.around(x + shift * token.w, y, token.w / 2, token.h / 2)
-                for shift in ((0,) if path[2:] else (0, -0.35, 0.35))
+                for shift in ((0,) if path[2:] else (0, -0.35, 0.35, -0.48, 0.48))
             )
 
     def _improve_notes(self, placed: PlacedStation) -> None:
@@ -376,7 +374,7 @@ class Placement:
         ]
         routes = [route for route in self._routes if route[0][0] < right and route[-1][0] > left]
         rated = [
-            (cost + 2 * min(2, sum(box.meets(*line) for line in lines)), box)
+            (cost + _COVER_COST * min(3, sum(box.meets(*line) for line in lines)), box)
             for cost, box in choices
             if self.area.x <= box.x <= self.area.x + self.area.w - box.w
             and not any(map(box.touches, taken))
