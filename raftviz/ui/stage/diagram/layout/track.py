@@ -103,7 +103,10 @@ def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
 
 
 class Track:
-    """The placed part of a diagram. If it ``is_tight``, notes can stand in front of trunks and arrows."""
+    """The placed part of a diagram. If it ``is_tight``, words can stand in front of trunks and arrows.
+
+    A token avoids the arrows of other messages in each form, because it would seem to name them.
+    """
 
     def __init__(
         self,
@@ -129,6 +132,7 @@ class Track:
         self.placed: dict[Spot, PlacedStation] = {}
         self._lane_ends = defaultdict[int, float](lambda: left)
         self._notes: list[Box] = []
+        self._tokens: list[Box] = []
         self._trunks: list[Box] = []
         self._arrows: list[tuple[Point, Point]] = []
         self._routes: list[Route] = []
@@ -208,7 +212,8 @@ class Track:
         for station in column[1:]:
             placed.append(self._with_signs(station, head.out + _BRANCH * self._font))
             placed[-1].trunk = head.out
-        if any(trunk.touches(note) for trunk in self._lines(placed) for note in self._notes):
+        notes = self._notes if column[1:] and not self._is_tight else self._tokens
+        if any(trunk.touches(note) for trunk in self._departures(head) for note in notes):
             return None
         if any(covers(it.box, self._routes) for it in placed) or not self._add_routes(head):
             return None
@@ -234,18 +239,15 @@ class Track:
     def put(self, column: list[PlacedStation]) -> None:
         """Add a column that ``attempt`` has returned."""
         font, self._last = self._font, column
-        self._trunks += self._lines(column)
-        if (
-            not self._is_tight
-            and (arrow := column[0].station.incoming)
-            and (origin := self.placed.get(arrow.start))
-        ):
+        self._trunks += self._trunk(column)
+        if (arrow := column[0].station.incoming) and (origin := self.placed.get(arrow.start)):
             self._arrows.append((origin.box.at(0.5, 0.5), column[0].signs[0].at(0, 0.5)))
         for placed in column:
             station, right = placed.station, placed.box.at(1, 0)[0]
             self.placed[station.spot] = placed
             self._routes += placed.routes.values()
             self._taken += placed.notes.values()
+            self._tokens += (box for key, box in placed.notes.items() if _is_token(station, key))
             if station.mark and station.mark.signs and station.spot[1] != NETWORK:
                 self._taken.append(placed.box)
             for lane in self._ys if station.spot[1] == NETWORK else [station.spot[1]]:
@@ -267,9 +269,15 @@ class Track:
             x += CROSS_WIDTH * self._font
         return PlacedStation(station, self._sizes.row(signs or (DOT,), x, y))
 
-    def _lines(self, column: list[PlacedStation]) -> list[Box]:
-        """Return the trunk of a comb, unless notes may cover it."""
-        if self._is_tight or not column[1:]:
+    def _departures(self, head: PlacedStation) -> Iterator[Box]:
+        """Yield the strips in which the requests of a station leave, as branches or as arrows."""
+        for arrow in (it for it in head.station.outgoing if not it.is_response):
+            top, bottom = sorted(self._ys[lane] for lane in arrow.lanes)
+            yield Box(head.out - 1, top, 2, bottom - top)
+
+    def _trunk(self, column: list[PlacedStation]) -> list[Box]:
+        """Return the trunk of a comb, or nothing for a single station."""
+        if not column[1:]:
             return []
         top, *_, bottom = sorted(self._ys[placed.station.spot[1]] for placed in column)
         return [Box(column[0].out - 1, top, 2, bottom - top)]
@@ -312,7 +320,7 @@ class Track:
             own = [
                 box.grown(_GAP * font / 2, 0) for other in column for box in other.notes.values()
             ]
-            own += self._lines(column) if isinstance(key, int) else []
+            own += self._trunk(column) if isinstance(key, int) and not self._is_tight else []
             own += self._notes if must_stay else []
             free = [
                 box
@@ -325,10 +333,10 @@ class Track:
                 last = last._replace(x=max(last.x, placed.box.x + placed.box.h))
             free = free or [_after(own, last)]
             leftmost = min(box.x for box in free)
-            earlier = [box for box in (*self._notes, *self._trunks) if box.x + box.w > leftmost]
-            arrows = [
-                line for line in self._arrows if line[1][0] > leftmost and isinstance(key, int)
-            ]
+            avoids_lines = _is_token(station, key) or not self._is_tight
+            obstacles = *self._notes, *self._trunks * avoids_lines
+            earlier = [box for box in obstacles if box.x + box.w > leftmost]
+            arrows = [line for line in self._arrows * avoids_lines if line[1][0] > leftmost]
             clear = (box for box in free if not any(box.meets(*line) for line in arrows))
             found = next(
                 (
@@ -389,8 +397,16 @@ class Track:
         if arrow in placed.station.counted.values():
             (x, y), *_, (_, goal_y) = placed.routes[arrow.flight.source]
             row = y + copysign(((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * self._font, goal_y - y)
-            for shift in (-_GAP, _BRANCH, _BAND):
+            is_from_edge = arrow.origin < self.diagram.since  # The starting state is on its left.
+            for shift in (-_GAP, _BRANCH, _BAND)[is_from_edge:]:
                 yield room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
+
+
+def _is_token(station: Station, key: int | MessageArrow) -> bool:
+    """Return whether the note with this key names a message."""
+    if isinstance(key, MessageArrow):
+        return True
+    return station.mark is not None and station.mark.notes[key].form == "token"
 
 
 def _after(taken: list[Box], box: Box) -> Box:
