@@ -43,6 +43,11 @@ class Station:
         return len({content_of(it) for it in self.outgoing if not it.is_response}) > 1
 
     @property
+    def is_rival(self) -> bool:
+        """Whether a server asks for votes here, and has rivals. Then its mark has the token."""
+        return bool(self.mark and any(note.form == "token" for note in self.mark.notes))
+
+    @property
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
@@ -80,7 +85,8 @@ def _legible(diagram: Diagram) -> dict[int, int]:
         requests = [arrow.end or 0 for arrow in own if not arrow.is_response]
         counted = [arrow.end or 0 for arrow in own if arrow.goal in results]
         last = max([*requests, min(counted, default=max(arrow.end or 0 for arrow in own))])
-        if busy_until <= origin and last <= following and len(requests) <= _MOST_OPEN:
+        is_clear = len(requests) <= _MOST_OPEN and not own[0].has_rivals
+        if busy_until <= origin and last <= following and is_clear:
             # Beside a branch in which a response is lost, one without an arrow would seem lost, too.
             legible[origin] = following if diagram.scope.fork is None else NEVER
         busy_until = max([busy_until, *requests])
@@ -91,26 +97,33 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
     """Return the columns of a diagram in which these broadcasts are open, and all others are folded."""
     opened = {at: end for at, end in _legible(diagram).items() if at in wanted_open}
     scope, columns, section = diagram.scope, list[Column](), 0
-    comb: Column = []
-    passed: set[int] = set()  # the lanes that have had an event since the trunk of the comb
+    combs: dict[Spot, Column] = {}  # those that can still grow, by their heads
+    last_events: dict[int, Spot] = {}  # for each lane
     for station in _stations(diagram, opened, is_tight=is_tight):
         _name_receivers(station, diagram)
         (number, lane), arrow = station.spot, station.incoming
-        is_plain = station.is_plain and number not in (scope.focus, scope.story.awaited)
-        passes_fork = comb and comb[0].spot[0] < (scope.fork or 0) <= number
-        if not is_plain or passes_fork or section != scope.story.section_of(number):
-            comb, passed, section = [station], set(), scope.story.section_of(number)
-            columns.append(comb)
-            continue
-        folds = arrow and not (
-            arrow.is_response or arrow.note or arrow.broadcast in opened or lane in passed
-        )
-        if arrow and folds and min(arrow.lanes) > 0 and comb and arrow.start == comb[0].spot:
+        is_named = number in (scope.focus, scope.story.awaited)
+        passes_fork = any(first < (scope.fork or 0) <= number for first, _ in combs)
+        is_border = is_named or passes_fork or section != scope.story.section_of(number)
+        comb = combs.get(arrow.start) if arrow and _can_fold(arrow, opened) else None
+        if is_border or not station.is_plain:
+            # Otherwise, the requests of a rival would run through the timeouts of the others.
+            keeps_rivals = station.is_rival and not (is_border or arrow)
+            combs = {at: it for at, it in combs.items() if keeps_rivals and it[0].is_rival}
+            combs[station.spot], section = [station], scope.story.section_of(number)
+            columns.append(combs[station.spot])
+        elif comb and last_events.get(lane, comb[0].spot) <= comb[0].spot:
             comb.append(station)
         else:
             columns.append([station])
-        passed.add(lane)
+        if station.mark or not (arrow and arrow.has_rivals):
+            last_events[lane] = station.spot
     return columns
+
+
+def _can_fold(arrow: MessageArrow, opened: Container[int]) -> bool:
+    is_usual = not (arrow.is_response or arrow.note) and min(arrow.lanes) > 0
+    return is_usual and arrow.broadcast not in opened
 
 
 def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> Iterator[Station]:

@@ -285,7 +285,9 @@ class Placement:
                 choices = [*self._beside(path, token)]
             elif (arrow.goal or is_long) and arrow not in self._counted:
                 boxes = self._along(path[:2] if is_branch else path, token)
-                choices = [(min(0.2 * order, _AT_MARK_COST), box) for order, box in enumerate(boxes)]
+                choices = [
+                    (min(0.2 * order, _AT_MARK_COST), box) for order, box in enumerate(boxes)
+                ]
             else:
                 continue
             stays = -1 if is_branch and not is_mixed else _AT_MARK_COST + 0.1

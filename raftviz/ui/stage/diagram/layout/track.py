@@ -173,6 +173,9 @@ class Track:
         x = max(self.border, self.right if is_apart else self._lane_ends[lane])
         if self._last and head.is_plain and self._last[-1].station.is_plain:
             x = max(x, self._last[-1].box.x + _STAGGER * font)
+        elif head.is_rival and self._last and self._last[0].station.is_rival:
+            # The answers in the comb of the previous rival come after this timeout.
+            x = max(x, self._last[0].out + _GAP * font)
         elif self.diagram.is_crowded:
             x = max([x, *(placed.out for placed in self._last)]) + spacing
         else:
@@ -397,9 +400,10 @@ class Track:
         if arrow in placed.station.counted.values():
             (x, y), *_, (_, goal_y) = placed.routes[arrow.flight.source]
             row = y + copysign(((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * self._font, goal_y - y)
-            is_from_edge = arrow.origin < self.diagram.since  # The starting state is on its left.
-            for shift in (-_GAP, _BRANCH, _BAND)[is_from_edge:]:
-                yield room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
+            for shift in (-_GAP, _BRANCH, _BAND):
+                box = room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
+                if not any(map(box.touches, self._taken)):
+                    yield box
 
 
 def _is_token(station: Station, key: int | MessageArrow) -> bool:
