@@ -19,7 +19,8 @@ result. A comb omits the other responses, such as the late one of S3::
 
 Folding must not change the story. So a message keeps its arrow if it was delayed or duplicated, or if
 the comb would move it past a result, a fault or another event of its receiver. A response keeps its arrow
-if it was lost, is still on its way, or does more than add to a count.
+if it was lost, is still on its way, or does more than add to a count. Among rival candidates, only the
+messages that decide have arrows (``events/rivals.py``).
 
 If combs are not enough, labels get shorter, and the reason of a refusal moves beside its lane. Then failed
 elections become one mark, and at last the diagram begins later. Each lane starts with its server's state,

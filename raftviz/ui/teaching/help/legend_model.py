@@ -185,6 +185,7 @@ diagram:start | Starting state | A lane begins with the term, the log and the ro
 diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
     receiver. A response without an arrow has arrived, but no result has counted it.
 diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote. A “no” gives its reason.
+    Among rival candidates, a refused request has no arrow, and each answer names its candidate.
 diagram:roles | Timeout, win, step down | The server starts an election (hexagon), becomes the leader (crown),
     or stops leading.
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.

@@ -6,11 +6,11 @@ import attrs
 import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.sim.secrecy.rules import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
 from raftviz.ui.stage.diagram.events.marks import meanings_of
 from raftviz.ui.stage.diagram.events.model import SHORTFALL
-from raftviz.ui.stage.diagram.layout.growth import shown_items
+from raftviz.ui.stage.diagram.layout.growth import shown_items, signs_without_arrows
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
 from raftviz.ui.stage.model.former_words import wordings_of
 from tests.ui.stage.diagram import oracle
@@ -118,9 +118,17 @@ def test_no_arrow_tells_of_a_vote_before_the_request_arrives():
 
 def test_no_arrow_tells_of_a_vote_that_a_question_hides():
     places = places_after(f"{THREE}; run 25ms")
-    secrecy = NO_SECRETS.without({"votes", "voted_for"})
+    secrecy = attrs.evolve(OPEN_QUESTION.without({"voted_for"}), withheld=frozenset({"votes"}))
     asked = attrs.evolve(places.diagram.scope.end, secrecy=secrecy)
     assert not vote_requests(shown_items(places, asked))
+
+
+def test_the_timeout_of_a_rival_stands_for_its_requests_without_arrows():
+    places = places_after(f"{THREE}; run 25ms")
+    timeout = next(it for it in places.marks if it.mark.lane == 3)
+    signs = signs_without_arrows(places, places.diagram.scope.end)
+    boxes = [box for it, box in signs if it.source == 3 and type(it.message) is RequestVoteRequest]
+    assert boxes == [timeout.box] * 4
 
 
 def test_a_lesson_can_quote_an_answer_as_earlier_releases_drew_it():

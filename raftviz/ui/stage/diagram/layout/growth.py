@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 import attrs
 
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Flight
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import DUPLICATE, NOT_SENT
 from raftviz.ui.stage.diagram.events.model import (
@@ -38,6 +39,25 @@ def shown_items(places: Placement, present: Moment) -> list[PlacedItem]:
         *((placed.arrow.origin, placed) for placed in _arrows(places, seen, present)),
     ]
     return [item for _, item in sorted(items, key=lambda pair: pair[0])]
+
+
+def signs_without_arrows(places: Placement, present: Moment) -> Iterator[tuple[Flight, Box]]:
+    """Yield each message among rivals that has no arrow at a moment, with the signs of its sender."""
+    items = shown_items(places, present)
+    drawn = {it.arrow.flight.id for it in items if isinstance(it, PlacedArrow)}
+    marks = [it for it in items if isinstance(it, PlacedMark)]
+    for arrow in _as_seen(places, present).arrows:
+        if (
+            arrow.has_rivals
+            and arrow.flight.id not in drawn
+            and arrow.origin >= places.diagram.since
+        ):
+            own = [
+                it
+                for it in marks
+                if it.mark.lane == arrow.flight.source and it.mark.number >= arrow.origin
+            ]
+            yield from ((arrow.flight, it.box) for it in own[:1])
 
 
 def shown_starts(places: Placement, present: Moment) -> list[PlacedMark]:

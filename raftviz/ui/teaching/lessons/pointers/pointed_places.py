@@ -29,7 +29,13 @@ from raftviz.ui.base.theme.snapshot_frame import SnapshotLook
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
 from raftviz.ui.stage.diagram.events.marks import meanings_of
 from raftviz.ui.stage.diagram.events.model import TILE_FORMS, LaneNote, LaneSign
-from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_bars, shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.growth import (
+    lanes_at,
+    shown_bars,
+    shown_items,
+    shown_starts,
+    signs_without_arrows,
+)
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark, Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
@@ -138,6 +144,9 @@ class _StageSearch:
                     yield item.box if item.notes else Box.around(*item.path[0], font / 2, font / 2)
             elif kind in ("ticket", "text") and self._server in (0, item.mark.lane):
                 yield from self._in_mark(item)
+        if kind == "message":
+            signs = signs_without_arrows(panel.places, self._moment)
+            yield from {box: None for flight, box in signs if self._is_named_flight(flight)}
 
     def _on_bars(self, places: Placement) -> Iterator[Box]:
         """Yield the requests or tickets on the lanes of clients that have the quoted words."""
