@@ -118,7 +118,9 @@ def test_no_arrow_tells_of_a_vote_before_the_request_arrives():
 
 def test_no_arrow_tells_of_a_vote_that_a_question_hides():
     places = places_after(f"{THREE}; run 25ms")
-    secrecy = attrs.evolve(OPEN_QUESTION.without({"voted_for"}), withheld=frozenset({"votes"}))
+    secrecy = attrs.evolve(
+        OPEN_QUESTION.without({"votes", "voted_for"}), withheld_by_step=frozenset({"votes"})
+    )
     asked = attrs.evolve(places.diagram.scope.end, secrecy=secrecy)
     assert not vote_requests(shown_items(places, asked))
 

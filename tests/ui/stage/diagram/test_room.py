@@ -93,7 +93,7 @@ def test_figure_8_is_whole_with_its_logs_in_the_width_of_a_laptop():
 @pytest.mark.slow
 def test_a_crowded_diagram_keeps_its_reasons_under_another_secrecy():
     scope = scope_of(board(FIGURE_8_C))
-    sheets = (sheet_in(scope, width, 500) for width in range(1200, 600, -10))
+    sheets = (sheet_in(scope, width, 500) for width in range(2000, 600, -50))
     sheet = next(it for it in sheets if it.panels[0].places.diagram.is_crowded)
     present = attrs.evolve(scope.end, secrecy=Secrecy(hides_clients=True))
     reasons = {sign.reason for it in DiagramDraft(scope).marks for sign in it.signs if sign.reason}

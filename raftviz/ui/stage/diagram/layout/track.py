@@ -105,7 +105,7 @@ def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
 class Track:
     """The placed part of a diagram. If it ``is_tight``, words can stand in front of trunks and arrows.
 
-    A token avoids the arrows of other messages in each form, because it would seem to name them.
+    A token avoids the arrows of other messages even then, because it would seem to name them.
     """
 
     def __init__(
@@ -216,6 +216,8 @@ class Track:
             placed.append(self._with_signs(station, head.out + _BRANCH * self._font))
             placed[-1].trunk = head.out
         notes = self._notes if column[1:] and not self._is_tight else self._tokens
+        if self.diagram.is_crowded and not self.diagram.scope.is_page:
+            notes = []  # With more room for its tokens, this picture would have to begin later.
         if any(trunk.touches(note) for trunk in self._departures(head) for note in notes):
             return None
         if any(covers(it.box, self._routes) for it in placed) or not self._add_routes(head):
