@@ -90,6 +90,8 @@ class DiagramDraft:
         """The events to read."""
         scope = self.scope
         events = range(min(scope.first, scope.past), scope.end.count)
+        if scope.is_page:
+            return events
         changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= QUIET)
         oldest = (
             next(islice(changing, _MOST_CHANGES, None), None) if events[_MOST_CHANGES:] else None
@@ -98,7 +100,8 @@ class DiagramDraft:
 
     def _read(self) -> None:
         scope = self.scope
-        self.since = next(iter(self._numbers), min(scope.first, scope.past))
+        first = min(scope.first, scope.past)
+        self.since = first if scope.is_page else next(iter(self._numbers), first)
         self._messages = MessageIndex(scope, self.since, self._numbers)
         marks = self._with_last_counts() if self._lanes else ()
         self._marks = {mark.spot: with_counted(scope, mark, self.since) for mark in marks}

@@ -26,6 +26,9 @@ _OPENING = {*ELECTIONS, Kind.APPEND}
 # These numbers of events are multiplied by the number of servers.
 _NEAR, _MOST_CHANGES = 8, 4 * BROADCASTS
 
+_MOST_READ = 1_000
+"""A page with at most this number of events reads all of them."""
+
 
 class ChangeIndex(BranchIndex):
     """The numbers of the events that change something."""
@@ -61,6 +64,9 @@ class RecentDraft(TimedDraft):
         reach, events = _NEAR * len(scope.end.servers), range(scope.first, scope.end.count)
         anchors = *scope.changes, *(harm.event for harm in scope.harms)
         near = {at for it in anchors for at in range(it - reach, it + reach) if at in events}
+        if scope.is_page and not events[_MOST_READ:]:
+            near.update(events)
+        near = {at for at in near if not any(at in it.events for it in scope.skipped)}
         # A slow request and its response can end in a silence.
         flying = {id_ for at in near if at + 1 not in near for id_ in branch.flights(at + 1)}
         for _ in ("requests", "responses"):

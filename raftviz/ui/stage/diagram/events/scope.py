@@ -127,6 +127,15 @@ class OtherRun:
 
 
 @attrs.frozen
+class FailedTerms:
+    """The ``events`` between the first and the last of many failed elections. A gap counts them."""
+
+    events: range
+    elections: int
+    pre_votes: int
+
+
+@attrs.frozen
 class DiagramScope:
     """The events from ``first`` up to the moment ``end``, whose secrecy applies."""
 
@@ -144,6 +153,7 @@ class DiagramScope:
     focus_words: str = ""
     fork: int | None = None
     """The number of events that two compared branches share. The line then stands after them."""
+    skipped: tuple[FailedTerms, ...] = ()
     is_page: bool = False
     """Whether the diagram must have all its events, even if its sheet then gets wider than was asked."""
     shows_disks: bool = False

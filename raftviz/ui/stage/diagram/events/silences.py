@@ -20,12 +20,15 @@ from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
 from raftviz.raft.messages import AppendEntriesRequest, agreement_of, carries_data
 from raftviz.raft.server import Follower
+from raftviz.system.plurals import counted
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.faults import faults_in, link_words
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote, MessageArrow
+from raftviz.ui.stage.diagram.events.scope import FailedTerms
+from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 
 _SAMPLE = 60
 """How many events are read at each end of a gap. No state changes there, so its events repeat."""
@@ -112,12 +115,18 @@ class TimedDraft(DiagramDraft):
         end, branch = self.scope.end, self.scope.end.branch
         least_us = end.history.settings.election_timeout_us[0]
         drawn = sorted({number for number, _ in self.diagram().spots})
+        if any(it.events.start < min(drawn, default=end.count) for it in self.scope.skipped):
+            drawn.insert(0, self.since - 1)
         for left, right in pairwise((*drawn, end.count)):
             until_us = branch[right].time_us if right < end.count else end.time_us
             is_long = right - left > 1 and until_us - branch[left].time_us >= least_us
-            if is_long and not end.history.network_at(branch, right).is_whiteboard:
+            failed = [it for it in self.scope.skipped if left < it.events[-1] < right]
+            if failed or (is_long and not end.history.network_at(branch, right).is_whiteboard):
                 gap = gap_mark(end, range(left + 1, right))
-                text = _gap_words(end, gap.covered, gap.words)
+                if any(left < it.events[-1] and it.events[0] < right for it in self.scope.skipped):
+                    text = _failure_words(end, failed, gap.words)
+                else:
+                    text = _gap_words(end, gap.covered, gap.words)
                 yield attrs.evolve(gap, notes=(gap.notes[0]._replace(text=text),))
 
 
@@ -140,6 +149,15 @@ def _with_wait(end: Moment, mark: EventMark) -> EventMark:
     else:
         return mark
     return attrs.evolve(mark, notes=(*(it for it in mark.notes if it.form != "hint"), wait))
+
+
+def _failure_words(end: Moment, failed: list[FailedTerms], length: str) -> str:
+    """Return the label of a gap that stands for failed elections."""
+    elections, pre_votes = sum(it.elections for it in failed), sum(it.pre_votes for it in failed)
+    if not (failed and Kind.ELECTION in shown_kinds(end)):
+        return length
+    noun = "more failed election" if elections else "more failed pre-vote"
+    return f"{counted(elections or pre_votes, noun)} in {length}"
 
 
 def _gap_words(end: Moment, events: range, length: str) -> str:

@@ -8,26 +8,40 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import kinds_of
-from raftviz.core.sim.events import Acted, Wrote
+from raftviz.core.changes.detection import changes_of, kinds_of
+from raftviz.core.sim.events import Acted, TimedOut, Wrote
 from raftviz.core.sim.history import Branch, Record
-from raftviz.ui.stage.diagram.events.draft import QUIET
-from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
+from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
+from raftviz.ui.stage.diagram.events.draft import QUIET, is_routine
+from raftviz.ui.stage.diagram.events.marks import ELECTIONS, REFUSALS
+from raftviz.ui.stage.diagram.events.messages import ELECTING, RESPONSES, ended_flight
 from raftviz.ui.stage.diagram.events.recent import ChangeIndex
 
-_WIDTHS = {
-    Kind.ELECTION: 5.0, Kind.PRE_ELECTION: 5.0, Kind.WIN: 6.0, Kind.COMMIT: 4.0, Kind.APPEND: 4.0,
-    Kind.STEP_DOWN: 5.0, Kind.COPY: 1.0, Kind.VOTE: 1.0, Kind.DELETION: 4.0,
-}  # fmt: skip
+_WIDTHS = {}
+"""For each kind, the width of its first step in a broadcast, and of each further one. They are measured means."""
+
+_OTHER_WIDTHS, _ACTION_WIDTH = (0.5, 0.2), 4.0
+
+_WITHOUT_LEADER = {
+    *ELECTIONS, *QUIET, Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REDIRECT, Kind.DECISION, Kind.VOTE, Kind.REPEATED_VOTE,
+    Kind.PRE_VOTE, Kind.GIVE_UP, Kind.STOP_ASKING, Kind.TERM, Kind.OWN_VOTE,
+} - {Kind.KNOWN_COMMIT, Kind.REQUEST}  # fmt: skip
+"""All that happens while elections fail."""
 
 
 class DrawnStep(NamedTuple):
-    """An event that a diagram may draw. Its ``width`` is a multiple of the text size."""
+    """An event that a diagram may draw, with its main change. Its ``width`` is a multiple of the text size."""
 
     number: int
     origin: int
     """The event in which the request was sent that leads to this one, or else ``number``."""
     width: float
+    kind: Kind
+    is_action: bool = False
+    is_electing: bool = True
+    """Whether it changes at most terms, votes and candidates."""
+    opens_round: bool = False
+    """Whether it is a timeout while no other election is under way."""
 
 
 class StepIndex(ChangeIndex):
@@ -36,21 +50,46 @@ class StepIndex(ChangeIndex):
     def __init__(self, branch: Branch, parent: "StepIndex | None") -> None:
         super().__init__(branch, parent)
         self.steps: list[DrawnStep] = parent.steps[: parent.place(branch.fork)] if parent else []
+        self._refusals: set[tuple[int, Kind]] = set()
+        """Which server has refused what since the last change. A diagram omits the repeats."""
 
     def place(self, count: int) -> int:
         """Return the number of steps among the first ``count`` events."""
         return bisect_left(self.steps, count, key=attrgetter("number"))
 
     def _note(self, number: int, record: Record) -> None:
-        super()._note(number, record)
-        kinds, origin = kinds_of(record), self._origin(number, record)
-        is_action = isinstance(record.event, Acted)
-        if is_action or Kind.KNOWN_COMMIT in kinds or not kinds <= QUIET or self._is_change(origin):
-            width = 4.0 * is_action + sum(_WIDTHS.get(kind, 0.3) for kind in kinds)
-            self.steps.append(DrawnStep(number, origin, width))
+        origin, is_action = self._origin(number, record), isinstance(record.event, Acted)
+        if is_routine(record) and not self._is_change(origin):
+            return
+        kinds = {change.kind for change in changes_of(record)}
+        kinds |= {Kind.PRE_ELECTION} if record.has(ASK_PRE_VOTES) else set()
+        kind = min(kinds, default=Kind.DETAIL)
+        if is_action or kinds & {Kind.PRE_ELECTION, Kind.REQUEST} or not kinds_of(record) <= QUIET:
+            self._changes.append(number)
+            self._refusals.clear()
+        elif kind in REFUSALS and (record.part, kind) not in self._refusals:
+            self._refusals.add((record.part, kind))
+        elif not (Kind.KNOWN_COMMIT in kinds or self._is_change(origin)):
+            return
+        is_further = any((it.origin, it.kind) == (origin, kind) for it in self.steps[-8:])
+        width = _WIDTHS.get(kind, _OTHER_WIDTHS)[is_further] + _ACTION_WIDTH * is_action
+        is_timeout = kind in ELECTIONS and isinstance(record.event, TimedOut)
+        is_electing = kinds <= _WITHOUT_LEADER and not is_action
+        opens_round = is_timeout and not self._is_voting(number)
+        self.steps.append(
+            DrawnStep(number, origin, width, kind, is_action, is_electing, opens_round)
+        )
 
     def _is_change(self, number: int) -> bool:
         return self.last(1, number + 1) == [number]
+
+    def _is_voting(self, count: int) -> bool:
+        """Return whether a request for a vote or a response is in flight, or the last timeout waits for a disk."""
+        if self.steps and self.steps[-1].kind is Kind.ELECTION:
+            last = self.branch[self.steps[-1].number]
+            if not last.flights and self.branch[count].part != last.part:
+                return True
+        return any(isinstance(it.message, ELECTING) for it in self.branch.flights(count).values())
 
     def _origin(self, number: int, record: Record) -> int:
         if isinstance(record.event, Wrote) and 0 <= record.cause < number:

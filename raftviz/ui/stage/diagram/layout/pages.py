@@ -6,7 +6,7 @@ A run that plays::
     pages = index.pages(count, width, sizes)  # The last one ends at the present.
     scope = index.scope_of(pages[-1], now, violations)
     sheet = lay_out([draft_of(scope)], width, height, sizes)
-    tab = " · ".join(page_nouns(scope))
+    tab = " · ".join(page_nouns(scope))  # from events/nouns.py
 
 One or two runs of a story::
 
@@ -17,76 +17,125 @@ its scope. If an estimate was far too low, the sheet is wider than was asked, an
 """
 
 from bisect import bisect_left, insort
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import changes_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
-from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope, FailedTerms
 from raftviz.ui.stage.diagram.events.steps import DrawnStep, StepIndex
-from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
 # These lengths are multiples of the text size.
-_MARGINS, _STARTS, _LEAST_ROOM = 10, 14, 20
+_MARGINS, _STARTS, _GAP, _LEAST_ROOM = 10, 14, 5, 20
+
+_FEW_ROUNDS = 3
+"""Up to this number of failed rounds of elections in a row are all drawn."""
 
 _LEAST_FILL = 0.4
 """A page gives up at most the rest of its room to end at an instant without messages in flight."""
 
 
 class DiagramPage(NamedTuple):
-    """The ``events`` of a page."""
+    """The ``events`` of a page, and those of them for which a gap stands."""
 
     events: range
+    skipped: tuple[FailedTerms, ...] = ()
 
 
 class _Cutter:
     """Cuts the steps into pages of one width. It reads each step once, and never looks ahead."""
 
     def __init__(self, steps: Sequence[DrawnStep], room: float) -> None:
-        self._steps, self.room = steps, room
+        self._steps, self.room, self._read = steps, room, 0
         self._finished: list[DiagramPage] = []
-        self._overflows: list[int] = []
-        """For each finished page, the event that did not fit."""
-        self._first = self._next = 0
+        self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
+        """After each event that changes them, the number of finished pages, and the gaps of the last page."""
+        self._drawn: list[DrawnStep] = []
+        """The steps of the last page. A gap is one step."""
         self._used = 0.0
+        self._skipped: tuple[FailedTerms, ...] = ()
+        self._rounds: list[int] = []
+        """The timeouts since which only elections have failed."""
+        self._unfolded: tuple[list[DrawnStep], tuple[FailedTerms, ...]] | None = None
+        """The steps and gaps with the last failed round, which is drawn if the next round has a winner."""
 
     def pages(self, count: int) -> list[DiagramPage]:
         steps = self._steps
-        while self._next < len(steps) and (step := steps[self._next]).number < count:
-            self._used += step.width
-            room = max(self.room - _STARTS * bool(self._finished), _LEAST_ROOM)
-            if self._used > room and self._next > self._first:
-                self._finish(room)
-                self._overflows.append(step.number)
-            self._next += 1
-        finished = self._finished[: bisect_left(self._overflows, count)]
-        return [*finished, DiagramPage(range(finished[-1].events.stop if finished else 0, count))]
+        while self._read < len(steps) and (step := steps[self._read]).number < count:
+            self._read += 1
+            self._add(step)
+            if self._states[-1][1:] != (state := (len(self._finished), self._skipped)):
+                self._states.append((step.number, *state))
+        _, finished, skipped = self._states[bisect_left(self._states, (count,)) - 1]
+        start = self._finished[finished - 1].events.stop if finished else 0
+        return [*self._finished[:finished], DiagramPage(range(start, count), skipped)]
+
+    def _add(self, step: DrawnStep) -> None:
+        if step.opens_round:
+            if len(self._rounds) >= _FEW_ROUNDS:
+                self._skip(step.number)
+            self._rounds.append(step.number)
+        elif self._rounds and not step.is_electing:
+            if self._unfolded and step.kind is Kind.WIN:
+                winning = (it for it in self._drawn if it.number >= self._rounds[-1])
+                self._set([*self._unfolded[0], *winning], self._unfolded[1])
+            self._rounds, self._unfolded = [], None
+        self._drawn.append(step)
+        self._used += step.width
+        room = max(self.room - _STARTS * bool(self._finished), _LEAST_ROOM)
+        if self._used > room and self._drawn[1:]:
+            self._finish(room)
+
+    def _set(self, drawn: list[DrawnStep], skipped: tuple[FailedTerms, ...]) -> None:
+        self._drawn, self._skipped, self._used = drawn, skipped, sum(it.width for it in drawn)
+
+    def _skip(self, stop: int) -> None:
+        """Let one gap stand for all failed rounds on this page, except for the first of their series."""
+        first = max(self._rounds[1], self._start)
+        first = self._rounds[min(bisect_left(self._rounds, first), len(self._rounds) - 1)]
+        if first < self._start:
+            return
+        kept = [it for it in self._drawn if it.number < first]
+        kinds = [it.kind for it in self._drawn[len(kept) :]]
+        known = [it for it in self._skipped if it.events.start == first]
+        gap = FailedTerms(
+            range(first, stop),
+            kinds.count(Kind.ELECTION) + sum(it.elections for it in known),
+            kinds.count(Kind.PRE_ELECTION) + sum(it.pre_votes for it in known),
+        )
+        self._unfolded = self._drawn, self._skipped
+        skipped = *(it for it in self._skipped if it not in known), gap
+        self._set([*kept, DrawnStep(stop - 1, first, _GAP, Kind.DETAIL)], skipped)
+
+    @property
+    def _start(self) -> int:
+        return self._finished[-1].events.stop if self._finished else 0
 
     def _finish(self, room: float) -> None:
         """End the page at the latest instant with the fewest messages in flight."""
-        steps, origins, moved = self._steps, list[int](), 0.0
-        cuts = []
-        for place in range(self._next, self._first, -1):
+        steps, origins, moved = self._drawn, list[int](), 0.0
+        cuts: list[tuple[int, float, int, int]] = []
+        for place in range(len(steps) - 1, 0, -1):
+            last = steps[place - 1]
             insort(origins, steps[place].origin)
             moved += steps[place].width
-            if cuts and self._used - moved < _LEAST_FILL * room:
+            if cuts and (not cuts[-1][0] or self._used - moved < _LEAST_FILL * room):
                 break
-            flying = bisect_left(origins, steps[place - 1].number + 1)
+            flying = bisect_left(origins, last.number + 1)
             stop = min([steps[place].number, *origins[flying : flying + 1]])
-            cuts.append((flying, moved, place, stop))
-            if not flying:
-                break
-        _, self._used, self._first, stop = min(cuts)
-        start = self._finished[-1].events.stop if self._finished else 0
-        self._finished.append(DiagramPage(range(start, stop)))
+            cuts.append((flying + last.is_action, moved, place, stop))
+        *_, place, stop = min(cuts)
+        own = tuple(it for it in self._skipped if it.events.start < stop)
+        self._finished.append(DiagramPage(range(self._start, stop), own))
+        self._set(steps[place:], self._skipped[len(own) :])
+        self._unfolded = None
 
 
 class PageIndex(StepIndex):
@@ -107,27 +156,25 @@ class PageIndex(StepIndex):
     ) -> DiagramScope:
         """Return the scope of a page. It hides the same details as the moment ``now``."""
         first, stop = page.events.start, page.events.stop
-        steps = self.steps[self.place(first + 1) : self.place(stop)]
+        borders = [
+            first + 1,
+            *(at for it in page.skipped for at in (it.events.start, it.events.stop)),
+            stop,
+        ]
+        places = [*map(self.place, borders)]
+        steps = (
+            it
+            for left, right in zip(places[::2], places[1::2], strict=True)
+            for it in self.steps[left:right]
+        )
         return DiagramScope(
             moment_after(now, stop),
             first,
             tuple(it for it in violations if it.event < stop),
             changes=(first, *(step.number for step in steps)),
+            skipped=page.skipped,
             is_page=True,
         )
-
-
-def page_nouns(scope: DiagramScope) -> list[str]:
-    """Return the words for the tab of a page, in the order of time, such as “term 2” and “crash S4”."""
-    return [*dict.fromkeys(_nouns(scope))]
-
-
-def _nouns(scope: DiagramScope) -> Iterator[str]:
-    end, shown = scope.end, shown_kinds(scope.end)
-    for number in scope.changes or range(scope.first, end.count):
-        for change in changes_of(end.branch[number], number) if number < end.count else ():
-            if change.kind is Kind.ELECTION and {change.kind, Kind.TERM} <= shown:
-                yield f"term {change.term}"
 
 
 def story_pages(
