@@ -16,6 +16,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.ui.stage.diagram.events.draft import QUIET
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
+from raftviz.ui.stage.diagram.events.model import MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 
@@ -57,6 +58,15 @@ def recent_scope(end: Moment, violations: Sequence[Violation], index: ChangeInde
 
 class RecentDraft(TimedDraft):
     """A draft that reads only the events near the ``changes`` of its scope."""
+
+    def _read(self) -> None:
+        super()._read()
+        if self.scope.continues:
+            self.arrows = [it for it in self.arrows if it.fate != "flying" or self._goes_on(it)]
+
+    def _goes_on(self, arrow: MessageArrow) -> bool:
+        """Return whether the next page is sure to draw a message in flight. It draws others if they have an effect."""
+        return bool(arrow.note) or self._says_something(arrow.flight)
 
     @cached_property
     def _numbers(self) -> Sequence[int]:

@@ -153,6 +153,8 @@ class DiagramScope:
     focus_words: str = ""
     fork: int | None = None
     """The number of events that two compared branches share. The line then stands after them."""
+    continues: bool = False
+    """Whether a further page follows. It names the messages that are in flight at the ``end``."""
     skipped: tuple[FailedTerms, ...] = ()
     is_page: bool = False
     """Whether the diagram must have all its events, even if its sheet then gets wider than was asked."""

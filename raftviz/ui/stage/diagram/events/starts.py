@@ -55,7 +55,8 @@ def starting_marks(
         sent = (flight for flight in torn if flight.source == host.id)
         tickets = map(clients.ticket, sent) if Kind.RESPONSE in shown_kinds(start) else ()
         marks[host.id] = EventMark(since - 1, host.id, Kind.DETAIL, signs, tuple(tickets))
-    uncut = attrs.evolve(start.network, cuts=frozenset())
+    groups = () if scope.is_page else start.network.groups
+    uncut = attrs.evolve(start.network, cuts=frozenset(), groups=groups)
     if hosts[1:] and (cuts := network_mark(since - 1, uncut, start.network, start.naming)):
         marks[NETWORK] = cuts
     return marks

@@ -17,10 +17,15 @@ from raftviz.ui.stage.diagram.events.marks import ELECTIONS, REFUSALS
 from raftviz.ui.stage.diagram.events.messages import ELECTING, RESPONSES, ended_flight
 from raftviz.ui.stage.diagram.events.recent import ChangeIndex
 
-_WIDTHS = {}
-"""For each kind, the width of its first step in a broadcast, and of each further one. They are measured means."""
+_WIDTHS = {
+    **dict.fromkeys((Kind.VOTE, Kind.KNOWN_COMMIT, Kind.COMMIT, Kind.DETAIL), 4.0),
+    **dict.fromkeys((Kind.WIN, Kind.COPY, Kind.APPEND, Kind.DECISION, Kind.STEP_DOWN, Kind.PRE_VOTE, *ELECTIONS), 2.2),
+    **dict.fromkeys((*REFUSALS, Kind.BACK_OFF, Kind.REPEATED_VOTE), 4.5),
+    **dict.fromkeys((Kind.DELETION, Kind.INSTALL), 10.0),
+}  # fmt: skip
+"""For each kind, about the mean width of its first step in a broadcast. Further ones stand below it."""
 
-_OTHER_WIDTHS, _ACTION_WIDTH = (0.5, 0.2), 4.0
+_OTHER_WIDTH, _ACTION_WIDTH = 0.25, 2.5
 
 _WITHOUT_LEADER = {
     *ELECTIONS, *QUIET, Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REDIRECT, Kind.DECISION, Kind.VOTE, Kind.REPEATED_VOTE,
@@ -72,7 +77,8 @@ class StepIndex(ChangeIndex):
         elif not (Kind.KNOWN_COMMIT in kinds or self._is_change(origin)):
             return
         is_further = any((it.origin, it.kind) == (origin, kind) for it in self.steps[-8:])
-        width = _WIDTHS.get(kind, _OTHER_WIDTHS)[is_further] + _ACTION_WIDTH * is_action
+        width = _OTHER_WIDTH if is_further else _WIDTHS.get(kind, _OTHER_WIDTH)
+        width = _ACTION_WIDTH if is_action else width
         is_timeout = kind in ELECTIONS and isinstance(record.event, TimedOut)
         is_electing = kinds <= _WITHOUT_LEADER and not is_action
         opens_round = is_timeout and not self._is_voting(number)

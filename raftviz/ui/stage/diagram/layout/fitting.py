@@ -40,6 +40,9 @@ _ANSWER_GROWTH = 1.35
 _WIDENING = 1.1
 """A page that does not fit gets wider by this factor, until it does."""
 
+_ENDLESS = 8
+"""A diagram is measured up to this multiple of its width."""
+
 _SCARCE = 0.85
 """If the narrowest form fills this part of the width, try the forms from narrow to wide."""
 
@@ -219,7 +222,7 @@ def _tight_fit(
 
     The lanes have all tiles, so the logs at their ends get only the room that the events leave.
     """
-    short = with_ends(ends="short")
+    short = with_ends() if drafts[0].scope.continues else with_ends(ends="short")
     fitter = _Fitter(short.panels, sizes)
     if fit := fitter.fit(diagrams, _Form.CROWDED):
         full = with_ends()
@@ -283,6 +286,17 @@ def _enlarged(
     return frame, fit, sizes
 
 
+def filled_part(diagram: Diagram, width: float, height: float, sizes: DiagramSizes) -> float:
+    """Return the part of the room after the starting states that the narrowest form needs. It can exceed 1."""
+    (frame,) = frame_of([diagram], width, height, sizes, None, ends="short").panels
+    endless = attrs.evolve(frame, area=frame.area._replace(w=_ENDLESS * width))
+    fit = _Fitter([endless], sizes).fit([diagram], _Form.CROWDED)
+    if fit is None:
+        return _ENDLESS
+    edge = fit.tracks[0].edge
+    return (fit.right - edge) / max(frame.area.at(1, 0)[0] - edge, sizes.font)
+
+
 def lay_out(
     drafts: Sequence[DiagramDraft],
     width: float,
@@ -304,6 +318,8 @@ def lay_out(
         draft.join_like(compared)
     diagrams = [draft.diagram() for draft in drafts]
     framed = partial(frame_of, diagrams, width, height, only=only)
+    if drafts[0].scope.continues and not any(draft.scope.harms for draft in drafts):
+        framed = partial(framed, ends="none")  # The next page begins with the roles and logs.
     with_ends = partial(framed, sizes)
     if isinstance(drafts[0], AnswerDraft):
         sizes = attrs.evolve(sizes, most_growth=min(sizes.most_growth, _ANSWER_GROWTH))

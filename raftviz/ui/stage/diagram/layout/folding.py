@@ -206,7 +206,9 @@ def _shortened(mark: EventMark) -> EventMark:
 
 
 def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> bool:
-    """Return False if a sign says what a message contains."""
+    """Return False if a sign says what a message contains, or if the next page does."""
+    if diagram.scope.continues and arrow.fate == "flying":
+        return False
     if arrow.is_response:
         return arrow.broadcast < diagram.since or arrow.broadcast == arrow.origin
     if arrow.has_rivals:

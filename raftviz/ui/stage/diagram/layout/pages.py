@@ -3,7 +3,7 @@
 A run that plays::
 
     index = Indexes(PageIndex).read_on(branch, SLICE, count)  # None until all slices are read
-    pages = index.pages(count, width, sizes)  # The last one ends at the present.
+    pages = index.fitted_pages(now, violations, width, height, sizes, shown_event)
     scope = index.scope_of(pages[-1], now, violations)
     sheet = lay_out([draft_of(scope)], width, height, sizes)
     tab = " · ".join(page_nouns(scope))  # from events/nouns.py
@@ -12,12 +12,14 @@ One or two runs of a story::
 
     pages = story_pages(scopes, width, height, sizes)  # the scopes of each page
 
-The cuts of a run rest on estimates, so only the shown page is laid out. A page never begins later than
-its scope. If an estimate was far too low, the sheet is wider than was asked, and must be scrolled.
+The cuts of a run rest on estimates. Only the first pages and the shown one are measured, and cut anew if
+their estimates were wrong. A page never begins later than its scope: if nothing else helps, its sheet is
+wider than was asked, and must be scrolled.
 """
 
-from bisect import bisect_left, insort
-from collections.abc import Sequence
+from bisect import bisect_left, bisect_right, insort
+from collections.abc import Iterator, Sequence
+from operator import itemgetter
 from typing import NamedTuple
 
 import attrs
@@ -26,10 +28,11 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope, FailedTerms
 from raftviz.ui.stage.diagram.events.steps import DrawnStep, StepIndex
-from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.fitting import filled_part, lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
 # These lengths are multiples of the text size.
@@ -37,6 +40,12 @@ _MARGINS, _STARTS, _GAP, _LEAST_ROOM = 10, 14, 5, 20
 
 _FEW_ROUNDS = 3
 """Up to this number of failed rounds of elections in a row are all drawn."""
+
+_MEASURED = 4
+"""This number of first pages are always measured, so that the tabs of a short run never move."""
+
+_FULL, _SPARSE = 0.95, 0.8
+"""A page that is cut anew aims at the first part of its room. Below the second part, it takes more events."""
 
 _LEAST_FILL = 0.4
 """A page gives up at most the rest of its room to end at an instant without messages in flight."""
@@ -57,6 +66,9 @@ class _Cutter:
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
+        self.rooms: dict[int, float] = {}
+        """The corrected room of each page whose estimate was wrong, by its first event."""
+        self.measured: set[DiagramPage] = set()
         self._drawn: list[DrawnStep] = []
         """The steps of the last page. A gap is one step."""
         self._used = 0.0
@@ -66,13 +78,27 @@ class _Cutter:
         self._unfolded: tuple[list[DrawnStep], tuple[FailedTerms, ...]] | None = None
         """The steps and gaps with the last failed round, which is drawn if the next round has a winner."""
 
-    def pages(self, count: int) -> list[DiagramPage]:
+    def room_of(self, start: int) -> float:
+        return self.rooms.get(start) or max(self.room - _STARTS * bool(start), _LEAST_ROOM)
+
+    def correct(self, place: int, start: int, room: float) -> None:
+        """Give another room to the page at a place, and forget it and all later ones."""
+        self.rooms[start], self._read = room, bisect_left(self._steps, (start,))
+        del self._finished[place:]
+        del self._states[bisect_left(self._states, place, key=itemgetter(1)) + 1 :]
+        self._rounds, self._unfolded = [], None
+        self._set([], ())
+
+    def pages(self, count: int, most: int = NEVER) -> list[DiagramPage]:
+        """Return the pages of the first ``count`` events. Only the first ``most`` of them are sure to be cut."""
         steps = self._steps
         while self._read < len(steps) and (step := steps[self._read]).number < count:
+            if len(self._finished) >= most:
+                break
             self._read += 1
             self._add(step)
             if self._states[-1][1:] != (state := (len(self._finished), self._skipped)):
-                self._states.append((step.number, *state))
+                self._states.append((max(step.number, self._states[-1][0]), *state))
         _, finished, skipped = self._states[bisect_left(self._states, (count,)) - 1]
         start = self._finished[finished - 1].events.stop if finished else 0
         return [*self._finished[:finished], DiagramPage(range(start, count), skipped)]
@@ -89,8 +115,7 @@ class _Cutter:
             self._rounds, self._unfolded = [], None
         self._drawn.append(step)
         self._used += step.width
-        room = max(self.room - _STARTS * bool(self._finished), _LEAST_ROOM)
-        if self._used > room and self._drawn[1:]:
+        if self._used > (room := self.room_of(self._start)) and len(self._drawn) > 1:
             self._finish(room)
 
     def _set(self, drawn: list[DrawnStep], skipped: tuple[FailedTerms, ...]) -> None:
@@ -146,32 +171,63 @@ class PageIndex(StepIndex):
         self._cutter = _Cutter(self.steps, 0)
 
     def pages(self, count: int, width: float, sizes: DiagramSizes) -> list[DiagramPage]:
-        """Return the pages of the first ``count`` events. Later events change only the last page."""
+        """Return the pages of the first ``count`` events, and measure none. Later events change only the last one."""
+        return self._cutter_for(width, sizes).pages(count)
+
+    def _cutter_for(self, width: float, sizes: DiagramSizes) -> _Cutter:
         if (room := width / sizes.font - _MARGINS) != self._cutter.room:
             self._cutter = _Cutter(self.steps, room)
-        return self._cutter.pages(count)
+        return self._cutter
+
+    def fitted_pages(
+        self,
+        now: Moment,
+        violations: Sequence[Violation],
+        width: float,
+        height: float,
+        sizes: DiagramSizes,
+        shown: int = NEVER,
+    ) -> list[DiagramPage]:
+        """Return the pages up to a moment. The one with the event ``shown``, or else the last one, fits the size."""
+        cutter, place = self._cutter_for(width, sizes), 0
+        while True:
+            pages = cutter.pages(now.count, place + 1 if place < _MEASURED else NEVER)
+            if place >= min(_MEASURED, len(pages)):
+                place = bisect_right(pages, shown, key=lambda it: it.events.start) - 1
+                if pages[place] in cutter.measured:
+                    return cutter.pages(now.count)
+            if (page := pages[place]) in cutter.measured:
+                place += 1
+                continue
+            diagram = draft_of(self.scope_of(page, now, violations)).diagram()
+            filled, start = filled_part(diagram, width, height, sizes), page.events.start
+            used = sum(it.width for it in self._steps_of(page)) + _GAP * len(page.skipped)
+            room, known = _FULL * used / (filled or 1), cutter.room_of(start)
+            may_grow = place < min(_MEASURED, len(pages) - 1) and start not in cutter.rooms
+            if filled > 1 and min(used, known) > _LEAST_ROOM / 2:
+                cutter.correct(place, start, max(min(room, _FULL * known), _LEAST_ROOM / 2))
+            elif may_grow and known < _SPARSE * room:
+                cutter.correct(place, start, room)
+            else:
+                cutter.measured.add(page)
+
+    def _steps_of(self, page: DiagramPage) -> Iterator[DrawnStep]:
+        first = page.events.start
+        for gap in (*(it.events for it in page.skipped), range(page.events.stop, NEVER)):
+            yield from self.steps[self.place(first) : self.place(gap.start)]
+            first = gap.stop
 
     def scope_of(
         self, page: DiagramPage, now: Moment, violations: Sequence[Violation] = ()
     ) -> DiagramScope:
         """Return the scope of a page. It hides the same details as the moment ``now``."""
         first, stop = page.events.start, page.events.stop
-        borders = [
-            first + 1,
-            *(at for it in page.skipped for at in (it.events.start, it.events.stop)),
-            stop,
-        ]
-        places = [*map(self.place, borders)]
-        steps = (
-            it
-            for left, right in zip(places[::2], places[1::2], strict=True)
-            for it in self.steps[left:right]
-        )
         return DiagramScope(
             moment_after(now, stop),
             first,
             tuple(it for it in violations if it.event < stop),
-            changes=(first, *(step.number for step in steps)),
+            changes=(first, *(step.number for step in self._steps_of(page))),
+            continues=stop < now.count,
             skipped=page.skipped,
             is_page=True,
         )
@@ -213,6 +269,7 @@ def _of_sentences(scope: DiagramScope, told: range, *, is_last: bool) -> Diagram
         past=first if told.start else scope.past,
         violations=tuple(it for it in scope.violations if is_last or it.event < stops[-1]),
         heading=scope.heading if is_last else DiagramHeading(scope.heading.title),
+        continues=not is_last,
         story=attrs.evolve(story, stops=stops, numbers=numbers[told.start : told.stop]),
         is_page=True,
     )

@@ -229,10 +229,13 @@ class Placement:
             # In an answer, later results can have their words at the receiver.
             scope = self.diagram.scope
             present = max(self.xs.values(), default=x) + STUB_WIDTH * font / 2
-            if arrow.fate == "flying" and arrow.note and present - x > _LONG_ARROW * font:
+            is_delayed = arrow.note and present - x > _LONG_ARROW * font
+            if arrow.fate == "flying" and (is_delayed or scope.continues):
                 # Near its receiver, a delayed message would seem to have arrived.
-                right = min(present, self.area.x + self.area.w - 0.3 * font)
-                return (x, y), (x + 0.6 * font, y + half), (right, y + half)
+                edge = self.area.x + self.area.w - 0.3 * font
+                right = edge if scope.continues else min(present, edge)
+                level = y + half if arrow.note else goal_y - half
+                return (x, y), (x + 0.6 * font, level), (right, level)
             short = min(abs(half) / font, 2.4) if scope.cited else 0.9
             # With the clock, a message travels until the present, so it is as slanted as the others.
             travels = arrow.fate == "flying" and not (
