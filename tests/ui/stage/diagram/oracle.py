@@ -128,6 +128,7 @@ def _facts(record):
         new.log.snapshot_index != old.log.snapshot_index,
     )
     statuses, receives = (before.status_word, after.status_word), isinstance(event, Delivered)
+    hints = [it.message.leader_id for it in record.flights if type(it.message) is raft.NotLeader]
     return {
         "CRASH": ("crashes", statuses[0] != statuses[1] == "crashed"),
         "interrupted": ("crashes mid-write", statuses[1] == "crashed" and before.disk.writes),
@@ -188,6 +189,7 @@ def _facts(record):
         "read": (f"{_COUNT}|has a lease|reads locally", led and record.flights),
         "transfer": ("hands over|handover fails", led),
         "redirect": ("not the leader", not leads),
+        "hint": ("|".join(f"redirects to S{it}" for it in hints), hints),
         "no answer": ("does not answer yet", all(it.target > 0 for it in record.flights)),
         "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
         "damage": ("disk damaged", after.disk.bad_bits),
@@ -247,7 +249,7 @@ def _names_action(words, record):
         return False
     return (
         verb.startswith("{")
-        or words.startswith(f"{verb} ")
+        or words.startswith((f"{event.act.word} ", f"{verb} "))
         or (event.act.word == "wake" and words.startswith("let "))
     )
 

@@ -64,6 +64,11 @@ def test_the_name_of_an_action_is_drawn(script, name):
     assert name in [label.text for label in labels_of(_sheet(_draft(f"{script}; run 20ms")))]
 
 
+def test_a_long_name_has_a_short_form():
+    (note,) = _draft("loss 10% on S1 <-> S2").marks[-1].notes
+    assert note.shortened.text == "loss 10% on S1 <-> S2"
+
+
 def test_a_heartbeat_that_a_forced_timeout_sends_is_drawn():
     draft = _draft("timeout S1; run 30ms")
     assert _notes(draft, 1).count("forced timeout") == 2

@@ -6,13 +6,18 @@ from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.wordings.action_text import event_words
+from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted, Lost
+from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds, shows_message
 
 _FORCED_TIMEOUT, _DROPPED = "forced timeout", "dropped"
+
+_LONGEST_NAME = 36
+"""A tight diagram writes an action with a longer name as in a scenario, such as “loss 10%”."""
 
 RULES_CHANGE = "rules change"
 """The name of a bug can be secret, and is too long for a label."""
@@ -48,7 +53,10 @@ def with_action_name(mark: EventMark | None, scope: DiagramScope, number: int) -
         case _:
             return mark
     notes = [note for note in mark.notes if note.form != "hint"]
-    return attrs.evolve(mark, notes=(*notes, LaneNote("words", words)))
+    short = ""
+    if len(words) > _LONGEST_NAME and isinstance(record.event, Acted):
+        short = elided(act_to_text(record.event.act), _LONGEST_NAME)
+    return attrs.evolve(mark, notes=(*notes, LaneNote("words", words, short=short)))
 
 
 def _name(scope: DiagramScope, number: int, event: Acted, mark: EventMark | None) -> str:
@@ -57,7 +65,8 @@ def _name(scope: DiagramScope, number: int, event: Acted, mark: EventMark | None
     is_on_board = end.history.network_at(end.branch, number).is_whiteboard
     is_step = is_on_board and isinstance(act, _STEPS_ON_WHITEBOARD)
     begins_on_board = number == 0 and isinstance(act, acts.Whiteboard)
-    has_name = mark and (isinstance(act, _LINK_CHANGES) or INTERRUPTIONS & kinds_of(record))
+    interrupts = INTERRUPTIONS & kinds_of(record) and not isinstance(act, acts.RestoreBackup)
+    has_name = mark and (isinstance(act, _LINK_CHANGES) or interrupts)
     if has_name or isinstance(act, _NAMED_BY_EFFECT) or is_step or begins_on_board:
         return ""
     if isinstance(act, acts.Timeout):

@@ -365,7 +365,7 @@ class Track:
         is_needed = self.diagram.is_crowded and self.diagram.since >= self.diagram.scope.first
         if y is None or not is_needed or self._pitch < _TWO_ROWS * self._font:
             return
-        for box in places:
+        for box in (it for it in places if abs(it.y - y) < self._pitch / 2):
             if min(self._ys.values()) < box.y < max(self._ys.values()):
                 yield box.moved(0, row if box.y > y else -row)
 
