@@ -4,6 +4,8 @@ from bisect import bisect_left
 from collections.abc import Collection, Iterator
 from itertools import islice, product
 
+import attrs
+
 from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
@@ -11,7 +13,8 @@ from raftviz.core.sim.actions.disks import FillDisk, FreeDisk
 from raftviz.core.sim.actions.network import NetworkAction
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.links.network import Link, Network
+from raftviz.core.sim.links.network import Link, LinkQuality, Network
+from raftviz.core.sim.units import duration_words
 from raftviz.raft.addresses import Naming
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote
 
@@ -54,6 +57,36 @@ def network_mark(number: int, old: Network, new: Network, naming: Naming) -> Eve
     return (
         EventMark(number, NETWORK, Kind.DETAIL, (), (LaneNote("words", words),)) if words else None
     )
+
+
+def acting_faults(start: Moment, *, is_page: bool) -> EventMark | None:
+    """Return the mark for the cuts that act at the start of a diagram.
+
+    A page has no sentences, so it also names the partition, and the link settings that differ from the first ones.
+    """
+    network, first = start.network, start.history.network_at(start.branch, 0)
+    healed = attrs.evolve(network, cuts=frozenset(), groups=() if is_page else network.groups)
+    faults = [*_changes(healed, network, start.naming)]
+    if is_page and not start.secrecy.hides_conclusions:
+        faults += _qualities(first.quality, network.quality)
+        own = {link: [*_qualities(network.quality, it)] for link, it in network.links.items()}
+        for words in sorted({text for texts in own.values() for text in texts}):
+            links = frozenset(link for link, texts in own.items() if words in texts)
+            faults.append(f"{words} on {link_words(links, start.naming)}")
+    notes = (LaneNote("words", ", ".join(faults)),)
+    return EventMark(start.count - 1, NETWORK, Kind.DETAIL, (), notes) if faults else None
+
+
+def _qualities(old: LinkQuality, new: LinkQuality) -> Iterator[str]:
+    for noun, before, share in (
+        ("loss", old.loss, new.loss),
+        ("duplication", old.duplicate, new.duplicate),
+        ("reordering", old.reorder, new.reorder),
+    ):
+        if share != before:
+            yield f"{noun} {100 * share:g}%"
+    if new.latency_us != old.latency_us:
+        yield f"latency {' to '.join(map(duration_words, dict.fromkeys(new.latency_us)))}"
 
 
 def _changes(old: Network, new: Network, naming: Naming) -> Iterator[str]:

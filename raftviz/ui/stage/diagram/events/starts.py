@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-import attrs
-
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.findings.member_changes import members_after
 from raftviz.core.session.milestone_index import moment_after
@@ -15,7 +13,7 @@ from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.counts import shows_count
-from raftviz.ui.stage.diagram.events.faults import network_mark
+from raftviz.ui.stage.diagram.events.faults import acting_faults
 from raftviz.ui.stage.diagram.events.harms import rivalry_at
 from raftviz.ui.stage.diagram.events.lanes import lane_state, term_signs
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneSign, MessageArrow
@@ -55,10 +53,8 @@ def starting_marks(
         sent = (flight for flight in torn if flight.source == host.id)
         tickets = map(clients.ticket, sent) if Kind.RESPONSE in shown_kinds(start) else ()
         marks[host.id] = EventMark(since - 1, host.id, Kind.DETAIL, signs, tuple(tickets))
-    groups = () if scope.is_page else start.network.groups
-    uncut = attrs.evolve(start.network, cuts=frozenset(), groups=groups)
-    if hosts[1:] and (cuts := network_mark(since - 1, uncut, start.network, start.naming)):
-        marks[NETWORK] = cuts
+    if hosts[1:] and (faults := acting_faults(start, is_page=scope.is_page)):
+        marks[NETWORK] = faults
     return marks
 
 
@@ -87,6 +83,8 @@ def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[Lane
         and not (state.is_up and isinstance(host.server.role, Follower))
     ):
         yield LaneSign("fact", state.role)
+    if scope.is_page and host.disk.full and not start.secrecy.hides_conclusions:
+        yield LaneSign("fact", "disk full")
     role = host.server.role
     if isinstance(role, Leader) and role.tasks.reads and not start.secrecy.hides_clients:
         yield LaneSign("fact", "read waits")
