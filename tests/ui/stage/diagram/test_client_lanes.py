@@ -177,3 +177,13 @@ def test_a_delayed_response_runs_beside_its_sender_until_the_present():
     ((x, y),) = (it.path[-1] for it in places.arrows if it.arrow.fate == "flying")
     assert x > max(places.xs.values())
     assert y > places.ys[2]
+
+
+@pytest.mark.parametrize("events_of_read", [0, 1])
+def test_a_read_begins_after_the_ticket_that_came_before_the_diagram(events_of_read):
+    session = board(STALE, "3 reads=index")
+    read = max(session.branch.act_numbers(0, session.count))
+    places = sheet_of(scope_of(session, first=read + events_of_read)).panels[0].places
+    (ticket,) = (box for it in places.starts for note, box in it.notes if note.form == "ticket")
+    (bar,) = places.bars
+    assert min(bar.xs.values()) >= ticket.x + ticket.w

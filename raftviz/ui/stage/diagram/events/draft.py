@@ -59,7 +59,7 @@ from raftviz.ui.stage.diagram.events.model import (
 )
 from raftviz.ui.stage.diagram.events.rivals import with_rivals
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.events.starts import starting_marks
+from raftviz.ui.stage.diagram.events.starts import starting_bars, starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shown_servers, shows_message
 
 _MOST_CHANGES = 400
@@ -129,7 +129,7 @@ class DiagramDraft:
         marks = [mark for mark in marks if mark.number >= since]
         arrows = [arrow for arrow in arrows if (arrow.end or arrow.origin) >= since]
         starts = starting_marks(scope, since, arrows, self._maker.clients)
-        bars = (*filter(None, (bar.since(since) for bar in self._bars)),)
+        bars = (*starting_bars(scope, since, self._bars, self._maker.clients),)
         return Diagram(
             scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections, bars=bars
         )

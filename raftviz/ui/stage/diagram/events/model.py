@@ -195,6 +195,8 @@ class ClientBar(NamedTuple):
     client: int
     attempts: tuple[BarEvent, ...]
     answer: BarEvent | None
+    follows_tickets: bool = False
+    """Whether it began after the arrival of all tickets with which the lanes start."""
 
     @property
     def events(self) -> tuple[BarEvent, ...]:

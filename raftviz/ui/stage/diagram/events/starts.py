@@ -5,8 +5,10 @@ from collections.abc import Iterator, Sequence
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.findings.member_changes import members_after
 from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
@@ -16,7 +18,13 @@ from raftviz.ui.stage.diagram.events.counts import shows_count
 from raftviz.ui.stage.diagram.events.faults import acting_faults
 from raftviz.ui.stage.diagram.events.harms import rivalry_at
 from raftviz.ui.stage.diagram.events.lanes import lane_state, term_signs
-from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneSign, MessageArrow
+from raftviz.ui.stage.diagram.events.model import (
+    NETWORK,
+    ClientBar,
+    EventMark,
+    LaneSign,
+    MessageArrow,
+)
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import shows_log, starting_tiles
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds, shown_servers
@@ -40,8 +48,7 @@ def starting_marks(
         shared = min(shared, max(host.server.commit_index for host in hosts))
     # If all logs are equal, their last entry keeps its tiles. The next commit can be about it.
     folded = shared - all(log.last_index == shared for log in logs) if shared > 1 else 0
-    promised = {flight.id: flight for flight in scope.other.tickets} | clients.torn
-    torn = [flight for flight in promised.values() if flight.cause < since]
+    torn = _earlier_tickets(scope, since, clients)
     agreements = [*_agreements(start, arrows)]
     for host in hosts:
         # After a log, the current term would read as that of the last entry.
@@ -56,6 +63,32 @@ def starting_marks(
     if hosts[1:] and (faults := acting_faults(start, is_page=scope.is_page)):
         marks[NETWORK] = faults
     return marks
+
+
+def _earlier_tickets(scope: DiagramScope, since: int, clients: ClientNotes) -> list[Flight]:
+    promised = {flight.id: flight for flight in scope.other.tickets} | clients.torn
+    return [flight for flight in promised.values() if flight.cause < since]
+
+
+def starting_bars(
+    scope: DiagramScope, since: int, bars: Sequence[ClientBar], clients: ClientNotes
+) -> Iterator[ClientBar]:
+    """Yield the bars from the event ``since`` on. Each knows whether it began after the earlier tickets."""
+    end = scope.end
+    arrivals = (end.branch.ending_of(it.id) for it in _earlier_tickets(scope, since, clients))
+    last = max((at for at in arrivals if at and at < since), default=0)
+
+    def serial_at(client: int, count: int) -> int:
+        state = end.history.part_at(end.branch, client, count)
+        return (
+            state.operation.command.serial if isinstance(state, Client) and state.operation else 0
+        )
+
+    for bar in filter(None, (it.since(since) for it in bars)):
+        is_new = bar.attempts[0].number >= since or (
+            serial_at(bar.client, last + 1) != serial_at(bar.client, since)
+        )
+        yield bar._replace(follows_tickets=bool(last) and is_new)
 
 
 def _log_and_role(scope: DiagramScope, start: Moment, host: Host, folded: int) -> list[LaneSign]:

@@ -47,6 +47,8 @@ class ClientTrack:
         self._lane_ends = defaultdict[int, float](lambda: left)
         self._left = self.last = left
         """The position of the latest event."""
+        self.tickets_end = left
+        """Where the tickets end with which the lanes of the servers start."""
         self.bounds: dict[int, float] = {}
         """The position that a mark must not precede, for each event of a client and each arrival of a request."""
 
@@ -68,6 +70,7 @@ class ClientTrack:
             event, placed = self._coming.popleft()
             bar, room = placed.bar, self._sizes.note(event.note).moved(0, placed.y)
             free, x = self._lane_ends[bar.client], max(earliest, self.last + _GAP * font)
+            free = max(free, self.tickets_end * bar.follows_tickets)
             if event.number < self._since:
                 x = left = free
             elif event is bar.answer:

@@ -145,6 +145,9 @@ class Track:
             start = self._with_signs(Station(mark.spot, mark), left)
             self._add_notes([start], start, must_stay=True)
             self.put([start])
+            if mark.lane != NETWORK:
+                ends = (box.x + box.w for box in start.notes.values())
+                self.clients.tickets_end = max([self.clients.tickets_end, *ends])
         self.edge = self.border = self.right
         """Where the starting states end, and the position that the next column must not precede."""
 
