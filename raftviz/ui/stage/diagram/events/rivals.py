@@ -36,7 +36,7 @@ def with_rivals(
             changed[arrow] = attrs.evolve(arrow, has_rivals=True, is_implied=is_implied)
         requests = [it for it in own if not it.is_response]
         for request in requests:
-            if request.goal in marks:
+            if request.goal and request.goal in marks:
                 named[request.goal] = _with_candidate(scope, named[request.goal], request)
         if requests and requests[0].label and start[0] >= since:
             mark = named.get(start, EventMark(*start))
