@@ -28,7 +28,9 @@ def scopes_in(run):
 
 
 def drawn_events(places):
-    arrows = (placed.arrow for placed in places.arrows)
+    """Return the events of the marks and arrows. Among rivals, a refusal's pill stands for its messages."""
+    arrows = [placed.arrow for placed in places.arrows]
+    arrows += (arrow for arrow in places.diagram.arrows if arrow.is_implied)
     ends = {at for it in arrows for at in (it.origin, it.flight.cause, it.end)}
     return ends | {placed.mark.number for placed in places.marks if not placed.mark.covered}
 

@@ -122,11 +122,9 @@ class Placement:
             for lane, arrow in placed.station.counted.items()
             if arrow
         }
-        self._paths = {
-            arrow: self._counted.get(arrow) or self._path(arrow)
-            for arrow in self.diagram.arrows
-            if arrow in drawn
-        }
+        self._paths: dict[MessageArrow, tuple[Point, ...]] = {}
+        for arrow in (it for it in self.diagram.arrows if it in drawn):
+            self._paths[arrow] = self._counted.get(arrow) or self._path(arrow)
         self._uncover_crosses()
         self.links = [*self._links(events)]
         self._routes = [route for placed in events for route in placed.routes.values()]
@@ -206,16 +204,18 @@ class Placement:
         notes = (box for it in self._stations.values() for box in it.notes.values())
         return not any(map(Box.around(*point, radius, radius).touches, notes))
 
+    def _has_room(self, lost: MessageArrow, point: Point) -> bool:
+        """Return whether the cross of a message at a point keeps clear of notes and of other crosses."""
+        crosses = (path[-1] for it, path in self._paths.items() if it.fate == "lost" and it != lost)
+        least = 1.5 * CROSS_WIDTH * self.sizes.font
+        return self._is_free(point) and all(dist(it, point) > least for it in crosses)
+
     def _uncover_crosses(self) -> None:
         """If a note covers a lost message's cross, end the arrow earlier where there is room."""
         lost = [arrow for arrow in self._paths if arrow.fate == "lost"]
         for arrow in (it for it in lost if not self._is_free(self._paths[it][-1])):
             path = self._path(arrow, ends_early=True)
-            others = (self._paths[other][-1] for other in lost if other is not arrow)
-            is_alone = all(
-                dist(other, path[-1]) > CROSS_WIDTH * self.sizes.font * 1.5 for other in others
-            )
-            if is_alone and self._is_free(path[-1]):
+            if self._has_room(arrow, path[-1]):
                 self._paths[arrow] = path
 
     def _path(self, arrow: MessageArrow, *, ends_early: bool = False) -> tuple[Point, ...]:
@@ -263,7 +263,7 @@ class Placement:
             is_movable = (
                 arrow.is_response and not self.diagram.scope.cited.steps
             )  # A step has its number there.
-            if is_movable and self._is_among_responses(arrow) and self._is_free(early):
+            if is_movable and self._is_among_responses(arrow) and self._has_room(arrow, early):
                 return (x, y), early
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
