@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from statistics import median
 
+import attrs
 from PySide6.QtWidgets import QApplication
 
 from raftviz.benchmarks.workload import REFERENCE, Figures, seconds
@@ -35,7 +36,7 @@ from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 _STAGE_SIZE, _WINDOW_SIZE = (850, 615), (1366, 768)
 """The room for the diagrams of a story, and the window that has this room."""
 
-_REPETITIONS, _SEARCHED_EVENTS = 3, 500
+_REPETITIONS, _SEARCHED_EVENTS, _TURNED_PAGES = 3, 500, 10
 
 _FRAMES_PER_S = 60
 
@@ -59,6 +60,7 @@ def measure(
         "story_ms": median(stories_ms),
         "slowest_story_ms": max(stories_ms),
         "why": [_measure_why(events) for events in lengths],
+        "pages": [_measure_pages(events) for events in lengths],
         "playing_ratio": _playing_ratio(played_s),
     }
 
@@ -136,6 +138,45 @@ def _measure_why(events: int) -> Figures:
     }
 
 
+def _measure_pages(events: int) -> Figures:
+    """Time how long a page takes to appear in a run with many bookings, in the drawer and enlarged."""
+    session = Session.of_settings(attrs.evolve(REFERENCE, requests_us=US_PER_S // 4))
+    while session.count < events:
+        session.advance_to(session.time_us + US_PER_S)
+    window = MainWindow(SessionController(session))
+    window.resize(*_WINDOW_SIZE)
+    window.show()
+    QApplication.processEvents()
+
+    def shown_ms(change: Callable[[], object]) -> float:
+        def show() -> None:
+            change()
+            while not window.panels[PanelId.DIAGRAM].view.tabs.page_count:
+                QApplication.processEvents()
+            QApplication.processEvents()
+
+        return _time_ms(show)
+
+    def turning_ms() -> list[float]:
+        tabs = window.panels[PanelId.DIAGRAM].view.tabs
+        pages = range(0, tabs.page_count, max(1, tabs.page_count // _TURNED_PAGES))
+        return [shown_ms(partial(tabs.page_chosen.emit, page)) for page in pages]
+
+    reading_ms = shown_ms(partial(window.context.show_panel, PanelId.DIAGRAM))
+    pages_ms = turning_ms()
+    enlarging_ms = shown_ms(window.command_actions["enlarge-diagram"].trigger)
+    pages_ms += turning_ms()
+    window.close()
+    window.deleteLater()
+    return {
+        "events": events,
+        "page_ms": median(pages_ms),
+        "slowest_page_ms": max(pages_ms),
+        "enlarging_ms": enlarging_ms,
+        "reading_ms": reading_ms,
+    }
+
+
 class _PlayingWindow:
     """Plays the reference run at *Auto* speed, without waiting between its frames."""
 
@@ -179,5 +220,10 @@ def lines(figures: Figures) -> Iterator[str]:
             "“Why?” after {events:,} events: {answer_ms:.1f} ms (median), {old_root_ms:.1f} ms for "
             "a root {root_age_events:,} events ago, {slowest_answer_ms:.1f} ms at most; reading the events before the "
             "first answer takes {reading_ms:,.0f} ms"
+        ).format_map(times)
+    for times in figures["pages"]:
+        yield (
+            "a page of “Diagram” after {events:,} events: {page_ms:.1f} ms (median), {slowest_page_ms:.1f} ms at "
+            "most; enlarging takes {enlarging_ms:,.0f} ms, and reading the events first takes {reading_ms:,.0f} ms"
         ).format_map(times)
     yield f"playing with “Diagram” open: {figures['playing_ratio']:.2f} times the cost without it"

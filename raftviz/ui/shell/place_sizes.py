@@ -29,8 +29,11 @@ _MOST_WIDTH = 0.4
 _DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.36
 """The heights of the drawer, of *What if?*, and of the column's lower card, as fractions of the window."""
 
-_DIAGRAM, _MOST_DIAGRAM = 300, 0.43
+_DIAGRAM, _MOST_DIAGRAM = 326, 0.43
 """The height in pixels that five lanes need at normal text size, and its limit as a fraction of the window."""
+
+_LANE, _MOST_LANES = 37, 0.54
+"""The height that each further lane needs, and the limit with these lanes."""
 
 _LOW_HISTORY = 0.26
 """The height of *History* while *Selection* needs more room."""
@@ -61,6 +64,9 @@ class PlaceSizes:
         if arrangement.wide == PanelId.DIAGRAM:
             needed = _DIAGRAM * self.text_scale / window.height()
             below_stage = min(max(_DRAWER, needed), _MOST_DIAGRAM)
+            further = max(0, len(window.context.controller.session.moment.servers) - 5)
+            below_stage += further * _LANE * self.text_scale / window.height()
+            below_stage = min(below_stage, _MOST_LANES)
         is_usual_column = arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]
         if is_usual_column and arrangement.is_selection_large:
             below_top = _LOW_HISTORY

@@ -279,7 +279,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.DIAGRAM, "View", ("Ctrl+Shift+A",),
-        "Show the latest messages as a sequence diagram, or message chart.",
+        "Show the messages of the run as a sequence diagram, or message chart.",
     ),
     WindowCommand(
         "enlarge-diagram", "Enlarge diagram", "View", (),

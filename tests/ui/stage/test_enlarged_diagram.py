@@ -1,12 +1,12 @@
-"""The panel *Diagram* can take the whole window, and then shows a chosen period."""
+"""The panel *Diagram* has pages. It can take the whole window, and then zooms in on a period."""
 
-import attrs
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication, QFileDialog
 
 from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.properties.checker import Checker
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
@@ -17,9 +17,8 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.server import Leader
 from raftviz.ui.base.session.arrangement import WindowFacts, WindowMode
-from raftviz.ui.stage.diagram.events.periods import ELECTION, TERM, named_periods
-from raftviz.ui.stage.diagram.events.recent import ChangeIndex
 from raftviz.ui.stage.diagram.layout.placement import PlacedMark
+from raftviz.ui.teaching.share.saving import ALL_PAGES
 from tests.core.recordings.recording_builder import read_history, write_recording
 
 pytestmark = pytest.mark.slow
@@ -61,10 +60,34 @@ def enlarged(person):
     return view
 
 
-def choose(person, title):
-    menu = button(person, "choose-period").menu()
-    menu.aboutToShow.emit()
-    next(action for action in menu.actions() if action.text() == title).trigger()
+def choose(person, term):
+    """Zoom in on the election of a term."""
+    records = [*enumerate(person.session.branch.records())]
+    first, win = (
+        [number for number, record in records if kind in kinds_of(record)][term - 1]
+        for kind in (ChangeKind.ELECTION, ChangeKind.WIN)
+    )
+    panel_of(person).diagram.period_chosen.emit(range(first, win + 1))
+    QApplication.processEvents()
+
+
+def panel_of(person):
+    return person.window.panels[PanelId.DIAGRAM].view
+
+
+def turn_to(person, page):
+    tabs = panel_of(person).tabs
+    tab = [*map(tabs.tabData, range(tabs.count()))].index(page)
+    QTest.mouseClick(tabs, Qt.MouseButton.LeftButton, pos=tabs.tabRect(tab).center())
+    QApplication.processEvents()
+
+
+@pytest.fixture
+def busy(shared_window):
+    """A window whose run has many pages."""
+    session = Session.of_settings(Settings(seed=4, requests_us=ms(100)))
+    session.advance_to(ms(2_500))
+    return shared_window.open(session)
 
 
 def diagram_of(view):
@@ -80,12 +103,6 @@ def marks(view, kind):
     return [target for target in items if target.item.mark.kind is kind]
 
 
-def periods_of(moment):
-    index = ChangeIndex(moment.branch, None)
-    index.extend()
-    return named_periods(moment, index)
-
-
 def test_the_diagram_takes_the_room_of_the_stage_and_the_column(person):
     enlarged(person)
     assert person.window.context.arrangement.shown == [PanelId.DIAGRAM]
@@ -99,7 +116,7 @@ def test_the_command_opens_a_closed_diagram(person):
 
 def test_esc_leaves_the_period_and_then_the_whole_window(person):
     view = enlarged(person)
-    choose(person, ELECTION.format(1))
+    choose(person, 1)
     person.press("Esc")
     assert (events_of(view).stop, person.window.canvas.isVisible()) == (person.session.count, False)
     person.press("Esc")
@@ -137,24 +154,6 @@ def test_the_text_of_a_lesson_stays(person):
     assert shown == ["lessons", PanelId.DIAGRAM]
 
 
-def test_an_election_lasts_from_the_timeout_to_the_win(person):
-    view = enlarged(person)
-    choose(person, ELECTION.format(1))
-    (win,) = marks(view, ChangeKind.WIN)
-    assert win.item.mark.number == events_of(view)[-1]
-    assert diagram_of(view).marks[0].number == events_of(view)[0]
-
-
-def test_a_term_ends_where_the_next_election_begins():
-    periods = periods_of(two_leaders().moment)
-    assert periods[TERM.format(1)].stop == periods[ELECTION.format(2)].start
-
-
-def test_a_lesson_without_terms_names_no_period():
-    secrecy = Secrecy(untaught=frozenset({"terms"}))
-    assert periods_of(attrs.evolve(two_leaders().moment, secrecy=secrecy)) == {}
-
-
 def test_dragging_chooses_the_events_below_the_pointer(person):
     view = enlarged(person)
     win, commit = (marks(view, kind)[-1].item for kind in (ChangeKind.WIN, ChangeKind.COMMIT))
@@ -180,29 +179,110 @@ def test_shift_and_arrows_choose_from_the_selection_on(person):
     assert events_of(view).stop < person.session.count
 
 
-def test_earlier_and_later_leave_no_event_out(person):
-    view = enlarged(person)
-    choose(person, ELECTION.format(2))
+def test_the_drawer_opens_on_the_page_of_the_present(busy):
+    events = events_of(opened(busy))
+    assert 0 < events.start < events.stop == busy.session.count
+
+
+def test_the_keys_lead_through_all_events(busy):
+    view, starts = enlarged(busy), [busy.session.count]
+    for _ in range(panel_of(busy).tabs.page_count):
+        scope = diagram_of(view).scope
+        assert scope.end.count == starts[-1]
+        starts.append(scope.first)
+        busy.press("PgUp")
+    assert starts[-1] == 0
+
+
+def test_the_arrow_keys_of_the_tabs_turn_the_page_and_not_the_time(busy):
+    view, count = opened(busy), busy.session.count
     first = events_of(view).start
-    click(person, "earlier-period")
-    assert events_of(view).stop == first
-    click(person, "later-period")
-    assert events_of(view).start == first
+    panel_of(busy).tabs.setFocus()
+    busy.press("Left")
+    assert (events_of(view).stop, busy.session.count) == (first, count)
+
+
+def test_an_earlier_page_stays_while_the_run_continues(busy):
+    view = opened(busy)
+    turn_to(busy, 0)
+    before = events_of(view)
+    busy.window.controller.dispatch(Crash(2))
+    assert events_of(view) == before
+
+
+def test_the_last_tab_follows_the_run_again(busy):
+    view = opened(busy)
+    turn_to(busy, 0)
+    turn_to(busy, panel_of(busy).tabs.page_count - 1)
+    busy.window.controller.seek(ms(3_500))
+    assert events_of(view).stop == busy.session.count
+
+
+def test_the_tabs_of_many_pages_fit(busy):
+    opened(busy)
+    tabs = panel_of(busy).tabs
+    tabs.show_pages(500, 2_000, lambda _: ["term 2", "crash S4", "Bob"] * 5)
+    assert tabs.tabRect(tabs.count() - 1).right() < tabs.width()
+    assert {0, 499, 500, 501, 1_999} <= {*map(tabs.tabData, range(tabs.count()))}
+
+
+def test_a_screen_reader_hears_the_nouns_of_a_tab(busy):
+    opened(busy)
+    tabs = panel_of(busy).tabs
+    assert tabs.accessibleTabName(0).startswith(f"Page 1 of {tabs.page_count}: term 1")
+
+
+def test_a_tab_names_no_term_before_a_lesson_has_taught_terms(busy):
+    opened(busy)
+    busy.session.secrecy = Secrecy(untaught=frozenset({"terms"}))
+    busy.window.controller.refresh()
+    assert "term" not in panel_of(busy).tabs.accessibleTabName(0)
+
+
+def test_the_shown_page_is_copied(busy):
+    opened(busy)
+    pictures = []
+    for page in (0, 1, 0):
+        turn_to(busy, page)
+        busy.window.command_actions["copy-diagram"].trigger()
+        pictures.append(QApplication.clipboard().image())
+    assert pictures[0] == pictures[2] != pictures[1]
+
+
+def test_all_pages_are_saved_as_one_pdf(busy, qtbot, tmp_path):
+    opened(busy)
+    busy.window.command_actions["save-diagram"].trigger()
+    (dialog,) = filter(QFileDialog.isVisible, busy.window.findChildren(QFileDialog))
+    dialog.selectNameFilter(ALL_PAGES)
+    dialog.fileSelected.emit(str(path := tmp_path / "pages.pdf"))
+    dialog.close()
+    qtbot.waitUntil(path.exists, timeout=60_000)
+    assert path.read_bytes().count(b"/Type /Page\n") == panel_of(busy).tabs.page_count
+
+
+def test_the_drawer_shows_a_deposed_leader_among_seven_servers(shared_window):
+    session = Session.of_whiteboard(Settings(servers=7))
+    session.dispatch(Elect(1, (2, 3, 4)))
+    session.dispatch(Elect(7, (1, 5, 6)))
+    person = shared_window.open(session)
+    person.window.resize(1366, 768)
+    view = opened(person)
+    assert all(0 <= it.box.y <= view.height() - it.box.h for it in view.accessible_things())
 
 
 def test_a_period_stays_while_the_run_continues(person):
     view = enlarged(person)
-    choose(person, ELECTION.format(1))
+    choose(person, 1)
     before = events_of(view)
     person.window.controller.dispatch(Crash(2))
     assert events_of(view) == before
-    click(person, "whole-run")
+    click(person, "zoom-out-diagram")
     assert events_of(view).stop == person.session.count
 
 
 def test_a_period_never_shows_the_future(person):
     view = enlarged(person)
-    choose(person, ELECTION.format(2))
+    choose(person, 2)
     person.window.controller.seek(ms(500))
     assert events_of(view).stop == person.session.count
 
@@ -211,7 +291,7 @@ def test_only_the_period_is_copied(person):
     enlarged(person)
     pictures = []
     for term in (1, 2, 1):
-        choose(person, ELECTION.format(term))
+        choose(person, term)
         person.window.command_actions["copy-diagram"].trigger()
         pictures.append(QApplication.clipboard().image())
     assert pictures[0] == pictures[2] != pictures[1]
@@ -221,7 +301,7 @@ def test_a_period_on_the_whiteboard_keeps_the_numbers_of_its_moves(shared_window
     session = Session.of_scenario(read_scenario("figure-8-moves"))
     session.go_to_end()
     view = enlarged(person := shared_window.open(session))
-    choose(person, ELECTION.format(3))
+    choose(person, 3)
     assert diagram_of(view).scope.story.numbers == ("5",)
 
 
@@ -230,7 +310,7 @@ def test_a_recording_has_periods(shared_window):
     session = Session(history, Checker(history), "")
     session.go_to_end()
     view = enlarged(person := shared_window.open(session))
-    choose(person, ELECTION.format(2))
+    choose(person, 2)
     assert [target.item.mark.number for target in marks(view, ChangeKind.WIN)] == [
         events_of(view)[-1]
     ]

@@ -54,9 +54,11 @@ class PdfPages:
     def __exit__(self, *_: object) -> None:
         self.painter.end()
 
-    def begin_page(self) -> None:
-        """Begin the first or the next page."""
+    def begin_page(self, size: QSize | None = None) -> None:
+        """Begin the first or the next page. Pages after the first can have their own size."""
         if self.page_count:
+            if size:
+                self.device.setPageSize(_page_size(size))
             self.device.newPage()
         self.page_count += 1
 

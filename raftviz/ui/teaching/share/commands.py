@@ -57,7 +57,8 @@ def _export_diagram(*, saves: bool) -> Run:
             saving.chosen_theme(context), present=view.present, heading=heading
         )
         if saves:
-            saving.ask_to_save_picture(context, sheet, context.controller.session.title, painter)
+            title = context.controller.session.title
+            saving.ask_to_save_picture(context, sheet, title, painter, view.page_sheets)
         else:
             saving.copy_picture(context, sheet, painter, painter.content(sheet))
 
@@ -108,7 +109,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "save-diagram", "Save diagram…", "File", (),
-        "Save the diagram of the messages as a PNG, SVG or PDF file.",
+        "Save the diagram of the messages as a PNG, SVG or PDF file. A PDF file can have all its pages.",
         _export_diagram(saves=True),
         formerly=("Save sequence diagram", "Save message chart", "Save both outcomes"),
     ),

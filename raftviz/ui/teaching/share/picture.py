@@ -1,6 +1,6 @@
 """Paints the stage or a message diagram, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
 
-from collections.abc import Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Sequence
 from functools import partial
 from math import ceil
 from pathlib import Path
@@ -178,3 +178,30 @@ class PictureExport:
             description = " ".join(side.sentence for side in page)
         paint = partial(self.painter.paint, page=page, area=area)
         return svg_bytes(area.size(), paint, self.title, description)
+
+
+@attrs.define
+class PagesExport:
+    """Writes all pages of a diagram as one PDF file. Each step lays out one page."""
+
+    pages: Sequence[Callable[[], PictureContents]]
+    path: Path
+    painter: PicturePainter
+    title: str = ""
+    progress: float = attrs.field(default=0.0, init=False)
+    font_warning: str = attrs.field(default="", init=False)
+
+    def working(self) -> Generator[None, None, None]:
+        """Write the file. Raises OSError. An existing file is replaced only at the end."""
+        margins = -_MARGIN, -_MARGIN, _MARGIN, _MARGIN
+        with PdfPages(
+            self.title, self.painter.whole(self.pages[0]()).adjusted(*margins).size()
+        ) as pdf:
+            for page in (lay_out() for lay_out in self.pages):
+                area = self.painter.whole(page).adjusted(*margins)
+                pdf.begin_page(area.size())
+                self.painter.paint(pdf.painter, page, area.adjusted(0, 0, 2, 2))
+                self.font_warning = self.font_warning or self.painter.font_warning(page)
+                self.progress = pdf.page_count / len(self.pages)
+                yield
+        write_atomically(self.path, pdf.data)

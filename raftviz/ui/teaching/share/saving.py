@@ -16,9 +16,15 @@ from raftviz.ui.base.files.controller import EXPORT_CANCELED, DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT, THEMES, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
-from raftviz.ui.teaching.share.picture import PictureContents, PictureExport, PicturePainter
+from raftviz.ui.teaching.share.picture import (
+    PagesExport,
+    PictureContents,
+    PictureExport,
+    PicturePainter,
+)
 
 _PICTURE_KINDS = ("PNG (*.png)", "SVG (*.svg)", "PDF (*.pdf)")
+ALL_PAGES = "PDF with all pages (*.pdf)"
 
 
 class PaintingExport(Work, Protocol):
@@ -83,16 +89,24 @@ def copy_stage(context: AppContext) -> None:
 
 
 def ask_to_save_picture(
-    context: AppContext, page: PictureContents, title: str, painter: PicturePainter
+    context: AppContext,
+    page: PictureContents,
+    title: str,
+    painter: PicturePainter,
+    all_pages: Sequence[Callable[[], PictureContents]] = (),
 ) -> None:
-    """Ask for a file name, and save a picture."""
+    """Ask for a file name, and save a picture. If it is one of several pages, offer to save all."""
 
     def save(path: Path) -> None:
         save_painted(context, "picture", PictureExport(page, path, painter, title), path)
 
-    context.ask_for_file_and_kind(
-        "Save picture", dict.fromkeys(_PICTURE_KINDS, save), "raftviz.png"
-    )
+    def save_all(path: Path) -> None:
+        save_painted(context, "diagram", PagesExport(all_pages, path, painter, title), path)
+
+    kinds = dict.fromkeys(_PICTURE_KINDS, save)
+    if len(all_pages) > 1:
+        kinds[ALL_PAGES] = save_all
+    context.ask_for_file_and_kind("Save picture", kinds, "raftviz.png")
 
 
 def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> None:

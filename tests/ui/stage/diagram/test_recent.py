@@ -1,29 +1,27 @@
-"""The draft of the last broadcasts skips silences, and nothing else."""
+"""The draft of a page skips silences, and nothing else."""
 
 import pytest
 
-from raftviz.core.changes.change import ChangeKind
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.stage.diagram.events.recent import (
-    BROADCASTS,
-    ChangeIndex,
-    RecentDraft,
-    recent_scope,
-)
+from raftviz.ui.stage.diagram.events.recent import ChangeIndex, RecentDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from tests.work_counter import work_of
 
 
 def scope_of(session):
-    return recent_scope(session.moment, session.violations, Indexes(ChangeIndex).of(session.branch))
+    changes = Indexes(ChangeIndex).of(session.branch).last(session.count, session.count)
+    return DiagramScope(
+        session.moment, changes[0], tuple(session.violations), changes=tuple(changes)
+    )
 
 
-def scope_after(time_ms, **settings):
-    session = Session.of_settings(Settings(seed=4, **settings))
+def scope_after(time_ms):
+    session = Session.of_settings(Settings(seed=4))
     session.advance_to(ms(time_ms))
     return scope_of(session)
 
@@ -31,11 +29,6 @@ def scope_after(time_ms, **settings):
 def drawn(draft):
     arrows = [(arrow.flight.id, arrow.fate) for arrow in draft.arrows]
     return [mark for mark in draft.marks if not mark.covered], arrows
-
-
-def test_a_busy_run_shows_only_its_last_broadcasts():
-    marks = RecentDraft(scope_after(1_500, requests_us=ms(100))).marks
-    assert sum(mark.kind is ChangeKind.APPEND for mark in marks) == BROADCASTS
 
 
 @pytest.mark.parametrize(("time_ms", "gaps"), [(300, 0), (1_000, 1)])

@@ -1,4 +1,4 @@
-"""The last broadcasts of a run with a clock, and the silences between them.
+"""The changes of a run, and the silences between them.
 
 Hours of heartbeats can lie between two broadcasts. So an index knows the events that change something,
 and the draft reads only the events near them.
@@ -8,24 +8,16 @@ from bisect import bisect_left
 from collections.abc import Sequence
 from functools import cached_property
 
-from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
-from raftviz.core.properties.properties import Violation
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Moment, Record
+from raftviz.core.sim.history import Branch, Record
 from raftviz.ui.stage.diagram.events.draft import QUIET
-from raftviz.ui.stage.diagram.events.marks import ELECTIONS
 from raftviz.ui.stage.diagram.events.model import MessageArrow
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 
-BROADCASTS = 6
-
-_OPENING = {*ELECTIONS, Kind.APPEND}
-
-# These numbers of events are multiplied by the number of servers.
-_NEAR, _MOST_CHANGES = 8, 4 * BROADCASTS
+_NEAR = 8
+"""A draft reads this number of events per server before and after each change."""
 
 _MOST_READ = 1_000
 """A page with at most this number of events reads all of them."""
@@ -46,14 +38,6 @@ class ChangeIndex(BranchIndex):
         """Return the last ``most`` changes among the first ``count`` events."""
         end = bisect_left(self._changes, count)
         return self._changes[max(0, end - most) : end]
-
-
-def recent_scope(end: Moment, violations: Sequence[Violation], index: ChangeIndex) -> DiagramScope:
-    """Return the scope of the last broadcasts before a moment."""
-    changes = index.last(_MOST_CHANGES * len(end.servers), end.count)
-    openings = [number for number in changes if kinds_of(end.branch[number]) & _OPENING]
-    first = openings[-BROADCASTS] if openings[BROADCASTS:] else min(changes, default=end.count)
-    return DiagramScope(end, first, tuple(violations), changes=tuple(changes))
 
 
 class RecentDraft(TimedDraft):

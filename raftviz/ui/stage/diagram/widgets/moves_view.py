@@ -1,8 +1,9 @@
-"""The diagram of the latest moves on the whiteboard, or of the latest broadcasts."""
+"""The diagram of the latest moves on the whiteboard, or of a page."""
 
 from bisect import bisect_left
 from collections.abc import Sequence
 
+from raftviz.core.changes.change import ChangeKind
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import is_within_move, last_move, moves_until
@@ -80,7 +81,7 @@ class MovesView(DiagramView):
             self.update()
 
     def show_recent(self, scope: DiagramScope, empty_text: str) -> None:
-        """Show a part of a run with a clock. Its events are read when it is painted."""
+        """Show a page or a period of a run. Its events are read when it is painted."""
         if (scope, empty_text) != (self._shown, self.empty_text):
             self._shown, self.empty_text = scope, empty_text
             self.update()
@@ -101,12 +102,18 @@ class MovesView(DiagramView):
         return super().sheet
 
     def _lay_out(self) -> None:
-        """Scroll to the newest leader's lane if the leader or the room has changed."""
+        """If the leaders or the room have changed, scroll to the newest leaders whose lanes fit together."""
         super()._lay_out()
         for panel in self._sheet.panels if self._sheet else ():
-            end, ys = panel.places.diagram.scope.end, panel.places.ys
-            states = ((lane_state(end, lane, end.count), y) for lane, y in ys.items())
-            leader = max(((it.term, y) for it, y in states if it and it.leads), default=None)
-            if leader and self._scrolled_for != (leader, self.size()):
-                self._bar.setValue(round(leader[1] - self._row_top / 2))
-            self._scrolled_for = leader, self.size()
+            diagram, ys = panel.places.diagram, panel.places.ys
+            wins = (mark.number + 1 for mark in diagram.marks if mark.kind is ChangeKind.WIN)
+            end = diagram.scope.end
+            counts = diagram.since, *wins, end.count
+            states = ((lane_state(end, lane, at), y) for at in counts for lane, y in ys.items())
+            leaders = sorted({(it.term, y) for it, y in states if it and it.leads})
+            if leaders and self._scrolled_for != (leaders, self.size()):
+                shown = [y for _, y in leaders]
+                while max(shown) - min(shown) > max(0, self._row_top - 4 * self._sizes.font):
+                    del shown[0]
+                self._bar.setValue(round((max(shown) + min(shown) - self._row_top) / 2))
+            self._scrolled_for = leaders, self.size()

@@ -1,20 +1,25 @@
-"""The diagram of the drawer, in which the user can choose a period by dragging, or with Shift and arrow keys."""
+"""The diagram of the drawer. Keys turn its pages, and the user can choose a period by dragging or with keys."""
 
 from collections.abc import Mapping
 
 from PySide6.QtCore import QRect, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QMouseEvent
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QGraphicsOpacityEffect, QRubberBand
 
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.key_events import original_key
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
+from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from raftviz.ui.stage.diagram.layout.placement import PlacedMark
 from raftviz.ui.stage.diagram.widgets.moves_view import MovesView
 
 _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
+_TURNS: dict[int, int] = {_Key.Key_PageDown: 1, _Key.Key_PageUp: -1}
+
+_ZOOM_HINT = native_keys("Drag to zoom in, or use Shift+Left, Shift+Right and Enter.")
 
 
 class PeriodView(MovesView):
@@ -22,6 +27,12 @@ class PeriodView(MovesView):
 
     period_chosen = Signal(object)
     """Emitted with the range of the events in the band."""
+
+    page_turned = Signal(int)
+    """Emitted with 1 for the next page, or with -1 for the previous page."""
+
+    width_changed = Signal()
+    """Emitted when the pages must be cut again."""
 
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
@@ -32,6 +43,23 @@ class PeriodView(MovesView):
         self._anchor = 0.0
         """The x position at which the rubber band began."""
 
+    def pages_of(self, index: PageIndex, count: int) -> list[DiagramPage]:
+        """Return the pages of the first ``count`` events for the present width."""
+        return index.pages(count, self.width() - self._bar.sizeHint().width(), self._sizes)
+
+    @property
+    def row_text(self) -> str:
+        """The reason for the selection, or what the user can do."""
+        text = super().row_text
+        if self.can_choose and not (self.selected or self.scrolls) and self.targets:
+            return f"{text} {_ZOOM_HINT}".strip()
+        return text
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        if event.size().width() != event.oldSize().width():
+            self.width_changed.emit()
+
     def select(self, target: DiagramTarget | None) -> None:
         """Select a mark or an arrow, and remove the band."""
         self._band.hide()
@@ -39,13 +67,14 @@ class PeriodView(MovesView):
 
     @property
     def _xs(self) -> Mapping[int, float]:
-        """The position of each drawn event."""
-        return sheet.panels[0].places.xs if (sheet := self.sheet) and sheet.panels else {}
+        """The position of each drawn event in the widget."""
+        xs = sheet.panels[0].places.xs if (sheet := self.sheet) and sheet.panels else {}
+        return {number: x - self._offset.x() for number, x in xs.items()}
 
     def _x_of(self, target: DiagramTarget) -> float:
         item = target.item
         number = item.mark.number if isinstance(item, PlacedMark) else item.arrow.origin
-        return self._xs.get(number, item.box.x)
+        return self._xs.get(number, item.box.x - self._offset.x())
 
     def _show_band(self, x: float, margin: int = 0) -> None:
         left, right = sorted((round(self._anchor), round(x)))
@@ -85,13 +114,24 @@ class PeriodView(MovesView):
         has_shift = modifiers == Qt.KeyboardModifier.ShiftModifier
         return self.can_choose and has_shift and key in _STEPS and bool(self.targets)
 
+    def _turns_page(self, event: QKeyEvent) -> bool:
+        """In the drawer, these keys need a selection, because they also scroll a lesson or continue a talk."""
+        key, modifiers = original_key(event)
+        is_wanted = self.can_choose or self.selected is not None
+        return key in _TURNS and not modifiers and is_wanted and len(self.page_scopes) > 1
+
     def _uses_key(self, event: QKeyEvent) -> bool:
-        return self._extends_band(event) or super()._uses_key(event)
+        return self._extends_band(event) or self._turns_page(event) or super()._uses_key(event)
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
         key = original_key(event)[0]
-        if self._extends_band(event):
+        if self._turns_page(event):
+            had_selection = self.selected is not None
+            self.page_turned.emit(_TURNS[key])
+            if had_selection and not self.selected and self.targets:
+                self.select(self.targets[0])
+        elif self._extends_band(event):
             targets, step = self.targets, _STEPS[key]
             old = self.selected or targets[0 if step > 0 else -1]
             if self._band.isHidden():

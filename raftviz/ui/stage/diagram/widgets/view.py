@@ -1,6 +1,6 @@
 """Shows one diagram, or two above each other, and explains the selected mark or arrow below them."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from math import ceil
 
@@ -96,6 +96,8 @@ class DiagramView(QWidget):
         """Whether Enter chooses the selection, as it does in an answer. Otherwise it continues a lesson."""
         self.has_buttons = True
         """Whether the export buttons are shown. The context menu always offers the export."""
+        self.page_scopes: Sequence[Callable[[], DiagramScope]] = ()
+        """If the diagram has pages, a function for each page that returns its scope."""
         self._buttons: ExportButtons | None = None
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
@@ -159,6 +161,16 @@ class DiagramView(QWidget):
         """If several diagrams are visible, the commands take the one with the highest value."""
         is_clicked = self._buttons is not None and self._buttons.is_clicked
         return is_clicked, self.hasFocus(), self.width() * self.height()
+
+    @property
+    def page_sheets(self) -> list[Callable[[], DiagramSheet]]:
+        """A function for each page that lays it out in the present size."""
+        room = self.width(), self._row_top, self._sizes
+
+        def sheet_of(scope_of: Callable[[], DiagramScope]) -> DiagramSheet:
+            return lay_out([draft_of(scope_of())], *room)
+
+        return [partial(sheet_of, scope_of) for scope_of in self.page_scopes]
 
     def _place_buttons(self) -> int:
         """Show the buttons unless the reason or a lane needs their room. Return the width that they take."""
