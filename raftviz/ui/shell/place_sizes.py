@@ -29,7 +29,7 @@ _MOST_WIDTH = 0.4
 _DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.36
 """The heights of the drawer, of *What if?*, and of the column's lower card, as fractions of the window."""
 
-_DIAGRAM, _MOST_DIAGRAM = 326, 0.43
+_DIAGRAM, _MOST_DIAGRAM = 326, 0.47
 """The height in pixels that five lanes need at normal text size, and its limit as a fraction of the window."""
 
 _LANE, _MOST_LANES = 37, 0.54

@@ -190,7 +190,7 @@ def test_the_keys_lead_through_all_events(busy):
         scope = diagram_of(view).scope
         assert scope.end.count == starts[-1]
         starts.append(scope.first)
-        busy.press("PgUp")
+        QTest.keySequence(QApplication.focusWidget(), "PgUp")
     assert starts[-1] == 0
 
 
@@ -198,7 +198,7 @@ def test_the_arrow_keys_of_the_tabs_turn_the_page_and_not_the_time(busy):
     view, count = opened(busy), busy.session.count
     first = events_of(view).start
     panel_of(busy).tabs.setFocus()
-    busy.press("Left")
+    QTest.keySequence(QApplication.focusWidget(), "Left")
     assert (events_of(view).stop, busy.session.count) == (first, count)
 
 
@@ -301,7 +301,7 @@ def test_a_period_on_the_whiteboard_keeps_the_numbers_of_its_moves(shared_window
     session = Session.of_scenario(read_scenario("figure-8-moves"))
     session.go_to_end()
     view = enlarged(person := shared_window.open(session))
-    choose(person, 3)
+    choose(person, 2)
     assert diagram_of(view).scope.story.numbers == ("5",)
 
 
@@ -325,7 +325,9 @@ def test_nine_lanes_fit_into_a_small_window(shared_window):
 def test_the_drawer_scrolls_to_the_leader(shared_window):
     session = Session.of_whiteboard(Settings(servers=9))
     session.dispatch(Elect(9, (1, 2, 3, 4)))
-    view = opened(shared_window.open(session))
+    person = shared_window.open(session)
+    person.window.resize(1024, 700)
+    view = opened(person)
     (win,) = (
         thing
         for thing in view.accessible_things()

@@ -101,7 +101,10 @@ def ask_to_save_picture(
         save_painted(context, "picture", PictureExport(page, path, painter, title), path)
 
     def save_all(path: Path) -> None:
-        save_painted(context, "diagram", PagesExport(all_pages, path, painter, title), path)
+        if path.suffix.lower() == ".pdf":
+            save_painted(context, "diagram", PagesExport(all_pages, path, painter, title), path)
+        else:
+            save(path)
 
     kinds = dict.fromkeys(_PICTURE_KINDS, save)
     if len(all_pages) > 1:

@@ -11,7 +11,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.plain_text import literal
 
-_LETTERS_PER_TAB = 16
+_LETTERS_PER_TAB = 22
 """The bar has one tab for each stretch of this many letters in its width."""
 
 _FEWEST_TABS = 5
@@ -83,18 +83,19 @@ class PageTabs(QTabBar):
         blocker.unblock()
 
     def _texts(self, tabs: list[int | range], nouns: dict[int, Sequence[str]]) -> list[str]:
-        """Give each tab one more noun in turn while there is room. The shown page is served first."""
+        """Let the shown page take up to half of the room. Then give each tab one more noun in turn."""
         width = self.fontMetrics().horizontalAdvance
         texts = {it: "…" if isinstance(it, range) else str(it + 1) for it in tabs}
         padding = self.tabSizeHint(0).width() - width(self.tabText(0)) if tabs else 0
         room = self.width() - sum(width(text) + padding + 1 for text in texts.values())
         pages = sorted(nouns, key=lambda page: abs(page - self.page))
-        for most in range(1, max(map(len, nouns.values()), default=0) + 1):
-            for page in pages:
-                text = f"{page + 1}: {' · '.join(nouns[page][:most])}"
-                text += " …" * (most < len(nouns[page]))
-                if nouns[page] and (growth := width(text) - width(texts[page])) <= room:
-                    texts[page], room = text, room - growth
+        counts = range(1, max(map(len, nouns.values()), default=0) + 1)
+        turns = [(self.page, most, room // 2) for most in counts]
+        for page, most, kept in turns + [(page, most, 0) for most in counts for page in pages]:
+            text = f"{page + 1}: {' · '.join(nouns[page][:most])}"
+            text += " …" * (most < len(nouns[page]))
+            if nouns[page] and 0 < (growth := width(text) - width(texts[page])) <= room - kept:
+                texts[page], room = text, room - growth
         return [*texts.values()]
 
     @guarded(default=False)
