@@ -144,12 +144,13 @@ class RecentDiagram(View):
 
     def _show_pages(self, index: PageIndex, now: Moment, empty_text: str) -> None:
         self._drawn, self._drawn_s = now, self._controller.clock()
-        pages = self._pages = self.diagram.pages_of(index, now.count)
+        violations = tuple(self._controller.session.violations)
         first = self._chosen.start if self._chosen else now.count
+        pages = self._pages = index.fitted_pages(now, violations, *self.diagram.room, first)
         place = bisect_right(pages, first, key=lambda page: page.events.start) - 1
         if place == len(pages) - 1 and not self._is_zoomed:
             self._chosen = None
-        scope_of = partial(page_scope, index, now, tuple(self._controller.session.violations))
+        scope_of = partial(page_scope, index, now, violations)
         if self._chosen and self._is_zoomed:
             gaps = (it for it in pages[place].skipped if it.events.stop - 1 in self._chosen)
             scope = scope_of(DiagramPage(self._chosen, tuple(gaps)))

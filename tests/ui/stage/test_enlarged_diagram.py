@@ -232,9 +232,10 @@ def test_a_screen_reader_hears_the_nouns_of_a_tab(busy):
     assert tabs.accessibleTabName(0).startswith(f"Page 1 of {tabs.page_count}: term 1")
 
 
-def test_a_tab_names_no_term_before_a_lesson_has_taught_terms(busy):
+def test_a_tab_names_no_term_before_a_lesson_has_taught_terms(busy, monkeypatch):
     opened(busy)
-    busy.session.secrecy = Secrecy(untaught=frozenset({"terms"}))
+    secrecy = Secrecy(untaught=frozenset({"terms"}))
+    monkeypatch.setattr(type(busy.session.spoilers), "secrecy", secrecy)
     busy.window.controller.refresh()
     assert "term" not in panel_of(busy).tabs.accessibleTabName(0)
 

@@ -87,9 +87,14 @@ class MovesView(DiagramView):
             self.update()
 
     @property
+    def room(self) -> tuple[int, float, DiagramSizes]:
+        """The width and the height that a diagram has beside a scroll bar, and the sizes of its text."""
+        return self.width() - self._bar.sizeHint().width(), self._row_top, self._sizes
+
+    @property
     def sheet(self) -> DiagramSheet | None:
         """The diagram of the moves that fit into the widget's present size."""
-        room = self.width() - self._bar.sizeHint().width(), self._row_top, self._sizes
+        room = self.room
         if self._shown and self._fitted_for != (self._shown, room):
             self._fitted_for = self._shown, room
             scope, key = self._shown, self._selected_key
@@ -112,8 +117,8 @@ class MovesView(DiagramView):
             states = ((lane_state(end, lane, at), y) for at in counts for lane, y in ys.items())
             leaders = sorted({(it.term, y) for it, y in states if it and it.leads})
             if leaders and self._scrolled_for != (leaders, self.size()):
-                shown = [y for _, y in leaders]
-                while max(shown) - min(shown) > max(0, self._row_top - 4 * self._sizes.font):
+                shown, margin = [y for _, y in leaders], 2 * self._sizes.font
+                while max(shown) - min(shown) > max(0, self._row_top - 2 * margin):
                     del shown[0]
-                self._bar.setValue(round((max(shown) + min(shown) - self._row_top) / 2))
+                self._bar.setValue(round(max(shown) + margin - self._row_top))
             self._scrolled_for = leaders, self.size()

@@ -11,7 +11,6 @@ from raftviz.ui.base.qt.key_events import original_key
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
-from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from raftviz.ui.stage.diagram.layout.placement import PlacedMark
 from raftviz.ui.stage.diagram.widgets.moves_view import MovesView
 
@@ -42,10 +41,6 @@ class PeriodView(MovesView):
         self._band.hide()
         self._anchor = 0.0
         """The x position at which the rubber band began."""
-
-    def pages_of(self, index: PageIndex, count: int) -> list[DiagramPage]:
-        """Return the pages of the first ``count`` events for the present width."""
-        return index.pages(count, self.width() - self._bar.sizeHint().width(), self._sizes)
 
     @property
     def row_text(self) -> str:
