@@ -37,6 +37,9 @@ from raftviz.ui.stage.diagram.widgets.view import NO_EVENTS
 STEADY_S = 3.0
 """While time passes without a hold, a diagram stays for at least this number of real seconds."""
 
+_WIDTH_STEP = 24
+"""While the user resizes the window, the pages are cut again only after this number of pixels."""
+
 
 def page_scope(
     index: PageIndex, now: Moment, violations: Sequence[Violation], page: DiagramPage
@@ -146,7 +149,9 @@ class RecentDiagram(View):
         self._drawn, self._drawn_s = now, self._controller.clock()
         violations = tuple(self._controller.session.violations)
         first = self._chosen.start if self._chosen else now.count
-        pages = self._pages = index.fitted_pages(now, violations, *self.diagram.room, first)
+        width, height, sizes = self.diagram.room
+        width -= width % _WIDTH_STEP
+        pages = self._pages = index.fitted_pages(now, violations, width, height, sizes, first)
         place = bisect_right(pages, first, key=lambda page: page.events.start) - 1
         if place == len(pages) - 1 and not self._is_zoomed:
             self._chosen = None
