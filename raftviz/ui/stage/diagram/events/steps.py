@@ -7,6 +7,7 @@ from bisect import bisect_left
 from operator import attrgetter
 from typing import NamedTuple
 
+from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of
 from raftviz.core.sim.events import Acted, TimedOut, Wrote
@@ -74,7 +75,7 @@ class StepIndex(ChangeIndex):
             self._refusals.clear()
         elif kind in REFUSALS and (record.part, kind) not in self._refusals:
             self._refusals.add((record.part, kind))
-        elif not (Kind.KNOWN_COMMIT in kinds or self._is_change(origin)):
+        elif kind in SAVES or not (Kind.KNOWN_COMMIT in kinds or self._is_change(origin)):
             return
         is_further = any((it.origin, it.kind) == (origin, kind) for it in self.steps[-8:])
         width = _OTHER_WIDTH if is_further else _WIDTHS.get(kind, _OTHER_WIDTH)

@@ -71,7 +71,7 @@ class _Cutter:
         self.measured: set[DiagramPage] = set()
         self._drawn: list[DrawnStep] = []
         """The steps of the last page. A gap is one step."""
-        self._used = 0.0
+        self._used, self._limit = 0.0, self.room_of(0)
         self._skipped: tuple[FailedTerms, ...] = ()
         self._rounds: list[int] = []
         """The timeouts since which only elections have failed."""
@@ -91,35 +91,38 @@ class _Cutter:
 
     def pages(self, count: int, most: int = NEVER) -> list[DiagramPage]:
         """Return the pages of the first ``count`` events. Only the first ``most`` of them are sure to be cut."""
-        steps = self._steps
-        while self._read < len(steps) and (step := steps[self._read]).number < count:
-            if len(self._finished) >= most:
-                break
+        steps, stop = self._steps, bisect_left(self._steps, (count,))
+        while self._read < stop and len(self._finished) < most:
+            step = steps[self._read]
             self._read += 1
-            self._add(step)
-            if self._states[-1][1:] != (state := (len(self._finished), self._skipped)):
-                self._states.append((max(step.number, self._states[-1][0]), *state))
+            if step.opens_round or (self._rounds and not step.is_electing):
+                self._follow_rounds(step)
+            self._drawn.append(step)
+            self._used += step.width
+            if self._used > self._limit and len(self._drawn) > 1:
+                self._finish(self._limit)
         _, finished, skipped = self._states[bisect_left(self._states, (count,)) - 1]
         start = self._finished[finished - 1].events.stop if finished else 0
         return [*self._finished[:finished], DiagramPage(range(start, count), skipped)]
 
-    def _add(self, step: DrawnStep) -> None:
+    def _follow_rounds(self, step: DrawnStep) -> None:
+        """Begin a round of elections, or end a series of failed ones."""
         if step.opens_round:
             if len(self._rounds) >= _FEW_ROUNDS:
                 self._skip(step.number)
             self._rounds.append(step.number)
-        elif self._rounds and not step.is_electing:
+        else:
             if self._unfolded and step.kind is Kind.WIN:
                 winning = (it for it in self._drawn if it.number >= self._rounds[-1])
                 self._set([*self._unfolded[0], *winning], self._unfolded[1])
             self._rounds, self._unfolded = [], None
-        self._drawn.append(step)
-        self._used += step.width
-        if self._used > (room := self.room_of(self._start)) and len(self._drawn) > 1:
-            self._finish(room)
 
     def _set(self, drawn: list[DrawnStep], skipped: tuple[FailedTerms, ...]) -> None:
+        """Replace the content of the last page."""
         self._drawn, self._skipped, self._used = drawn, skipped, sum(it.width for it in drawn)
+        self._limit = self.room_of(self._start)
+        now = self._steps[self._read - 1].number if self._read else -1
+        self._states.append((max(now, self._states[-1][0]), len(self._finished), skipped))
 
     def _skip(self, stop: int) -> None:
         """Let one gap stand for all failed rounds on this page, except for the first of their series."""
