@@ -415,7 +415,7 @@ def _is_token(station: Station, key: int | MessageArrow) -> bool:
     """Return whether the note with this key names a message."""
     if isinstance(key, MessageArrow):
         return True
-    return station.mark is not None and station.mark.notes[key].form == "token"
+    return station.mark is not None and station.mark.notes[key].form in ("token", "request")
 
 
 def _after(taken: list[Box], box: Box) -> Box:
