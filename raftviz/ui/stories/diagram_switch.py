@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QEvent, QSize, Signal
+from PySide6.QtCore import QEvent, QSize, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -11,7 +11,10 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.stage.diagram.events.nouns import page_nouns
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.pages import story_pages
+from raftviz.ui.stage.diagram.widgets.page_tabs import PageTabs
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
 
@@ -19,7 +22,10 @@ _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 
 
 class DiagramSwitch(QWidget):
-    """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``."""
+    """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``.
+
+    Diagrams that are too wide get pages, and open on the page with the decision.
+    """
 
     arranged = Signal()
     """Emitted when the choice of the shown pictures may have changed."""
@@ -31,6 +37,11 @@ class DiagramSwitch(QWidget):
         self._scopes: Sequence[DiagramScope] = ()
         self._wants_cards: bool | None = None
         self._side = 0
+        self._pages: Sequence[Sequence[DiagramScope]] = ()
+        self._chosen_section: int | None = None
+        """The first sentence of the page that the user has chosen. It outlasts other cuts."""
+        self.tabs = PageTabs()
+        self.tabs.page_chosen.connect(self.show_page)
         self.switch = tool_button(SHOW_CARDS, tip="Switch between the messages and the logs")
         self.other_run = tool_button(SHOW_OTHER_RUN, tip="There is room for only one diagram")
         self.switch.clicked.connect(lambda: self.choose(cards=cards.isHidden()))
@@ -42,13 +53,13 @@ class DiagramSwitch(QWidget):
         """While only one of two diagrams is shown, the line about the other run."""
         self._buttons = QWidget()
         row_layout(self._buttons, self.other_run, self.switch, margins=0, spacing=6)
-        for part in (cards, self.diagram, self.other_ending, self._buttons):
+        for part in (cards, self.tabs, self.diagram, self.other_ending, self._buttons):
             part.setParent(self)
 
     def show_scopes(self, scopes: Sequence[DiagramScope]) -> None:
         """Show another story, and forget what the user has chosen."""
         self._scopes, self._side = scopes, 0
-        self._wants_cards = None
+        self._wants_cards = self._chosen_section = None
         self._arrange()
 
     def choose(self, *, cards: bool) -> None:
@@ -59,7 +70,19 @@ class DiagramSwitch(QWidget):
     def set_font_px(self, font_px: int) -> None:
         """Set the text size of the diagrams, for a slide."""
         self.diagram.font_px = font_px
+        self.tabs.setStyleSheet(f"font-size: {font_px}px")
+        self.tabs.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # All keys belong to the talk.
         self._arrange()
+
+    def show_page(self, page: int) -> None:
+        """Show the page with this index."""
+        self._chosen_section = self._sections_before(page)
+        self._show_page(page)
+        self.arranged.emit()
+
+    def has_page(self, step: int) -> bool:
+        """Return whether the shown diagrams have a next page for 1, or a previous page for -1."""
+        return self.tabs.isVisible() and 0 <= self.tabs.page + step < len(self._pages)
 
     @property
     def omitted_side(self) -> int | None:
@@ -68,7 +91,7 @@ class DiagramSwitch(QWidget):
 
     def _show_other_run(self) -> None:
         self._side = 1 - self._side
-        self._show_alone(self._side)
+        self._show_page(self.tabs.page)
         self.arranged.emit()
 
     def _arrange(self) -> None:
@@ -76,23 +99,48 @@ class DiagramSwitch(QWidget):
             return
         shows_cards = self._wants_cards
         if not shows_cards:
-            fits = self._show_diagrams()
+            fits = self._show_whole() or self._show_pages()
             shows_cards = not fits and self._wants_cards is None
         if shows_cards:
             self._place(self.cards)
         self.cards.setVisible(shows_cards)
         self.diagram.setVisible(not shows_cards)
+        self.tabs.setVisible(not shows_cards and len(self._pages) > 1)
         self.arranged.emit()
 
-    def _show_diagrams(self) -> bool:
+    def _show_whole(self) -> bool:
+        self._pages = [self._scopes]
+        return self._show_page(0)
+
+    def _show_pages(self) -> bool:
+        """Cut the diagrams into pages. Return whether the page that is then shown fits."""
+        self._pages = story_pages(self._scopes, *self.diagram.room)
+        if len(self._pages) == 1:
+            self._pages = [self._scopes]
+            return False
+        scope, section = self._scopes[0], self._chosen_section
+        if section is None:
+            section = scope.story.section_of(scope.focus or 0) - 1
+        later = range(1, len(self._pages))
+        return self._show_page(sum(self._sections_before(page) <= section for page in later))
+
+    def _sections_before(self, page: int) -> int:
+        return sum(max(len(it.story.stops) for it in scopes) - 1 for scopes in self._pages[:page])
+
+    def _show_page(self, page: int) -> bool:
         """Show the diagrams together, or else one at a time. Return whether each of them is whole."""
+        pages = self._pages
+        self.tabs.show_pages(
+            page, len(pages), lambda at: page_nouns(pages[at][self._side]) if pages[1:] else ()
+        )
         self._place(self.diagram)
+        self.diagram.earlier_sections = self._sections_before(page)
         self.diagram.show_only(None)
-        self.diagram.show_scopes(self._scopes)
+        self.diagram.show_scopes(pages[page])
         if self._is_whole():
             return True
         # To gain height, the button shares the row in which the diagram explains a selection.
-        self.diagram.resize(self.size())
+        self.diagram.resize(self.width(), self.height() - self.diagram.y())
         self.diagram.row_margin = self._buttons.width()
         if self._is_whole() or len(self._scopes) == 1:
             return self._is_whole()
@@ -124,7 +172,9 @@ class DiagramSwitch(QWidget):
         height = max(size.height(), line.heightForWidth(left) if line.text() else 0)
         top = self.height() - height
         self.diagram.row_margin = 0
-        picture.setGeometry(0, 0, self.width(), top)
+        has_tabs = picture is self.diagram and len(self._pages) > 1
+        self.tabs.setGeometry(0, 0, self.width(), self.tabs.sizeHint().height() * has_tabs)
+        picture.setGeometry(0, self.tabs.height(), self.width(), top - self.tabs.height())
         line.setGeometry(0, top, left, height)
         self._buttons.setGeometry(left, self.height() - size.height(), size.width(), size.height())
 

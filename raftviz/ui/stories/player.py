@@ -181,6 +181,8 @@ class StoryPlayer(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, or an empty text if it does nothing."""
+        if self._has_page(1):
+            return "show the next page"
         if self._omitted_side == _RAFTS:
             return "show Raft's run"
         return self._shown.forward_text if self._shown else ""
@@ -195,6 +197,10 @@ class StoryPlayer(QObject):
         """If a slide has room for only one of two diagrams, the index of the other one."""
         is_slide = self._controller.session.spoilers.is_slide
         return self.endings.view.omitted_side if self.endings and is_slide else None
+
+    def _has_page(self, step: int) -> bool:
+        is_slide = self._controller.session.spoilers.is_slide
+        return bool(self.endings and is_slide and self.endings.view.has_page(step))
 
     @property
     def has_turned(self) -> bool:
@@ -231,10 +237,16 @@ class StoryPlayer(QObject):
         return self._turn_to(_YOURS) or self._move(StoryStops.back)
 
     def _turn_to(self, side: int) -> bool:
-        """Show the diagram of this ending, if the other one takes its room. Return whether it did."""
-        if self.endings is None or self._omitted_side != side:
+        """Turn a page toward this ending, or show its diagram if it had no room. Return whether it did."""
+        step = 1 if side == _RAFTS else -1
+        if self.endings is None or not (self._has_page(step) or self._omitted_side == side):
             return False
-        self.endings.view.other_run.click()
+        view = self.endings.view
+        if self._has_page(step):
+            view.tabs.turn(step)
+        else:
+            view.show_page(0 if side == _RAFTS else view.tabs.page_count - 1)
+            view.other_run.click()
         return True
 
     def rest(self) -> bool:
@@ -270,6 +282,7 @@ class StoryPlayer(QObject):
             self.endings = EndingsView(self._stage, stops.story, is_slide=is_slide)
             self.endings.view.diagram.section_pointed.connect(self.point_at_move)
             self.endings.view.other_run.clicked.connect(self.changed)
+            self.endings.view.tabs.page_chosen.connect(self.changed)
             self.endings.cover()
         if stops and (caption := stops.caption or _NO_WORDS) != controller.given_caption:
             controller.show_caption(caption)

@@ -121,3 +121,39 @@ class TestSwitch:
     def test_cards_come_first_if_a_diagram_does_not_fit(self, view, size):
         view.resize(*size)
         assert view.cards.isVisible()
+
+
+class TestPages:
+    @pytest.fixture
+    def view(self, qtbot):
+        """A story in the widest area in which it has pages."""
+        qtbot.addWidget(view := DiagramSwitch(QWidget()))
+        endings = of_changed_rule("commit_any_term", Secrecy()).endings
+        view.show_scopes([ending.titled_scope for ending in endings])
+        view.resize(1000, 900)
+        view.show()
+        while not view.tabs.isVisible():
+            assert view.width() > 200
+            view.resize(view.width() - 40, 900)
+        return view
+
+    def test_a_story_that_is_too_wide_opens_on_the_page_with_the_decision(self, view):
+        assert all(it.first <= it.focus < it.end.count for it in shown_scopes(view))
+
+    def test_each_sentence_is_on_one_page(self, view):
+        numbers = []
+        for page in range(view.tabs.page_count):
+            view.tabs.setCurrentIndex(page)
+            numbers += shown_scopes(view)[0].story.numbers
+        view.resize(2000, 900)
+        assert (*numbers,) == shown_scopes(view)[0].story.numbers
+
+    def test_a_column_on_a_later_page_points_at_its_own_sentence(self, view, qtbot):
+        view.tabs.setCurrentIndex(view.tabs.count() - 1)
+        with qtbot.waitSignal(view.diagram.section_pointed) as pointed:
+            view.diagram.select(target := view.diagram.targets[-1])
+        assert [*map(str, pointed.args)] == [target.scope.story.numbers[target.section - 1]]
+
+    def test_each_page_tells_the_ending(self, view):
+        assert view.has_page(1)
+        assert all(scope.heading.text for scope in shown_scopes(view))

@@ -30,7 +30,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
-from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope, FailedTerms
+from raftviz.ui.stage.diagram.events.scope import DiagramScope, FailedTerms
 from raftviz.ui.stage.diagram.events.steps import DrawnStep, StepIndex
 from raftviz.ui.stage.diagram.layout.fitting import filled_part, lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
@@ -260,7 +260,7 @@ def story_pages(
 
 
 def _of_sentences(scope: DiagramScope, told: range, *, is_last: bool) -> DiagramScope:
-    """Return a part of a story. Only its last page tells how it ends."""
+    """Return a part of a story. Each page has the heading of the whole story."""
     story = scope.story
     stops = story.stops[told.start : told.stop + 1] or (scope.end.count,)
     numbers = story.numbers or tuple(map(str, range(1, len(story.stops))))
@@ -271,7 +271,6 @@ def _of_sentences(scope: DiagramScope, told: range, *, is_last: bool) -> Diagram
         first=first,
         past=first if told.start else scope.past,
         violations=tuple(it for it in scope.violations if is_last or it.event < stops[-1]),
-        heading=scope.heading if is_last else DiagramHeading(scope.heading.title),
         continues=not is_last,
         story=attrs.evolve(story, stops=stops, numbers=numbers[told.start : told.stop]),
         is_page=True,

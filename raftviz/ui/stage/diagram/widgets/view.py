@@ -99,6 +99,8 @@ class DiagramView(QWidget):
         self.page_scopes: Sequence[Callable[[], DiagramScope]] = ()
         """If the diagram has pages, a function for each page that returns its scope."""
         self._buttons: ExportButtons | None = None
+        self.earlier_sections = 0
+        """The number of sentences on earlier pages of a story."""
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
         self._only: int | None = None
@@ -204,6 +206,11 @@ class DiagramView(QWidget):
     def scrolls(self) -> bool:
         """Whether the diagrams and the row for the reason are larger than the widget."""
         return self.sheet is not None and self._bar.maximum() + self._side_bar.maximum() > 0
+
+    @property
+    def room(self) -> tuple[float, float, DiagramSizes]:
+        """The width and the height that the diagrams have, and their least sizes."""
+        return self.width(), self._row_top, self._sizes
 
     @property
     def _sizes(self) -> DiagramSizes:
@@ -313,7 +320,7 @@ class DiagramView(QWidget):
             section = selected.section
         if section != self._pointed_section:
             self._pointed_section = section
-            self.section_pointed.emit(section)
+            self.section_pointed.emit(section and section + self.earlier_sections)
             self.update()
 
     @property
@@ -448,7 +455,9 @@ class DiagramView(QWidget):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             if sheet:
                 item = selected.item if selected else None
-                section = self._pointed_section or self._marked_section
+                section = self._pointed_section or max(
+                    0, self._marked_section - self.earlier_sections
+                )
                 painter.translate(-self._offset)
                 (*drawing,) = sheet_drawing(
                     sheet, self._theme, self._present, item, section, names_rules=self._names_rules
