@@ -336,7 +336,7 @@ class _LaneDrawing(PanelDrawing):
         """Draw the footnote, which names the changed ``rules`` and what the diagram omits."""
         sheet, entry, height = self._sheet, self._scope.filter.entry, FOOT_HEIGHT * self._font
         others = " and the entries that decide about it" if self._scope.deciding_entries else ""
-        notes = [ONLY_THE_END] * sheet.is_cut + (
+        notes = [ONLY_THE_END] * (sheet.is_cut and not sheet.has_earlier_page) + (
             [f"follows only entry #{entry.index}{others}"] if entry else []
         )
         width = self._panel.frame.right - (KEY_WIDTH * self._font if sheet.log_columns else 0)

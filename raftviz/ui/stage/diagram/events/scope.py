@@ -73,6 +73,8 @@ class StoryOutline:
     """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
     delay_words: str = ""
     """What this bracket says instead, for example because times on the whiteboard mean nothing."""
+    is_staged: bool = False
+    """Whether a lesson or a slide tells the story beside the diagram, without numbered sentences."""
 
     def section_of(self, number: int) -> int:
         """Return the number of the sentence that tells an event, or 0 for the time before the story."""

@@ -27,7 +27,7 @@ def drop_repeats(scopes: Sequence[DiagramScope], columns: Sequence[Sequence[Colu
     """
     runs = [[station for column in run for station in column] for run in columns]
     count = sum(len(it.tokens) + len(_notes(it)) for stations in runs for it in stations)
-    if count <= _MOST_LABELS or not scopes[0].story.stops:
+    if count <= _MOST_LABELS or not (scopes[0].story.stops or scopes[0].story.is_staged):
         return
     above: list[object] = []
     for scope, stations in zip(scopes, runs, strict=True):

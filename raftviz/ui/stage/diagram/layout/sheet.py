@@ -35,6 +35,8 @@ class DiagramSheet:
     sizes: DiagramSizes
     chain: ChainLayout | None = None
     """A chain of leaders, which takes the place of all panels."""
+    has_earlier_page: bool = False
+    """Whether another page has the events that a cut sheet lacks."""
 
     @property
     def is_narrow(self) -> bool:

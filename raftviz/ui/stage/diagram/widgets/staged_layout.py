@@ -1,6 +1,7 @@
 """Lays out an author's diagram for its last stop, so that nothing moves while it grows.
 
-An earlier stop takes the place of the last one if the whole diagram would lose its beginning.
+An earlier stop takes the place of the last one if the whole diagram would lose its beginning. If it
+still does, the window has the beginning on earlier pages.
 """
 
 from bisect import bisect_left
@@ -11,13 +12,14 @@ import attrs
 from PySide6.QtGui import QPainter
 
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.staged_diagram import DiagramStop, LeaderChain, StagedDiagram, diagram_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramScope, StoryOutline
 from raftviz.ui.stage.diagram.layout.chain import fit_chain
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
@@ -33,6 +35,7 @@ class GrowingDiagram:
     def __init__(self, width: float, height: float, family: str, font_px: int) -> None:
         self._size, self._typeface, self._font_px = (width, height), QtTypeface(family), font_px
         self._laid_out = lru_cache(maxsize=16)(self._lay_out)
+        self._pages = lru_cache(maxsize=2)(self._cut_pages)
         self._chain_sheet = lru_cache(maxsize=2)(self._lay_out_chain)
 
     def sheet_at(self, now: Moment, violations: Iterable[Violation] = ()) -> DiagramSheet | None:
@@ -55,6 +58,31 @@ class GrowingDiagram:
             sheet = self._laid_out(diagram, stops[max(0, whole - 1)])
         return sheet if sheet.panels else None
 
+    def pages_at(self, now: Moment, violations: Iterable[Violation] = ()) -> list[DiagramSheet]:
+        """Return the pages that have begun at a moment.
+
+        A run that has left the author's stops has one page, because its cuts would move with each event.
+        """
+        diagram, sheet = diagram_of(now), self.sheet_at(now, violations)
+        if not (diagram and sheet and sheet.is_cut):
+            return [sheet] if sheet else []
+        scope = sheet.panels[0].places.diagram.scope
+        if all(stop.moment != scope.end for stop in diagram.stops):
+            return [sheet]
+        first, *later = self._pages(diagram, DiagramStop(scope.end, scope.violations))
+        return [first, *(it for it in later if it.panels[0].places.diagram.since < now.count)]
+
+    def _cut_pages(self, diagram: StagedDiagram, stop: DiagramStop) -> list[DiagramSheet]:
+        """Fill the pages from the end, so that the page with the author's point has most of its causes."""
+        pages, end = [self._laid_out(diagram, stop)], stop.moment
+        while pages[0].is_cut and (since := pages[0].panels[0].places.diagram.since) < end.count:
+            end = moment_after(end, since)
+            violations = tuple(it for it in stop.violations if it.event < since)
+            if not (earlier := self._lay_out(diagram, DiagramStop(end, violations))).panels:
+                break
+            pages[:1] = earlier, attrs.evolve(pages[0], has_earlier_page=True)
+        return pages
+
     def _lay_out_chain(self, chain: LeaderChain) -> DiagramSheet:
         layout = fit_chain(chain, *self._size, DiagramSizes(self._typeface, self._font_px))
         return DiagramSheet((), (), (), self._size[0], layout.height, layout.sizes, layout)
@@ -66,6 +94,7 @@ class GrowingDiagram:
         scope = DiagramScope(
             end, diagram.first, stop.violations, shows_disks=disks, is_staged=True, filter=chosen
         )
+        scope = attrs.evolve(scope, story=StoryOutline(is_staged=True))
         drafts, height = [DiagramDraft(scope)], self._size[1]
         sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
         if sheet.is_cut and scope.deciding_entries:  # The author's own events come first.
