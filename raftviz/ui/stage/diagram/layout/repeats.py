@@ -26,7 +26,11 @@ def drop_repeats(scopes: Sequence[DiagramScope], columns: Sequence[Sequence[Colu
     has it on the same lane in the same sentence. The decision, the harm and the tickets keep theirs.
     """
     runs = [[station for column in run for station in column] for run in columns]
-    count = sum(len(it.tokens) + len(_notes(it)) for stations in runs for it in stations)
+    count = sum(
+        len(it.tokens) + len(it.mark.notes if it.mark else ())
+        for stations in runs
+        for it in stations
+    )
     if count <= _MOST_LABELS or not (scopes[0].story.stops or scopes[0].story.is_staged):
         return
     above: list[object] = []
