@@ -16,7 +16,7 @@ _MOST_LABELS = 12
 """Diagrams that are seen together are dense if they have more labels than this."""
 
 _WITH_OWN_SYMBOL = {*SAVES, Kind.STEP_DOWN, Kind.KNOWN_COMMIT}
-"""For these kinds of marks, the first label explains the later symbols."""
+"""For these kinds of symbols, the first label explains the later ones."""
 
 
 def drop_repeats(scopes: Sequence[DiagramScope], columns: Sequence[Sequence[Column]]) -> None:
@@ -44,7 +44,8 @@ def drop_repeats(scopes: Sequence[DiagramScope], columns: Sequence[Sequence[Colu
             if is_above:
                 above.remove(key)
             is_explained = mark and notes and previous.get(mark.kind) == notes
-            if mark and notes and (mark.kind in _WITH_OWN_SYMBOL or notes[0].form == "hint"):
+            has_symbol = mark and any(sign.kind in _WITH_OWN_SYMBOL for sign in mark.signs)
+            if mark and notes and (has_symbol or notes[0].form == "hint"):
                 previous[mark.kind] = notes
             if _keeps_labels(station, scope):
                 continue
