@@ -305,3 +305,20 @@ def test_the_strip_keeps_the_other_ending(person: Person, tmp_path: Path) -> Non
     dialog.submit()
     assert show.slide.title == "Another title"
     assert "other-ending" in person.window.class_plans.path.read_text(encoding="utf-8")
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_each_page_of_a_wide_story_takes_a_press(person: Person, tmp_path: Path) -> None:
+    show = show_endings(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    press(person, "present")
+    view = show.wrong_answer.player.endings.view
+    for width in range(1000, 200, -20):
+        view.setFixedWidth(width)
+        if view.has_page(1):
+            break
+    pages = [view.tabs.page]
+    for key in ("present-next", "present-back"):
+        press(person, key)
+        pages.append(view.tabs.page)
+    assert pages == [0, 1, 0]
