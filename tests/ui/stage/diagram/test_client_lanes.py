@@ -1,7 +1,7 @@
 """The lanes of clients: their bars agree with the simulator, and only a stale answer is red."""
 
 from functools import cache
-from itertools import permutations
+from itertools import pairwise, permutations
 from random import Random
 
 import attrs
@@ -13,12 +13,20 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stage.diagram.events.counts import UNCONFIRMED
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_bars
 from tests.core.sim.whiteboards import board, play
 from tests.ui.stage.diagram.answers import scope_for
-from tests.ui.stage.diagram.sheets import WHOLE_WIDTH, labels_of, moment_at, scope_of, sheet_of
+from tests.ui.stage.diagram.sheets import (
+    WHOLE_WIDTH,
+    labels_of,
+    moment_at,
+    scope_of,
+    sheet_of,
+    story_scopes,
+)
 from tests.ui.stage.random_runs import random_sale
 from tests.ui.worlds import now
 
@@ -187,3 +195,11 @@ def test_a_read_begins_after_the_ticket_that_came_before_the_diagram(events_of_r
     (ticket,) = (box for it in places.starts for note, box in it.notes if note.form == "ticket")
     (bar,) = places.bars
     assert min(bar.xs.values()) >= ticket.x + ticket.w
+
+
+@pytest.mark.parametrize("width", range(500, 660, 40))
+def test_the_words_of_a_request_do_not_cover_those_of_its_repeats(width):
+    sheet = sheet_of(*compared(*story_scopes("no_sessions")), width=width, height=400)
+    words = [[*bar.words.values()] for panel in sheet.panels for bar in panel.places.bars]
+    assert words
+    assert all(box.x + box.w <= after.x + 0.01 for own in words for box, after in pairwise(own))

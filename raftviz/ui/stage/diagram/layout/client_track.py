@@ -81,7 +81,8 @@ class ClientTrack:
                 left = x - room.w  # Beside an earlier bar, these words would seem concurrent.
             else:
                 x = left = max(x, free + _GAP * font * (not placed.xs))
-            for earlier, start in placed.xs.items():
+            # Only the latest words can move, because older ones would cover them.
+            for earlier, start in [*placed.xs.items()][-1:]:
                 if (box := placed.words[earlier]).x < start <= left - box.w:
                     placed.words[earlier] = box._replace(x=start)  # The bar has room after all.
             placed.xs[event], placed.words[event] = x, room._replace(x=left)
