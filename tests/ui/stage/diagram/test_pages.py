@@ -53,6 +53,11 @@ def index_of(end):
     return Indexes(PageIndex).of(end.branch)
 
 
+def estimated_pages(index, count, width=700):
+    """Return the pages before any of them is measured."""
+    return index._cutter_for(width, SIZES).pages(count)
+
+
 def pages_of(end, width=1300):
     """Return the pages after each has been shown."""
     index, shown = index_of(end), 0
@@ -148,9 +153,9 @@ def test_a_finished_page_never_changes_while_the_run_plays():
 def test_the_pages_of_a_moment_do_not_depend_on_later_events():
     end = end_of(f"{WRITES}; {LEADERLESS}; restart S2; run 1s")
     informed = index_of(end)
-    informed.pages(end.count, 700, SIZES)
+    estimated_pages(informed, end.count)
     for count in range(1, end.count, 40):
-        assert informed.pages(count, 700, SIZES) == index_of(end).pages(count, 700, SIZES)
+        assert estimated_pages(informed, count) == estimated_pages(index_of(end), count)
 
 
 def test_a_page_ends_where_no_drawn_message_is_in_flight():
@@ -165,7 +170,7 @@ def test_a_page_does_not_end_with_an_action(width):
         "; ".join(["crash S3; run 5ms; request x=1 to S1; run 60ms; restart S3; run 90ms"] * 4)
     )
     index = index_of(end)
-    *finished, _ = index.pages(end.count, width, SIZES)
+    *finished, _ = estimated_pages(index, end.count, width)
     assert finished
     assert not any(index.steps[index.place(it.events.stop) - 1].is_action for it in finished)
 
@@ -190,7 +195,7 @@ class TestAnEstimateThatIsTooLow:
 
     def test_loses_no_event(self):
         end = end_of(WRITES)
-        sheets = sheets_of(end, 700, index_of(end).pages(end.count, 700, SIZES))
+        sheets = sheets_of(end, 700, estimated_pages(index_of(end), end.count))
         assert sheets[0].width > 700
         read_pages(end, sheets)
 

@@ -7,17 +7,15 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.stage.diagram.events.recent import ChangeIndex, RecentDraft
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.recent import RecentDraft
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
+from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from tests.work_counter import work_of
 
 
 def scope_of(session):
-    changes = Indexes(ChangeIndex).of(session.branch).last(session.count, session.count)
-    return DiagramScope(
-        session.moment, changes[0], tuple(session.violations), changes=tuple(changes)
-    )
+    index, page = Indexes(PageIndex).of(session.branch), DiagramPage(range(session.count))
+    return index.scope_of(page, session.moment, session.violations)
 
 
 def scope_after(time_ms):

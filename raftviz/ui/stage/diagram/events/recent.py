@@ -1,18 +1,12 @@
-"""The changes of a run, and the silences between them.
+"""The draft of a page of a run.
 
-Hours of heartbeats can lie between two broadcasts. So an index knows the events that change something,
-and the draft reads only the events near them.
+Hours of heartbeats can lie between two broadcasts. So the draft reads only the events near those that
+change something.
 """
 
-from bisect import bisect_left
 from collections.abc import Sequence
 from functools import cached_property
 
-from raftviz.core.changes.detection import kinds_of
-from raftviz.core.session.branch_index import BranchIndex
-from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Record
-from raftviz.ui.stage.diagram.events.draft import QUIET
 from raftviz.ui.stage.diagram.events.model import MessageArrow
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 
@@ -21,23 +15,6 @@ _NEAR = 8
 
 _MOST_READ = 1_000
 """A page with at most this number of events reads all of them."""
-
-
-class ChangeIndex(BranchIndex):
-    """The numbers of the events that change something."""
-
-    def __init__(self, branch: Branch, parent: "ChangeIndex | None") -> None:
-        super().__init__(branch, parent)
-        self._changes: list[int] = parent.last(branch.fork, branch.fork) if parent else []
-
-    def _note(self, number: int, record: Record) -> None:
-        if isinstance(record.event, Acted) or not kinds_of(record) <= QUIET:
-            self._changes.append(number)
-
-    def last(self, most: int, count: int) -> list[int]:
-        """Return the last ``most`` changes among the first ``count`` events."""
-        end = bisect_left(self._changes, count)
-        return self._changes[max(0, end - most) : end]
 
 
 class RecentDraft(TimedDraft):
@@ -58,7 +35,7 @@ class RecentDraft(TimedDraft):
         reach, events = _NEAR * len(scope.end.servers), range(scope.first, scope.end.count)
         anchors = *scope.changes, *(harm.event for harm in scope.harms)
         near = {at for it in anchors for at in range(it - reach, it + reach) if at in events}
-        if scope.is_page and not events[_MOST_READ:]:
+        if not events[_MOST_READ:]:
             near.update(events)
         near = {at for at in near if not any(at in it.events for it in scope.skipped)}
         # A slow request and its response can end in a silence.

@@ -10,13 +10,13 @@ from typing import NamedTuple
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of
+from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.sim.events import Acted, TimedOut, Wrote
 from raftviz.core.sim.history import Branch, Record
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.ui.stage.diagram.events.draft import QUIET, is_routine
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS, REFUSALS
 from raftviz.ui.stage.diagram.events.messages import ELECTING, RESPONSES, ended_flight
-from raftviz.ui.stage.diagram.events.recent import ChangeIndex
 
 _WIDTHS = {
     **dict.fromkeys((Kind.VOTE, Kind.KNOWN_COMMIT, Kind.COMMIT, Kind.DETAIL), 4.0),
@@ -50,12 +50,16 @@ class DrawnStep(NamedTuple):
     """Whether it is a timeout while no other election is under way."""
 
 
-class StepIndex(ChangeIndex):
+class StepIndex(BranchIndex):
     """The changes of a branch, and the ends of the messages that these changes have sent."""
 
     def __init__(self, branch: Branch, parent: "StepIndex | None") -> None:
         super().__init__(branch, parent)
         self.steps: list[DrawnStep] = parent.steps[: parent.place(branch.fork)] if parent else []
+        self.changes: set[int] = (
+            {it for it in parent.changes if it < branch.fork} if parent else set()
+        )
+        """The numbers of the events that change something."""
         self._refusals: set[tuple[int, Kind]] = set()
         """Which server has refused what since the last change. A diagram omits the repeats."""
 
@@ -65,17 +69,17 @@ class StepIndex(ChangeIndex):
 
     def _note(self, number: int, record: Record) -> None:
         origin, is_action = self._origin(number, record), isinstance(record.event, Acted)
-        if is_routine(record) and not self._is_change(origin):
+        if is_routine(record) and origin not in self.changes:
             return
         kinds = {change.kind for change in changes_of(record)}
         kinds |= {Kind.PRE_ELECTION} if record.has(ASK_PRE_VOTES) else set()
         kind = min(kinds, default=Kind.DETAIL)
         if is_action or kinds & {Kind.PRE_ELECTION, Kind.REQUEST} or not kinds_of(record) <= QUIET:
-            self._changes.append(number)
+            self.changes.add(number)
             self._refusals.clear()
         elif kind in REFUSALS and (record.part, kind) not in self._refusals:
             self._refusals.add((record.part, kind))
-        elif kind in SAVES or not (Kind.KNOWN_COMMIT in kinds or self._is_change(origin)):
+        elif kind in SAVES or not (Kind.KNOWN_COMMIT in kinds or origin in self.changes):
             return
         is_further = any((it.origin, it.kind) == (origin, kind) for it in self.steps[-8:])
         width = _OTHER_WIDTH if is_further else _WIDTHS.get(kind, _OTHER_WIDTH)
@@ -86,9 +90,6 @@ class StepIndex(ChangeIndex):
         self.steps.append(
             DrawnStep(number, origin, width, kind, is_action, is_electing, opens_round)
         )
-
-    def _is_change(self, number: int) -> bool:
-        return self.last(1, number + 1) == [number]
 
     def _is_voting(self, count: int) -> bool:
         """Return whether a request for a vote or a response is in flight, or the last timeout waits for a disk."""

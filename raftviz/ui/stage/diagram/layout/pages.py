@@ -173,10 +173,6 @@ class PageIndex(StepIndex):
         super().__init__(branch, parent)
         self._cutter = _Cutter(self.steps, 0)
 
-    def pages(self, count: int, width: float, sizes: DiagramSizes) -> list[DiagramPage]:
-        """Return the pages of the first ``count`` events, and measure none. Later events change only the last one."""
-        return self._cutter_for(width, sizes).pages(count)
-
     def _cutter_for(self, width: float, sizes: DiagramSizes) -> _Cutter:
         if (room := width / sizes.font - _MARGINS) != self._cutter.room:
             self._cutter = _Cutter(self.steps, room)
