@@ -9,6 +9,7 @@ from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.properties.checker import Checker
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Elect
 from raftviz.core.sim.secrecy.rules import Secrecy
@@ -194,6 +195,17 @@ def test_the_keys_lead_through_all_events(busy):
     assert starts[-1] == 0
 
 
+def test_the_pages_of_a_storm_leave_out_no_event(shared_window):
+    session = Session.of_scenario(read_scenario("storm"))
+    session.go_to_end()
+    view = enlarged(person := shared_window.open(session))
+    for _ in range(panel_of(person).tabs.page_count):
+        assert view.sheet.is_whole
+        first = diagram_of(view).scope.first
+        QTest.keySequence(QApplication.focusWidget(), "PgUp")
+    assert first == 0
+
+
 def test_the_arrow_keys_of_the_tabs_turn_the_page_and_not_the_time(busy):
     view, count = opened(busy), busy.session.count
     first = events_of(view).start
@@ -269,6 +281,22 @@ def test_the_drawer_shows_a_deposed_leader_among_seven_servers(shared_window):
     person.window.resize(1366, 768)
     view = opened(person)
     assert all(0 <= it.box.y <= view.height() - it.box.h for it in view.accessible_things())
+
+
+def test_the_drawer_shows_the_lanes_of_both_leaders_below_the_tabs(shared_window):
+    text = "raft 1\ncluster 7 seed=4\ntimeout S1\nrun 200ms\npartition S1 S2 S3 | S4 S5 S6 S7\n"
+    text += "timeout S7\nrun 200ms\nheal\nrun 150ms\n"
+    session = Session.of_scenario(parse_scenario(text))
+    session.go_to_end()
+    person = shared_window.open(session)
+    person.window.resize(1366, 768)
+    view = opened(person)
+    keys = {
+        it.key for it in view.targets if isinstance(it.item, PlacedMark) and it.item.mark.lane > 0
+    }
+    boxes = [it.box for it in view.accessible_things() if it.key in keys]
+    assert panel_of(person).tabs.isVisible()
+    assert all(0 <= box.y <= view.height() - box.h for box in boxes)
 
 
 def test_a_period_stays_while_the_run_continues(person):

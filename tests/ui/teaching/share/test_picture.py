@@ -166,6 +166,14 @@ def test_a_diagram_has_the_chosen_width_and_theme() -> None:
     assert image.pixelColor(0, 0).lightness() < 100
 
 
+@pytest.mark.slow
+def test_the_diagram_of_a_long_run_is_one_picture_of_the_chosen_size() -> None:
+    pdf = exported("storm a.pdf --diagram --size 1200x480")
+    ((width, height),) = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", pdf)
+    assert pdf.count(b"/Type /Page\n") == 1
+    assert float(width) / float(height) == pytest.approx(1200 / 480, rel=0.1)
+
+
 def test_the_pdf_of_a_diagram_has_no_pixels() -> None:
     assert b"/Subtype /Image" not in exported("own.raft a.pdf --diagram")
 

@@ -118,7 +118,9 @@ class MovesView(DiagramView):
             leaders = sorted({(it.term, y) for it, y in states if it and it.leads})
             if leaders and self._scrolled_for != (leaders, self.size()):
                 shown, margin = [y for _, y in leaders], 2 * self._sizes.font
-                while max(shown) - min(shown) > max(0, self._row_top - 2 * margin):
+                while max(shown) - min(shown) > max(0, self.height() - 2 * margin):
                     del shown[0]
-                self._bar.setValue(round(max(shown) + margin - self._row_top))
+                # The lowest lane can use the row for the reason, which is empty without a selection.
+                top = min(max(shown) + margin - self._row_top, min(shown) - margin)
+                self._bar.setValue(round(top))
             self._scrolled_for = leaders, self.size()
