@@ -163,7 +163,7 @@ class RecentDiagram(View):
             scope = scope_of(pages[place])
         if not self._chosen and not now.network.is_whiteboard:
             scope = attrs.evolve(scope, step=self._step(now))
-        self.diagram.page_scopes = [partial(scope_of, page) for page in pages]
+        self.diagram.page_scopes = [partial(lambda it: [scope_of(it)], page) for page in pages]
         self.diagram.show_recent(scope, empty_text)
         self.tabs.show_pages(
             place, len(pages), lambda at: page_nouns(index.scope_of(pages[at], now))

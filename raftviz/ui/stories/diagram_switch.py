@@ -1,6 +1,7 @@
 """Shows either the diagrams of a story or its cards, with a button that switches between them."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from PySide6.QtCore import QEvent, QSize, Qt, Signal
 from PySide6.QtWidgets import QWidget
@@ -135,6 +136,7 @@ class DiagramSwitch(QWidget):
         )
         self._place(self.diagram)
         self.diagram.earlier_sections = self._sections_before(page)
+        self.diagram.page_scopes = [partial(list, scopes) for scopes in pages]
         self.diagram.show_only(None)
         self.diagram.show_scopes(pages[page])
         if self._is_whole():

@@ -154,6 +154,13 @@ class TestPages:
             view.diagram.select(target := view.diagram.targets[-1])
         assert [*map(str, pointed.args)] == [target.scope.story.numbers[target.section - 1]]
 
+    def test_the_export_of_all_pages_has_what_each_tab_shows(self, view):
+        sheets = [sheet_of() for sheet_of in view.diagram.page_sheets]
+        assert len(sheets) == view.tabs.page_count
+        for page, sheet in enumerate(sheets):
+            view.tabs.setCurrentIndex(page)
+            assert [it.places.diagram.scope for it in sheet.panels] == [*shown_scopes(view)]
+
     def test_each_page_tells_the_ending(self, view):
         assert view.has_page(1)
         assert all(scope.heading.text for scope in shown_scopes(view))

@@ -22,9 +22,10 @@ the comb would move it past a result, a fault or another event of its receiver. 
 if it was lost, is still on its way, or does more than add to a count. Among rival candidates, only the
 messages that decide have arrows (``events/rivals.py``).
 
-If combs are not enough, labels get shorter, and the reason of a refusal moves beside its lane. Then failed
-elections become one mark, and at last the diagram begins later. Each lane starts with its server's state,
-so the evidence for each result is still on the sheet. Text never shrinks, but it grows into spare room.
+If combs are not enough, labels get shorter, and the reason of a refusal moves beside its lane. A run that
+is still too long gets *pages* (``layout/pages.py``). A picture of a fixed size, such as a comparison, has
+none: its failed elections become one mark, and at last it begins later. Each lane starts with its server's
+state, so the evidence for each result is on the sheet. Text never shrinks, but it grows into spare room.
 
 Only the diagram of *Why?* chooses among events, and has gaps for the others (``events/answer_draft.py``).
 Its lanes end in a *roll call*, which says what each server did (``layout/roll_call.py``).

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QLabel
 
+from raftviz.core.changes.change import SAVES
 from raftviz.teaching.classes.asked_question import RIGHT, asked_question
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -322,3 +323,19 @@ def test_each_page_of_a_wide_story_takes_a_press(person: Person, tmp_path: Path)
         press(person, key)
         pages.append(view.tabs.page)
     assert pages == [0, 1, 0]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_a_dense_story_of_the_second_class_labels_only_its_first_disk(person: Person) -> None:
+    person.home("classes")["second-class"].click()
+    show = person.window.class_plans.show
+    press(person, "present")
+    while not (show.slide.title == "What must be on disk" and show.shown.run.state.revealed):
+        next_stop(person)
+    click(person, "wrong-answer")
+    finish_search(show)
+    view = show.wrong_answer.player.endings.view
+    view.choose(cards=False)
+    marks = view.diagram.sheet.panels[0].places.marks
+    assert [bool(it.notes) for it in marks if it.mark.kind in SAVES] == [True, False]

@@ -96,8 +96,8 @@ class DiagramView(QWidget):
         """Whether Enter chooses the selection, as it does in an answer. Otherwise it continues a lesson."""
         self.has_buttons = True
         """Whether the export buttons are shown. The context menu always offers the export."""
-        self.page_scopes: Sequence[Callable[[], DiagramScope]] = ()
-        """If the diagram has pages, a function for each page that returns its scope."""
+        self.page_scopes: Sequence[Callable[[], Sequence[DiagramScope]]] = ()
+        """If the diagram has pages, a function for each page that returns its scopes."""
         self._buttons: ExportButtons | None = None
         self.earlier_sections = 0
         """The number of sentences on earlier pages of a story."""
@@ -169,10 +169,10 @@ class DiagramView(QWidget):
         """A function for each page that lays it out in the present size."""
         room = self.width(), self._row_top, self._sizes
 
-        def sheet_of(scope_of: Callable[[], DiagramScope]) -> DiagramSheet:
-            return lay_out([draft_of(scope_of())], *room)
+        def sheet_of(scopes_of: Callable[[], Sequence[DiagramScope]]) -> DiagramSheet:
+            return lay_out([*map(draft_of, scopes_of())], *room, only=self._only)
 
-        return [partial(sheet_of, scope_of) for scope_of in self.page_scopes]
+        return [partial(sheet_of, scopes_of) for scopes_of in self.page_scopes]
 
     def _place_buttons(self) -> int:
         """Show the buttons unless the reason or a lane needs their room. Return the width that they take."""
