@@ -200,7 +200,11 @@ class TestAnEstimateThatIsTooLow:
         read_pages(end, sheets)
 
 
-def test_a_long_run_measures_only_its_first_pages_and_the_shown_one(monkeypatch):
+@pytest.mark.parametrize(("long_run", "in_advance"), [(cutting._LONG_RUN, 4), (100, 0)])
+def test_only_the_shown_page_and_the_first_ones_of_a_short_run_are_measured(
+    monkeypatch, long_run, in_advance
+):
+    monkeypatch.setattr(cutting, "_LONG_RUN", long_run)
     end, measured = end_of("; ".join([WRITES] * 5)), set()
 
     def filled_part(diagram, *_):
@@ -210,7 +214,25 @@ def test_a_long_run_measures_only_its_first_pages_and_the_shown_one(monkeypatch)
     monkeypatch.setattr(cutting, "filled_part", filled_part)
     starts = [it.events.start for it in index_of(end).fitted_pages(end, (), 700, HEIGHT, SIZES)]
     assert starts[10:]
-    assert measured == {*starts[:4], starts[-1]}
+    assert measured == {*starts[:in_advance], starts[-1]}
+
+
+def test_a_finished_page_stays_when_the_run_becomes_long(monkeypatch):
+    end = end_of("; ".join([WRITES] * 2))
+    index, earlier = index_of(end), moment_at(end, end.count // 2)
+    monkeypatch.setattr(cutting, "_LONG_RUN", index.place(earlier.count) + 1)
+    *finished, _ = index.fitted_pages(earlier, (), 700, HEIGHT, SIZES)
+    assert finished
+    assert index.fitted_pages(end, (), 700, HEIGHT, SIZES)[: len(finished)] == finished
+
+
+def test_no_page_is_measured_again_at_an_earlier_width(monkeypatch):
+    end = end_of(WRITES)
+    index = index_of(end)
+    narrow = index.fitted_pages(end, (), 700, HEIGHT, SIZES)
+    index.fitted_pages(end, (), 1300, HEIGHT, SIZES)
+    monkeypatch.setattr(cutting, "filled_part", lambda *_: pytest.fail("measured again"))
+    assert index.fitted_pages(end, (), 700, HEIGHT, SIZES) == narrow
 
 
 class TestManyFailedTerms:

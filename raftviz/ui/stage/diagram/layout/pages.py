@@ -19,6 +19,7 @@ wider than was asked, and must be scrolled.
 
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator, Sequence
+from functools import lru_cache, partial
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -42,7 +43,10 @@ _FEW_ROUNDS = 3
 """Up to this number of failed rounds of elections in a row are all drawn."""
 
 _MEASURED = 4
-"""This number of first pages are always measured, so that the tabs of a short run never move."""
+"""This number of first pages are measured in advance, so that the tabs of a short run never move."""
+
+_LONG_RUN = 2_000
+"""From this number of steps on, cutting takes so long that only the shown page is measured."""
 
 _FULL, _SPARSE = 0.95, 0.8
 """A page that is cut anew aims at the first part of its room. Below the second part, it takes more events."""
@@ -167,16 +171,14 @@ class _Cutter:
 
 
 class PageIndex(StepIndex):
-    """The pages of a branch. It remembers the cuts for the latest width."""
+    """The pages of a branch. It remembers the cuts for the latest widths, such as that of the drawer."""
 
     def __init__(self, branch: Branch, parent: "PageIndex | None") -> None:
         super().__init__(branch, parent)
-        self._cutter = _Cutter(self.steps, 0)
+        self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.steps))
 
     def _cutter_for(self, width: float, sizes: DiagramSizes) -> _Cutter:
-        if (room := width / sizes.font - _MARGINS) != self._cutter.room:
-            self._cutter = _Cutter(self.steps, room)
-        return self._cutter
+        return self._cutters(width / sizes.font - _MARGINS)
 
     def fitted_pages(
         self,
@@ -189,9 +191,10 @@ class PageIndex(StepIndex):
     ) -> list[DiagramPage]:
         """Return the pages up to a moment. The one with the event ``shown``, or else the last one, fits the size."""
         cutter, place = self._cutter_for(width, sizes), 0
+        in_advance = _MEASURED if self.place(now.count) < _LONG_RUN else 0
         while True:
-            pages = cutter.pages(now.count, place + 1 if place < _MEASURED else NEVER)
-            if place >= min(_MEASURED, len(pages)):
+            pages = cutter.pages(now.count, place + 1 if place < in_advance else NEVER)
+            if place >= min(in_advance, len(pages)):
                 place = bisect_right(pages, shown, key=lambda it: it.events.start) - 1
                 if pages[place] in cutter.measured:
                     return cutter.pages(now.count)
@@ -202,7 +205,7 @@ class PageIndex(StepIndex):
             filled, start = filled_part(diagram, width, height, sizes), page.events.start
             used = sum(it.width for it in self._steps_of(page)) + _GAP * len(page.skipped)
             room, known = _FULL * used / (filled or 1), cutter.room_of(start)
-            may_grow = place < min(_MEASURED, len(pages) - 1) and start not in cutter.rooms
+            may_grow = place < min(in_advance, len(pages) - 1) and start not in cutter.rooms
             if filled > 1 and min(used, known) > _LEAST_ROOM / 2:
                 cutter.correct(place, start, max(min(room, _FULL * known), _LEAST_ROOM / 2))
             elif may_grow and known < _SPARSE * room:
