@@ -196,3 +196,13 @@ def test_the_work_does_not_grow_with_a_busy_run():
         return work_of(lambda: sheet_of(scope))
 
     assert work(40) < 1.3 * work(10)
+
+
+def test_a_copy_that_was_sent_before_a_commit_does_not_begin_there():
+    writes = "request x=1 to S1; run 5ms; request x=2 to S1; run 60ms"
+    script = f"raft 1; cluster 5 latency=10ms disk=0ms; timeout S1; run 55ms; {writes}"
+    draft = DiagramDraft(scope_of(after_script(script.replace("; ", "\n"))))
+    commits = [mark.number for mark in draft.diagram().marks if mark.kind is Kind.COMMIT]
+    requests = [arrow for arrow in draft.arrows if not arrow.is_response]
+    assert any(it.flight.cause < it.origin for it in requests)
+    assert not any(it.flight.cause < at <= it.origin for it in requests for at in commits)

@@ -149,3 +149,12 @@ def test_no_token_covers_the_trunk_of_another_broadcast(width):
             it.path[:2] for it in places.arrows if it.is_branch and it.path[0] != placed.path[0]
         )
         assert not any(box.meets(*trunk) for trunk in trunks for _, box in placed.notes)
+
+
+@pytest.mark.parametrize("width", [700, 2500])
+def test_a_timeout_stands_before_the_votes_that_follow_it(width):
+    lines = "crash S2; timeout S1; run 3ms; timeout S5; run 25ms"
+    marks = places_after(lines, width=width).marks
+    timeouts = [it.signs[0][1].at(0.5, 0)[0] for it in marks if it.mark.kind is Kind.ELECTION]
+    votes = [it.signs[0][1].x for it in marks if it.mark.kind is Kind.VOTE]
+    assert max(timeouts) <= min(votes)

@@ -26,7 +26,8 @@ def with_joined_follow_ups(
 ) -> list[MessageArrow]:
     """Let the requests with which a leader follows up on a wave of responses be one broadcast.
 
-    They begin together at the last of these responses, unless anything else is drawn between them.
+    They begin together at the last of these responses, unless anything else is drawn there or between them.
+    A request that began at a commit would seem to follow from it.
     """
     requests = [arrow for arrow in arrows if not arrow.is_response]
     others = {*marks, *(arrow.goal for arrow in requests if arrow.goal)}
@@ -35,7 +36,7 @@ def with_joined_follow_ups(
         for arrow in requests
         if (trigger := ended_flight(scope.end.branch[arrow.origin]))
         and isinstance(trigger.message, RESPONSES)
-    }
+    } - others
     joined: dict[int, int] = {}
     last: Spot | None = None
     for spot in sorted(others | {arrow.start for arrow in requests}, reverse=True):
@@ -44,7 +45,7 @@ def with_joined_follow_ups(
             and last[1] == spot[1]
             and scope.story.section_of(last[0]) == scope.story.section_of(spot[0])
         )
-        if last and is_same and spot in follow_ups - others:
+        if last and is_same and spot in follow_ups:
             joined[spot[0]] = last[0]
         else:
             last = spot if spot in follow_ups else None

@@ -43,11 +43,6 @@ class Station:
         return len({content_of(it) for it in self.outgoing if not it.is_response}) > 1
 
     @property
-    def is_rival(self) -> bool:
-        """Whether a server asks for votes here, and has rivals. Then its mark has the token."""
-        return bool(self.mark and any(note.form == "token" for note in self.mark.notes))
-
-    @property
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
@@ -107,10 +102,7 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
         is_border = is_named or passes_fork or section != scope.story.section_of(number)
         comb = combs.get(arrow.start) if arrow and _can_fold(arrow, opened) else None
         if is_border or not station.is_plain:
-            # Otherwise, the requests of a rival would run through the timeouts of the others.
-            keeps_rivals = station.is_rival and not (is_border or arrow)
-            combs = {at: it for at, it in combs.items() if keeps_rivals and it[0].is_rival}
-            combs[station.spot], section = [station], scope.story.section_of(number)
+            combs, section = {station.spot: [station]}, scope.story.section_of(number)
             columns.append(combs[station.spot])
         elif comb and last_events.get(lane, comb[0].spot) <= comb[0].spot:
             comb.append(station)

@@ -176,9 +176,6 @@ class Track:
         x = max(self.border, self.right if is_apart else self._lane_ends[lane])
         if self._last and head.is_plain and self._last[-1].station.is_plain:
             x = max(x, self._last[-1].box.x + _STAGGER * font)
-        elif head.is_rival and self._last and self._last[0].station.is_rival:
-            # The answers in the comb of the previous rival come after this timeout.
-            x = max(x, self._last[0].out + _GAP * font)
         elif self.diagram.is_crowded:
             x = max([x, *(placed.out for placed in self._last)]) + spacing
         else:
