@@ -37,6 +37,9 @@ from raftviz.ui.stage.diagram.widgets.view import NO_EVENTS
 STEADY_S = 3.0
 """While time passes without a hold, a diagram stays for at least this number of real seconds."""
 
+_ROOMY_HEIGHT = 34
+"""From this height on, in text sizes, pages hold fewer events. It includes the tabs, which come and go."""
+
 _WIDTH_STEP = 24
 """While the user resizes the window, the pages are cut again only after this number of pixels."""
 
@@ -151,7 +154,15 @@ class RecentDiagram(View):
         first = self._chosen.start if self._chosen else now.count
         width, height, sizes = self.diagram.room
         width -= width % _WIDTH_STEP
-        pages = self._pages = index.fitted_pages(now, violations, width, height, sizes, first)
+        pages = self._pages = index.fitted_pages(
+            now,
+            violations,
+            width,
+            height,
+            sizes,
+            first,
+            is_roomy=self.height() >= _ROOMY_HEIGHT * sizes.font,
+        )
         place = bisect_right(pages, first, key=lambda page: page.events.start) - 1
         if place == len(pages) - 1 and not self._is_zoomed:
             self._chosen = None

@@ -58,11 +58,11 @@ def estimated_pages(index, count, width=700):
     return index._cutter_for(width, SIZES).pages(count)
 
 
-def pages_of(end, width=1300):
+def pages_of(end, width=1300, *, is_roomy=False):
     """Return the pages after each has been shown."""
     index, shown = index_of(end), 0
     while shown < end.count:
-        pages = index.fitted_pages(end, (), width, HEIGHT, SIZES, shown)
+        pages = index.fitted_pages(end, (), width, HEIGHT, SIZES, shown, is_roomy=is_roomy)
         shown = next(page.events.stop for page in pages if shown in page.events)
     return pages
 
@@ -135,15 +135,30 @@ class TestTheReader:
             read_pages(end, sheets_of(end, pages=pages))
 
 
-def test_a_quiet_run_has_one_page():
-    assert len(pages_of(end_of("request x=1 to S1; run 20s"))) == 1
+@pytest.mark.parametrize("is_roomy", [False, True])
+def test_a_quiet_run_has_one_page(is_roomy):
+    assert len(pages_of(end_of("request x=1 to S1; run 20s"), is_roomy=is_roomy)) == 1
 
 
-def test_a_finished_page_never_changes_while_the_run_plays():
+@pytest.mark.parametrize("width", [900, 1300])
+def test_a_roomy_page_shortens_no_label(width):
+    end = end_of(f"timeout S2; timeout S3; run 400ms; {WRITES}", "5")
+    sheets = sheets_of(end, width, pages_of(end, width, is_roomy=True))
+    read_pages(end, sheets)
+    for sheet in sheets:
+        whole = {note.text for mark in diagram_on(sheet).marks for note in mark.notes}
+        assert not diagram_on(sheet).is_crowded
+        assert {note.text for it in sheet.panels[0].places.marks for note in it.mark.notes} <= whole
+
+
+@pytest.mark.parametrize("is_roomy", [False, True])
+def test_a_finished_page_never_changes_while_the_run_plays(is_roomy):
     end = end_of(f"{WRITES}; {DEPOSED}; {LEADERLESS}; restart S2; run 1s")
     index, finished = index_of(end), []
     for count in range(1, end.count, 9):
-        *pages, last = index.fitted_pages(moment_at(end, count), (), 700, HEIGHT, SIZES)
+        *pages, last = index.fitted_pages(
+            moment_at(end, count), (), 700, HEIGHT, SIZES, is_roomy=is_roomy
+        )
         assert pages[: len(finished)] == finished
         assert last.events.stop == count
         finished = pages

@@ -9,6 +9,7 @@ from collections.abc import Callable, Container, Sequence
 from enum import IntEnum, auto
 from functools import cache, partial
 from itertools import permutations, takewhile
+from typing import Literal
 
 import attrs
 
@@ -286,11 +287,17 @@ def _enlarged(
     return frame, fit, sizes
 
 
-def filled_part(diagram: Diagram, width: float, height: float, sizes: DiagramSizes) -> float:
-    """Return the part of the room after the starting states that the narrowest form needs. It can exceed 1."""
-    (frame,) = frame_of([diagram], width, height, sizes, None, ends="short").panels
+def filled_part(
+    diagram: Diagram, width: float, height: float, sizes: DiagramSizes, is_roomy: bool
+) -> float:
+    """Return the part of the room after the starting states that the narrowest form needs. It can exceed 1.
+
+    If the diagram ``is_roomy``, only forms with whole labels and logs count.
+    """
+    ends: Literal["full", "short"] = "full" if is_roomy else "short"
+    (frame,) = frame_of([diagram], width, height, sizes, None, ends=ends).panels
     endless = attrs.evolve(frame, area=frame.area._replace(w=_ENDLESS * width))
-    fit = _Fitter([endless], sizes).fit([diagram], _Form.CROWDED)
+    fit = _Fitter([endless], sizes).fit([diagram], _Form.FOLDED if is_roomy else _Form.CROWDED)
     if fit is None:
         return _ENDLESS
     edge = fit.tracks[0].edge

@@ -51,6 +51,9 @@ _LONG_RUN = 2_000
 _FULL, _SPARSE = 0.95, 0.8
 """A page that is cut anew aims at the first part of its room. Below the second part, it takes more events."""
 
+_ROOMY_SHARE = 0.7
+"""The estimates are those of the narrowest form. A roomy page holds about this part of its events."""
+
 _LEAST_FILL = 0.4
 """A page gives up at most the rest of its room to end at an instant without messages in flight."""
 
@@ -65,8 +68,8 @@ class DiagramPage(NamedTuple):
 class _Cutter:
     """Cuts the steps into pages of one width. It reads each step once, and never looks ahead."""
 
-    def __init__(self, steps: Sequence[DrawnStep], room: float) -> None:
-        self._steps, self.room, self._read = steps, room, 0
+    def __init__(self, steps: Sequence[DrawnStep], room: float, is_roomy: bool) -> None:
+        self._steps, self.room, self._read = steps, room * (_ROOMY_SHARE if is_roomy else 1), 0
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
@@ -177,8 +180,8 @@ class PageIndex(StepIndex):
         super().__init__(branch, parent)
         self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.steps))
 
-    def _cutter_for(self, width: float, sizes: DiagramSizes) -> _Cutter:
-        return self._cutters(width / sizes.font - _MARGINS)
+    def _cutter_for(self, width: float, sizes: DiagramSizes, is_roomy: bool = False) -> _Cutter:
+        return self._cutters(width / sizes.font - _MARGINS, is_roomy)
 
     def fitted_pages(
         self,
@@ -188,9 +191,14 @@ class PageIndex(StepIndex):
         height: float,
         sizes: DiagramSizes,
         shown: int = NEVER,
+        *,
+        is_roomy: bool = False,
     ) -> list[DiagramPage]:
-        """Return the pages up to a moment. The one with the event ``shown``, or else the last one, fits the size."""
-        cutter, place = self._cutter_for(width, sizes), 0
+        """Return the pages up to a moment. The one with the event ``shown``, or else the last one, fits the size.
+
+        If the diagram ``is_roomy``, a page ends before its labels would be shortened or leave their pills.
+        """
+        cutter, place = self._cutter_for(width, sizes, is_roomy), 0
         in_advance = _MEASURED if self.place(now.count) < _LONG_RUN else 0
         while True:
             pages = cutter.pages(now.count, place + 1 if place < in_advance else NEVER)
@@ -202,7 +210,7 @@ class PageIndex(StepIndex):
                 place += 1
                 continue
             diagram = draft_of(self.scope_of(page, now, violations)).diagram()
-            filled, start = filled_part(diagram, width, height, sizes), page.events.start
+            filled, start = filled_part(diagram, width, height, sizes, is_roomy), page.events.start
             used = sum(it.width for it in self._steps_of(page)) + _GAP * len(page.skipped)
             room, known = _FULL * used / (filled or 1), cutter.room_of(start)
             may_grow = place < min(in_advance, len(pages) - 1) and start not in cutter.rooms
