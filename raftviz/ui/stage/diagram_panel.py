@@ -9,6 +9,7 @@ from functools import partial
 
 import attrs
 from PySide6.QtCore import QTimer
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.properties.properties import Violation
@@ -90,7 +91,6 @@ class RecentDiagram(View):
         self.diagram.message_chosen.connect(self._select)
         self.diagram.period_chosen.connect(self._show_period)
         self.diagram.page_turned.connect(self.tabs.turn)
-        self.diagram.width_changed.connect(self._redraw)
         self.tabs.page_chosen.connect(self._show_page)
         context.arrangement.changed.connect(self._follow_size)
 
@@ -107,6 +107,11 @@ class RecentDiagram(View):
             self.diagram.can_choose = is_large
             if self._is_zoomed:
                 self._show_whole_page()
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._redraw()
 
     def _redraw(self) -> None:
         self._drawn = None

@@ -364,3 +364,15 @@ def test_the_drawer_scrolls_to_the_leader(shared_window):
     )
     assert view.scrolls
     assert 0 < win.box.y < view.height() - win.box.h
+
+
+def test_a_tall_panel_has_more_pages_than_a_low_one(shared_window):
+    session = Session.of_settings(Settings(seed=4, requests_us=ms(200)))
+    session.advance_to(ms(5_000))
+    view = enlarged(shared_window.open(session))
+    panel, when_tall = view.parentWidget(), len(view.page_scopes)
+    size = panel.size()
+    panel.resize(size.width(), 250)
+    when_low = len(view.page_scopes)
+    panel.resize(size)
+    assert when_low < when_tall

@@ -222,7 +222,7 @@ def test_only_the_shown_page_and_the_first_ones_of_a_short_run_are_measured(
     monkeypatch.setattr(cutting, "_LONG_RUN", long_run)
     end, measured = end_of("; ".join([WRITES] * 5)), set()
 
-    def filled_part(diagram, *_):
+    def filled_part(diagram, *_, **__):
         measured.add(diagram.since)
         return 0.9
 

@@ -288,7 +288,7 @@ def _enlarged(
 
 
 def filled_part(
-    diagram: Diagram, width: float, height: float, sizes: DiagramSizes, is_roomy: bool
+    diagram: Diagram, width: float, height: float, sizes: DiagramSizes, *, is_roomy: bool
 ) -> float:
     """Return the part of the room after the starting states that the narrowest form needs. It can exceed 1.
 

@@ -68,7 +68,7 @@ class DiagramPage(NamedTuple):
 class _Cutter:
     """Cuts the steps into pages of one width. It reads each step once, and never looks ahead."""
 
-    def __init__(self, steps: Sequence[DrawnStep], room: float, is_roomy: bool) -> None:
+    def __init__(self, steps: Sequence[DrawnStep], room: float, *, is_roomy: bool) -> None:
         self._steps, self.room, self._read = steps, room * (_ROOMY_SHARE if is_roomy else 1), 0
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
@@ -180,8 +180,8 @@ class PageIndex(StepIndex):
         super().__init__(branch, parent)
         self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.steps))
 
-    def _cutter_for(self, width: float, sizes: DiagramSizes, is_roomy: bool = False) -> _Cutter:
-        return self._cutters(width / sizes.font - _MARGINS, is_roomy)
+    def _cutter_for(self, width: float, sizes: DiagramSizes, *, is_roomy: bool = False) -> _Cutter:
+        return self._cutters(width / sizes.font - _MARGINS, is_roomy=is_roomy)
 
     def fitted_pages(
         self,
@@ -198,7 +198,7 @@ class PageIndex(StepIndex):
 
         If the diagram ``is_roomy``, a page ends before its labels would be shortened or leave their pills.
         """
-        cutter, place = self._cutter_for(width, sizes, is_roomy), 0
+        cutter, place = self._cutter_for(width, sizes, is_roomy=is_roomy), 0
         in_advance = _MEASURED if self.place(now.count) < _LONG_RUN else 0
         while True:
             pages = cutter.pages(now.count, place + 1 if place < in_advance else NEVER)
@@ -210,7 +210,10 @@ class PageIndex(StepIndex):
                 place += 1
                 continue
             diagram = draft_of(self.scope_of(page, now, violations)).diagram()
-            filled, start = filled_part(diagram, width, height, sizes, is_roomy), page.events.start
+            filled, start = (
+                filled_part(diagram, width, height, sizes, is_roomy=is_roomy),
+                page.events.start,
+            )
             used = sum(it.width for it in self._steps_of(page)) + _GAP * len(page.skipped)
             room, known = _FULL * used / (filled or 1), cutter.room_of(start)
             may_grow = place < min(in_advance, len(pages) - 1) and start not in cutter.rooms

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from PySide6.QtCore import QRect, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
+from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication, QGraphicsOpacityEffect, QRubberBand
 
 from raftviz.system.platforms.keyboard import native_keys
@@ -30,9 +30,6 @@ class PeriodView(MovesView):
     page_turned = Signal(int)
     """Emitted with 1 for the next page, or with -1 for the previous page."""
 
-    width_changed = Signal()
-    """Emitted when the pages must be cut again."""
-
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
         self.can_choose = False
@@ -49,11 +46,6 @@ class PeriodView(MovesView):
         if self.can_choose and not (self.selected or self.scrolls) and self.targets:
             return f"{text} {_ZOOM_HINT}".strip()
         return text
-
-    @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        if event.size().width() != event.oldSize().width():
-            self.width_changed.emit()
 
     def select(self, target: DiagramTarget | None) -> None:
         """Select a mark or an arrow, and remove the band."""
