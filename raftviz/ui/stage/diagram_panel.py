@@ -111,7 +111,8 @@ class RecentDiagram(View):
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._redraw()
+        self._drawn = None
+        self._reader.start(0)  # Enlarging passes through other sizes, which need no pages.
 
     def _redraw(self) -> None:
         self._drawn = None

@@ -373,6 +373,7 @@ def test_a_tall_panel_has_more_pages_than_a_low_one(shared_window):
     panel, when_tall = view.parentWidget(), len(view.page_scopes)
     size = panel.size()
     panel.resize(size.width(), 250)
+    QApplication.processEvents()
     when_low = len(view.page_scopes)
     panel.resize(size)
     assert when_low < when_tall
