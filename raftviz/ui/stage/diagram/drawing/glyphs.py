@@ -60,10 +60,12 @@ def counted_arrow(path: Route, color: str, font: float) -> Drawing:
 
 
 def _clear_of(sign: Box, detours: list[Route], font: float) -> Box:
-    """Shrink a sign that a thick arrow passes, so that the arrow does not seem to start there."""
+    """Shrink a sign or token that a thick arrow passes, so that the arrow does not seem to start there."""
     for _, (left, y), (right, _), *_ in detours:
-        if left <= sign.x < right and sign.grown(0, 0.1 * font).contains(sign.x + 1, y):
-            return sign._replace(y=sign.y + 0.3 * font * (y < sign.y + 1), h=sign.h - 0.3 * font)
+        if sign.grown(-1, 0.1 * font).meets((left, y), (right, y)):
+            return sign._replace(
+                y=sign.y + 0.3 * font * (y < sign.at(0, 0.5)[1]), h=sign.h - 0.3 * font
+            )
     return sign
 
 
@@ -313,8 +315,9 @@ class _LaneDrawing(PanelDrawing):
             color = theme.broken if note.harmed_at < now.count else ""
             if note.form == "words" and (is_focus or mark.lane == NETWORK):
                 color = theme.accent if is_focus else theme.muted
+            room = _clear_of(box, detours, self._font) if note.form == "token" else box
             yield from symbols.note_drawing(
-                note, box, inks, self._sizes, color, bold=is_bold(mark, self._scope)
+                note, room, inks, self._sizes, color, bold=is_bold(mark, self._scope)
             )
         is_step = mark.number in self._scope.step and not self._other
         if mark.signs and is_step and not now.secrecy.hides_marks:
@@ -327,7 +330,7 @@ class _LaneDrawing(PanelDrawing):
                 at in sign.indexes and sign.term == term for at, term in compared
             ):
                 yield symbols.halo(box, theme.accent, theme)
-            room = box if sign.form == "symbol" else _clear_of(box, detours, self._font)
+            room = _clear_of(box, detours, self._font)
             yield from symbols.sign_drawing(
                 sign, room, theme, self._sizes, is_harmed=sign.harmed_at < now.count
             )

@@ -16,7 +16,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader
-from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.messages import ended_flight
@@ -52,6 +52,8 @@ class ClientNotes:
         machine = host.server.replica.machine if isinstance(host, Host) else None
         is_known = command and "result" not in flight.unknown
         text = receipt_words(command, message.result, machine) if is_known else "response"
+        if is_known and session_limit(command):
+            text = f"{self._end.naming.name(flight.target)} has a session"
         lost = {(lost.client, lost.serial) for lost in self._scope.harm.lost}
         is_torn = flight.id in self.torn or (flight.target, message.serial) in lost
         harms = self._scope.harms
@@ -118,6 +120,8 @@ class ClientNotes:
         again = " again" * (command.serial in serials)
         is_redirected = self._scope.names_actions and end.branch[flight.cause].has(FOLLOW_HINT)
         text = "" if has_tile and not is_redirected else self._scope.words_of(flight).label
+        if session_limit(command.text):
+            text = f"{end.naming.name(command.client)} asks for a session"
         # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
         # Servers without sessions ignore the number, and an author's idea may count in another way.
         bugs = moment_after(end, number).network.variants_of(flight.target)
@@ -184,7 +188,7 @@ class ClientNotes:
             if not (ends_story or (is_open and scope.names_actions and flight.cause == number)):
                 continue
             note = LaneNote("request", f"{scope.words_of(flight).label}, on its way")
-            return EventMark(number, flight.target, Kind.REQUEST, notes=(note,))
+            return EventMark(number, flight.target, Kind.REQUEST, (), (note,))
         return None
 
     def _is_drawn_attempt(self, request: Flight) -> bool:

@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Collection, Iterator
-from itertools import islice, product
+from itertools import chain, islice, product
 
 import attrs
 
@@ -54,9 +54,10 @@ def status_change(end: Moment, server: int, events: range) -> range:
 def network_mark(number: int, old: Network, new: Network, naming: Naming) -> EventMark | None:
     """Return the mark for a change of the network, or None if all links stay as they were."""
     words = ", ".join(_changes(old, new, naming))
-    return (
-        EventMark(number, NETWORK, Kind.DETAIL, (), (LaneNote("words", words),)) if words else None
-    )
+    sides = sorted(new.groups or old.groups, key=len)[:-1] if old.groups != new.groups else []
+    named = frozenset(chain(*sides, *(old.cuts ^ new.cuts)))
+    notes = (LaneNote("words", words),)
+    return EventMark(number, NETWORK, Kind.DETAIL, (), notes, named_lanes=named) if words else None
 
 
 def acting_faults(start: Moment, *, is_page: bool) -> EventMark | None:

@@ -86,11 +86,18 @@ class EventMark:
     """If the mark is a gap, the events for which it stands. Its ``number`` is the last of them."""
     counted: tuple[Spot, ...] = ()
     """For a result, the ``arrival`` of each counted response. An unknown event number is -1."""
+    named_lanes: frozenset[int] = frozenset()
+    """For a change of the network, the servers that its label names. The label stands at one of them."""
 
     @property
     def spot(self) -> Spot:
         """Its event and its lane."""
         return self.number, self.lane
+
+    @property
+    def is_in_flight(self) -> bool:
+        """Whether it is only the label of a client's request that has not arrived."""
+        return self.kind is Kind.REQUEST and not self.signs
 
     @property
     def words(self) -> str:

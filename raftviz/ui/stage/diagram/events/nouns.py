@@ -9,7 +9,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
-from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.clients import LONGEST_TEXT
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -56,7 +56,9 @@ def _nouns(record: Record, end: Moment, shown: set[Kind], lanes: list[int]) -> I
             yield from filter(None, [shown_term(host)])
         if Kind.APPEND in kinds and (last := host.server.log.last_index):
             entries = host.server.log.slice(last, last)
-            yield from (_command_noun(it.command.text) for it in entries if it.command)
+            for command in (it.command for it in entries if it.command):
+                session = f"session of {end.naming.name(command.client)}"
+                yield session if session_limit(command.text) else _command_noun(command.text)
             yield from ("members" for it in entries if it.configuration)
     if isinstance(event, Acted) and not event.note:
         if isinstance(event.act, _OF_NETWORK) and lanes[1:]:

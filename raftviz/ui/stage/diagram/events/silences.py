@@ -15,8 +15,9 @@ from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.sim.events import Delivered, Lost, TimedOut
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.network import Flight, Link
 from raftviz.core.sim.units import duration_words
+from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
 from raftviz.raft.messages import AppendEntriesRequest, agreement_of, carries_data
 from raftviz.raft.server import Follower
@@ -64,12 +65,23 @@ class TimedDraft(DiagramDraft):
         first_losses = {self._cut_of(it): it for it in reversed(requests)}
         shown = [it for it in requests if it.id in exchanges]
         shown += (request for cut, request in first_losses.items() if cut)
+        shown += self._last_unheard(requests)
         broadcasts = {it.cause for it in shown}
         broadcasts |= self._earlier_news(requests, broadcasts)
         exchanges = {it.id: [it] for it in requests if it.cause in broadcasts} | exchanges
         for request, *_ in exchanges.values():
             self._add_tick(request)
         return exchanges
+
+    def _last_unheard(self, requests: list[Flight]) -> list[Flight]:
+        """Return the last request of each leader that is cut off. Without it, the leader would seem to stop sending."""
+        ends = self._messages.endings
+        ended = [
+            it for it in requests if it.id in ends and isinstance(it.message, AppendEntriesRequest)
+        ]
+        heard = {it.cause for it in ended if isinstance(self._branch[ends[it.id]].event, Delivered)}
+        last = {it.source: it for it in ended if it.cause not in heard}
+        return [*filter(self._cut_of, last.values())]
 
     def _earlier_news(self, requests: list[Flight], broadcasts: set[int]) -> set[int]:
         """Return the broadcasts that first told of the commits which the drawn heartbeats repeat.
@@ -163,12 +175,20 @@ def _failure_words(end: Moment, failed: list[FailedTerms], length: str) -> str:
 def _gap_words(end: Moment, events: range, length: str) -> str:
     """Return the label of a gap: what was sent and lost in it, unless that is unknown or hidden."""
     sample = {*events[:_SAMPLE], *events[-_SAMPLE:]}
+    ended = {at: it for at in sample if (it := ended_flight(end.branch[at]))}
+    ended = {at: it for at, it in ended.items() if min(it.source, it.target) > 0}
     if not any(isinstance(end.branch[at].event, Delivered) for at in sample):
         is_certain = len(sample) == len(events) or _is_disconnected(end, events.stop)
         is_known = is_certain and not end.history.is_recording
-        return f"{'no message arrived' if is_known else 'no change'} for {length}"
-    ended = {at: it for at in sample if (it := ended_flight(end.branch[at]))}
-    ended = {at: it for at, it in ended.items() if min(it.source, it.target) > 0}
+        words = f"{'no message arrived' if is_known else 'no change'} for {length}"
+        leaders = {
+            it.source
+            for it in ended.values()
+            if isinstance(it.message, AppendEntriesRequest) and it.cause in events
+        }
+        if is_known and len(leaders) == 1 and end.secrecy.shows("heartbeats"):
+            return f"{end.naming.name(*leaders)} keeps sending, but {words}"
+        return words
     # The last round of a leader can arrive after its crash, so only what is sent in the gap counts.
     contents = {
         "heartbeats"
@@ -195,7 +215,16 @@ def _gap_words(end: Moment, events: range, length: str) -> str:
         and event.why != "untold"
         and end.history.host_at(end.branch, it.target, at).is_up
     )
-    return f"{words}, losses on {link_words(lossy, end.naming)}" if lossy else f"only {words}"
+    return f"{words}, losses {_loss_words(lossy, end.naming)}" if lossy else f"only {words}"
+
+
+def _loss_words(links: frozenset[Link], naming: Naming) -> str:
+    """Return where messages were lost. If all links meet at one server, name only this server."""
+    common, *others = set.intersection(*map(set, links)) or [0]
+    if others or not common:
+        return f"on {link_words(links, naming)}"
+    directions = {"from" if source == common else "to" for source, _ in links}
+    return f"{' and '.join(sorted(directions, reverse=True))} {naming.name(common)}"
 
 
 def _is_disconnected(end: Moment, count: int) -> bool:

@@ -40,6 +40,9 @@ _LONG_ARROW = 5
 _CROSS_DISTANCE = 0.48
 """A lost message ends this number of text sizes before the lane of its receiver."""
 
+_CROSS_SHIFTS = 0, -0.8, 0.8, -1.6, 1.6
+"""A cross can move sideways by these numbers of text sizes."""
+
 _AT_MARK_COST, _COVER_COST = 1.6, 4
 """The costs of a token that stays at its mark instead of its arrow, and of a note on another message's arrow."""
 
@@ -125,8 +128,8 @@ class Placement:
         self._paths: dict[MessageArrow, tuple[Point, ...]] = {}
         for arrow in (it for it in self.diagram.arrows if it in drawn):
             self._paths[arrow] = self._counted.get(arrow) or self._path(arrow)
-        self._uncover_crosses()
         self.links = [*self._links(events)]
+        self._uncover_crosses()
         self._routes = [route for placed in events for route in placed.routes.values()]
         self._routes += (link.path for link in self.links)
         self._open_ends = [path[-1] for it, path in self._paths.items() if it.fate != "arrived"]
@@ -210,13 +213,39 @@ class Placement:
         least = 1.5 * CROSS_WIDTH * self.sizes.font
         return self._is_free(point) and all(dist(it, point) > least for it in crosses)
 
+    def _lies_on_arrow(self, point: Point) -> bool:
+        """Return whether a cross at a point would seem to stop a message that is not lost."""
+        radius = CROSS_WIDTH * self.sizes.font / 2
+        others = (path for arrow, path in self._paths.items() if arrow.fate != "lost")
+        paths = (*others, *(link.path for link in self.links))
+        return covers(Box.around(*point, radius, radius), paths)
+
     def _uncover_crosses(self) -> None:
-        """If a note covers a lost message's cross, end the arrow earlier where there is room."""
-        lost = [arrow for arrow in self._paths if arrow.fate == "lost"]
-        for arrow in (it for it in lost if not self._is_free(self._paths[it][-1])):
-            path = self._path(arrow, ends_early=True)
-            if self._has_room(arrow, path[-1]):
-                self._paths[arrow] = path
+        """If a lost message's cross lies on a note or on another arrow, move it to the nearest free place."""
+        radius = CROSS_WIDTH * self.sizes.font / 2
+        signs = [it.box for it in self._stations.values() if it.station.mark]
+        for arrow in [it for it in self._paths if it.fate == "lost"]:
+            tip = self._paths[arrow][-1]
+            if self._is_free(tip) and not self._lies_on_arrow(tip):
+                continue
+            paths = [
+                path
+                for path in self._other_paths(arrow)
+                if self._has_room(arrow, path[-1])
+                and not any(map(Box.around(*path[-1], radius, radius).touches, signs))
+            ]
+            clear = [path for path in paths if not self._lies_on_arrow(path[-1])]
+            if clear or (paths and not self._is_free(tip)):
+                self._paths[arrow] = (clear or paths)[0]
+
+    def _other_paths(self, lost: MessageArrow) -> Iterator[tuple[Point, ...]]:
+        """Yield the paths of a lost message that end earlier or to the side, but pass no fault."""
+        borders = [it.box.at(0.5, 0)[0] for at, it in self._stations.items() if at[1] == NETWORK]
+        for *corners, (x, y) in self._paths[lost], self._path(lost, ends_early=True):
+            left = max([corners[-1][0], *(it for it in borders if it <= x)])
+            right = min([self.area.x + self.area.w, *(it for it in borders if it > x)])
+            xs = (x + shift * self.sizes.font for shift in _CROSS_SHIFTS)
+            yield from ((*corners, (it, y)) for it in xs if it == x or left < it < right)
 
     def _path(self, arrow: MessageArrow, *, ends_early: bool = False) -> tuple[Point, ...]:
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)

@@ -76,16 +76,18 @@ def note_places(
     placed: PlacedStation, room: Box, ys: Mapping[int, float], font: float
 ) -> Iterator[Box]:
     """Yield the places above and below a station at which a note of this size still touches it."""
-    box, lane, out = placed.box, placed.station.spot[1], placed.out
+    box, lane, out, mark = placed.box, placed.station.spot[1], placed.out, placed.station.mark
     away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
     if lane == NETWORK:
-        for y in (min(ys.values()) - away, max(ys.values()) + away):
+        named = mark.named_lanes if mark else ()
+        own = [ys[it] for it in named if it in ys] or [*ys.values()]
+        outer = (min(ys.values()), -away), (max(ys.values()), away)
+        for y in [y + side for y, side in outer if y in own] or [min(own) + away, max(own) - away]:
             yield room.moved(box.x + box.w + half, y)
         return
     beside = half + _GAP * font
-    for x in dict.fromkeys(
-        (box.x + box.w / 2, box.x + half, box.x + box.w - half, out - beside, out + beside)
-    ):
+    xs = box.x + box.w / 2, box.x + half, box.x + box.w - half, out - beside, out + beside
+    for x in dict.fromkeys(xs[:1] if mark and mark.is_in_flight else xs):
         yield from (room.moved(x, ys[lane] - away), room.moved(x, ys[lane] + away))
 
 
@@ -270,6 +272,10 @@ class Track:
             top = y - SIGN_HEIGHT * self._font / 2
             height = max(self._ys.values()) - y + SIGN_HEIGHT * self._font
             return PlacedStation(station, [Box(x, top, _BAND * self._font, height)])
+        if station.mark and station.mark.is_in_flight:
+            # Beside the sign of another event, a request on its way would seem to get this answer.
+            room = self._sizes.note(station.mark.notes[0])
+            return PlacedStation(station, [Box(x, y - 1, room.w, 2)])
         if signs and station.incoming and station.incoming.fate == "lost":
             x += CROSS_WIDTH * self._font
         return PlacedStation(station, self._sizes.row(signs or (DOT,), x, y))
