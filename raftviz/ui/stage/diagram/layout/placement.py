@@ -353,7 +353,7 @@ class Placement:
     def _improve_notes(self, placed: PlacedStation) -> None:
         """Move the notes of a mark near its middle, and above it, unless they would cover an arrow there."""
         mark, (x, y) = placed.station.mark, placed.box.at(0.5, 0.5)
-        if mark is None or mark.covered:
+        if mark is None or mark.lane == NETWORK:
             return
         for index, note in enumerate(mark.notes):
             if self._clients.tells(mark, note):

@@ -82,7 +82,8 @@ def note_places(
         named = mark.named_lanes if mark else ()
         own = [ys[it] for it in named if it in ys] or [*ys.values()]
         outer = (min(ys.values()), -away), (max(ys.values()), away)
-        for y in [y + side for y, side in outer if y in own] or [min(own) + away, max(own) - away]:
+        inner = [min(own) + away, max(own) - away] if named else []
+        for y in [y + side for y, side in outer if y in own] + inner:
             yield room.moved(box.x + box.w + half, y)
         return
     beside = half + _GAP * font
@@ -318,7 +319,9 @@ class Track:
                     ]
                 elif note.form != "hint" and not self.clients.tells(mark, note):
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
-                    places = sorted(note_places(placed, room, self._ys, font))
+                    places = [*note_places(placed, room, self._ys, font)]
+                    if mark.lane != NETWORK:  # A fault's label prefers the rows outside the lanes.
+                        places.sort()
                     if makes_way and note.form == "words":
                         # The words make way, so that the first ticket can stand at the mark.
                         way = sizes.note(tickets[0]).w / 2
