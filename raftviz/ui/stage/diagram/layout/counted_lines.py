@@ -21,7 +21,7 @@ _LEAST_SLANT, _TIGHT_RUN = 0.12, 0.5
 """An arrow's least width per pixel of height, and a width in text sizes that suffices if tight."""
 
 _CLEARANCE = 0.6
-"""An arrow leaves the margin at least this many text sizes away from the signs that it passes."""
+"""An arrow leaves the margin at least this many text sizes away from the round symbols that it passes."""
 
 _STRAIGHTENING = 2.4
 """A result moves to the right if this many text sizes more make an arrow into it straight."""
@@ -67,8 +67,9 @@ def route_to(
     if not is_tight and is_free(start, (tip[0] + _STRAIGHTENING * font, tip[1])):
         return None
     margin = y + copysign(_MARGIN * font, tip[1] - y)
-    # If the arrow turned at a later sign of its sender, it would seem to begin there.
-    passed = [box.grown(_CLEARANCE * font, 0) for box in near if box.y < y < box.y + box.h]
+    # If the arrow turned at a later symbol of its sender, it would seem to begin there.
+    symbols = (box for box in near if box.y < y < box.y + box.h and box.w < 2 * box.h)
+    passed = [box.grown(_CLEARANCE * font, 0) for box in symbols]
     edges = (box.x + box.w for box in (*near, *passed))
     corners = sorted(
         x for x in edges if right <= x <= last and not any(it.x < x < it.x + it.w for it in passed)
