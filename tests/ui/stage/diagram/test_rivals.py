@@ -158,3 +158,10 @@ def test_a_timeout_stands_before_the_votes_that_follow_it(width):
     timeouts = [it.signs[0][1].at(0.5, 0)[0] for it in marks if it.mark.kind is Kind.ELECTION]
     votes = [it.signs[0][1].x for it in marks if it.mark.kind is Kind.VOTE]
     assert max(timeouts) <= min(votes)
+
+
+def test_the_count_of_a_loser_stands_where_its_last_vote_has_arrived():
+    script = "raft 1\ncluster 5 seed=5545 disk=0ms\nuntil leader\nrun 41ms"
+    places = sheet_of(scope_of(after_script(script)), width=2500).panels[0].places
+    (count,) = (it.mark for it in places.marks if it.mark.kind is SHORTFALL)
+    assert count.counted == ((count.number, 1),)

@@ -118,16 +118,18 @@ def _counts(
             continue
         is_open = _last_event(own) == NEVER and first == latest[lane]
         numbers = sorted({it.end for it in own if it.end}, reverse=True)
-        for number in [scope.end.count - 1] * is_open + numbers:
+        arrivals = [
+            (it.flight.source, it.arrival)
+            for it in responses
+            if it.arrival and branch[it.arrival[0]].has(COUNT_VOTE, COUNT_PRE_VOTE)
+        ]
+        # The last counted response ends in the mark, which therefore stands where it has arrived.
+        last_counted = sorted(spot[0] for _, spot in arrivals)[-1:]
+        for number in last_counted + [scope.end.count - 1] * is_open + numbers:
             is_open = is_open and shortfall(scope, scope.end.count - 1, own[0].flight) is not None
             short = shortfall(scope, number, own[0].flight, is_open=is_open)
             if short and (number, lane) not in marks:
-                counted = {
-                    it.flight.source: it.arrival
-                    for it in reversed(responses)
-                    if it.arrival and it.arrival[0] <= number
-                    if branch[it.arrival[0]].has(COUNT_VOTE, COUNT_PRE_VOTE)
-                }
+                counted = {voter: spot for voter, spot in reversed(arrivals) if spot[0] <= number}
                 mark = shortfall_mark((number, lane), short[0], own[0].term)
                 yield attrs.evolve(mark, counted=tuple(sorted(counted.values())))
                 break
