@@ -174,3 +174,18 @@ def test_abandoned_steps_leave_the_articles_hidden() -> None:
         texts.hide_all()
         next(texts.adding(articles))
         assert texts.search("apple") == texts.titled("apple") == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "title"),
+    [
+        ("why does the leader keep changing", "Why does the leader keep changing?"),
+        ("leader changes all the time", "Why does the leader keep changing?"),
+        ("why not resend lost vote requests", "Does a candidate resend lost vote requests?"),
+        ("are lost vote requests sent again", "Does a candidate resend lost vote requests?"),
+    ],
+)
+def test_a_question_about_what_a_run_shows_finds_its_answer(typed: str, title: str) -> None:
+    with closing(ArticleIndex()) as questions:
+        questions.add(question_articles())
+        assert questions.search(typed)[0].title == title
