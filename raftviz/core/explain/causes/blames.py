@@ -1,4 +1,4 @@
-"""Find the actions that stopped a message, and the messages that an action stopped.
+"""Find the actions that stopped a message.
 
 An action is given by the number of its event. It is blamed only for a message that it stopped, or kept from being sent.
 No action is blamed for a random loss.
@@ -19,9 +19,6 @@ from raftviz.system.plurals import plural
 
 Blame = tuple[int, ...]
 """The actions that stopped a message, the oldest first."""
-
-_MOST_READ = 500
-"""The number of actions or losses after which a search gives up."""
 
 
 def action_of(record: Record) -> acts.Action | None:
@@ -59,7 +56,7 @@ def blame_for_link(past: RunPast, link: Link) -> Blame:
     oldest, network = -1, past.moment.network
     seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
     changes = past.index.facts.backwards("network", past.moment.count)
-    for number, _ in islice(changes, _MOST_READ if network.is_cut(*link) else 0):
+    for number, _ in changes if network.is_cut(*link) else ():
         old, new = _networks(past.record(number))
         if seeks_cut and link not in old.cuts:
             oldest, seeks_cut = number, False
@@ -89,21 +86,6 @@ def blame_for_disk(past: RunPast, server: int) -> Blame:
     return _move_before(past, host.disk.writes[-1].cause) if has_held_write(host) else ()
 
 
-def losses_by(past: RunPast, action: int, most: int = 50) -> list[int]:
-    """Return the first events in which a message was lost because of this action. ``most`` limits their number."""
-    record, end = past.record(action), end_of(past, action)
-    act = action_of(record)
-    if act is None:
-        return []
-    if isinstance(act, acts.Drop) or act.reach:
-        key = "lost by", "dropped", 0
-    else:
-        key = "lost by", "crashed" if record.part else "cut", record.part
-    losses = past.index.facts.forwards(key, action, past.moment.count if end < 0 else end)
-    blamed = (loss for loss, _ in islice(losses, _MOST_READ) if action in blame_for(past, loss))
-    return list(islice(blamed, 1 if isinstance(act, acts.Drop) else most))
-
-
 def end_of(past: RunPast, action: int) -> int:
     """Return the event that ended a crash, a pause, a cut or a partition, or -1."""
     record = past.record(action)
@@ -120,7 +102,7 @@ def end_of(past: RunPast, action: int) -> int:
         return -1
     old, new = _networks(record)
     changes = past.index.facts.forwards("network", action + 1, past.moment.count)
-    for number, _ in islice(changes, _MOST_READ):
+    for number, _ in changes:
         _, later = _networks(past.record(number))
         if new.cuts == old.cuts:
             if later.groups != new.groups:
@@ -147,7 +129,7 @@ def _last_change(past: RunPast, flight: Flight, *kinds: type) -> Blame:
 
 
 def _actions(past: RunPast, count: int) -> Iterator[tuple[int, acts.Action]]:
-    for number in islice(past.moment.branch.act_numbers(0, count), _MOST_READ):
+    for number in past.moment.branch.act_numbers(0, count):
         if act := action_of(past.record(number)):
             yield number, act
 

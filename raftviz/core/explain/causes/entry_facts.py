@@ -1,7 +1,6 @@
 """Find which logs have an entry, and which events created, committed and deleted it."""
 
 from collections.abc import Iterator
-from itertools import islice
 
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.findings.guarantees import guarantees_hold
@@ -9,9 +8,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Leader
-
-_MOST_DELETIONS = 20
-"""A search for deletions reads at most this many per server, the latest first."""
 
 
 def known_hosts(moment: Moment) -> list[Host]:
@@ -66,9 +62,8 @@ def find_entry(past: RunPast, index: int, term: int) -> Entry | None:
 
 
 def deletions(past: RunPast, server: int) -> Iterator[tuple[int, tuple[Entry, ...]]]:
-    """Yield the recent events that deleted entries from a server's log, latest first, each with the deleted entries."""
-    cuts = past.index.facts.backwards(("stored", "cut", server), past.moment.count)
-    for event, _ in islice(cuts, _MOST_DELETIONS):
+    """Yield the events that deleted entries from a server's log, latest first, each with the deleted entries."""
+    for event, _ in past.index.facts.backwards(("stored", "cut", server), past.moment.count):
         if entries := deleted_in(past, event):
             yield event, entries
 
@@ -128,8 +123,7 @@ def last_leadership(past: RunPast, entry: Entry) -> tuple[Host, int] | None:
         ):
             return host, moment.count
     for server in moment.servers:
-        roles = past.index.facts.backwards(("role", server), moment.count)
-        for event, _ in islice(roles, 10 * _MOST_DELETIONS):
+        for event, _ in past.index.facts.backwards(("role", server), moment.count):
             before = past.before(event).host(server)
             if isinstance(before.server.role, Leader) and has_entry(before, entry):
                 ended.append((before, event))
@@ -139,8 +133,7 @@ def last_leadership(past: RunPast, entry: Entry) -> tuple[Host, int] | None:
 
 def forgetting(past: RunPast, server: int, entry: Entry) -> int:
     """Return the last event in which a server's commit index fell below an entry, or -1."""
-    falls = past.index.facts.backwards(("commit", "fell", server), past.moment.count)
-    for event, _ in islice(falls, _MOST_DELETIONS):
+    for event, _ in past.index.facts.backwards(("commit", "fell", server), past.moment.count):
         if past.before(event).host(server).server.commit_index >= entry.index:
             return event
     return -1

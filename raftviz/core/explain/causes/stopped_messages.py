@@ -1,11 +1,13 @@
 """Collect the messages that a fault has lost or has kept waiting."""
 
 from collections.abc import Iterable
+from heapq import merge
+from itertools import islice, permutations
 from typing import Self
 
 import attrs
 
-from raftviz.core.explain.causes.blames import action_of, end_of, losses_by
+from raftviz.core.explain.causes.blames import action_of, blame_for, end_of
 from raftviz.core.explain.causes.fates import exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.sim.actions import types as acts
@@ -14,8 +16,8 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.server import Leader
 
-MOST_STOPPED = 100
-"""At most this many stopped messages are collected for a fault, the earliest first."""
+_MOST_READ = 100
+"""The search for stopped messages gives up after this many, the earliest first."""
 
 
 @attrs.frozen
@@ -37,12 +39,14 @@ class PastFault:
     number: int
     end: int
     messages: tuple[StoppedMessage, ...]
+    is_complete: bool
+    """False if the search gave up, so that the fault may have stopped further messages."""
 
     @classmethod
     def of(cls, past: RunPast, number: int) -> Self:
         """Find the end and the messages of a drop, hold, cut, partition, crash or pause."""
         record, end = past.record(number), end_of(past, number)
-        act, messages = action_of(record), []
+        act, messages, losses = action_of(record), [], []
         if isinstance(act, acts.Hold):
             for held in record.flights:
                 end = past.first_after(("changed in flight", held.id), number)
@@ -50,15 +54,16 @@ class PastFault:
                 messages.append(StoppedMessage(flight, number))
         elif isinstance(act, acts.Pause):
             then = past if end < 0 else past.before(end)
-            for flight in then.host(record.part).backlog[:MOST_STOPPED]:
+            for flight in then.host(record.part).backlog[:_MOST_READ]:
                 arrival = max(number, exchange_of(then, flight).ended)
                 messages.append(StoppedMessage(flight, arrival))
         else:
-            for loss in losses_by(past, number, MOST_STOPPED):
+            losses = [*islice(_possible_losses(past, number, end), _MOST_READ)]
+            for loss, _ in losses:
                 event = past.record(loss).event
-                assert isinstance(event, Lost)
-                messages.append(StoppedMessage(event.flight, loss))
-        return cls(past, number, end, tuple(messages))
+                if isinstance(event, Lost) and number in blame_for(past, loss):
+                    messages.append(StoppedMessage(event.flight, loss))
+        return cls(past, number, end, tuple(messages), len(losses or messages) < _MOST_READ)
 
     @property
     def is_single(self) -> bool:
@@ -80,6 +85,21 @@ class PastFault:
     def of_type(self, *types: type) -> list[StoppedMessage]:
         """Return the stopped messages of these types, the earliest first."""
         return [stopped for stopped in self.messages if type(stopped.flight.message) in types]
+
+
+def _possible_losses(past: RunPast, fault: int, end: int) -> Iterable[tuple[int, int]]:
+    """Return the index's facts about the losses that a drop, crash, cut or partition may have caused, in order."""
+    record, facts = past.record(fault), past.index.facts
+    act, end = action_of(record), past.moment.count if end < 0 else end
+    if isinstance(act, acts.Drop):
+        return facts.forwards(("lost by", "dropped", 0), fault, min(fault + 2, end))
+    if record.part:
+        return facts.forwards(("lost by", "crashed", record.part), fault, end)
+    old, new = past.network_after(fault - 1), past.network_after(fault)
+    links = {link for link in permutations(past.moment.servers, 2) if new.is_cut(*link)}
+    if isinstance(act, acts.Cut):
+        links &= new.cuts - old.cuts
+    return merge(*(facts.forwards(("lost", *link), fault, end) for link in links))
 
 
 def events_of(messages: Iterable[StoppedMessage]) -> tuple[int, ...]:

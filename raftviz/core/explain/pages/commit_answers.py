@@ -4,6 +4,7 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_of, action_words
+from raftviz.core.explain.causes.fates import FROM_LEADER, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import Fate, WhyAnswer, WhySentence
@@ -334,7 +335,7 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
     page.add(template, since, known=known)
     if is_sent:
         page.add_summary("{summary}.", past, spare)
-    else:
+    elif not any(any(exchanges_between(past, leader, it, since, FROM_LEADER)) for it in servers):
         page.add("It has sent none since then.")
     if any(line.fate is Fate.ARRIVED for line in page.lines):
         page.add(

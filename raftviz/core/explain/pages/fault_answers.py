@@ -7,12 +7,7 @@ from typing import NamedTuple
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blamed_by
 from raftviz.core.explain.causes.fates import exchange_of
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.causes.stopped_messages import (
-    MOST_STOPPED,
-    PastFault,
-    StoppedMessage,
-    events_of,
-)
+from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage, events_of
 from raftviz.core.explain.pages.answer import (
     Fate,
     QuestionGroup,
@@ -95,9 +90,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     fault = PastFault.of(past, picked.event)
     kinds = _by_kind(fault)
     sentences = [WhySentence(_summary(fault, kinds), (*events_of(fault.messages), fault.number))]
-    template = "{messages}: stopped"
-    if len(fault.messages) >= MOST_STOPPED:
-        template = "At least " + template
+    template = "{messages}: stopped" if fault.is_complete else "At least {messages}: stopped"
     steps = [
         WhyStep(past.say(template, messages=_named(past, *kind)), events_of(kind[1]))
         for kind in islice(kinds.items(), _MOST_STEPS)
@@ -135,7 +128,14 @@ def _is_fault(past: RunPast, number: int) -> bool:
 
 
 def _title(past: RunPast, number: int) -> Phrase:
-    return past.say("What did {action} do?", action=action_words(past, number))
+    """Return the question about a fault. Drops or holds at one instant differ by their links."""
+    record, action = past.record(number), action_words(past, number)
+    near = (at for at in range(number - 2, number + 3) if at != number and _is_fault(past, at))
+    is_single = isinstance(action_of(record), acts.Drop | acts.Hold)
+    if is_single and any(action_words(past, at) == action for at in near):
+        link = {"source": record.flights[0].source, "target": record.flights[0].target}
+        action = past.say("{action} ({source} → {target})", action=action, **link)
+    return past.say("What did {action} do?", action=action)
 
 
 def _concerned(past: RunPast, number: int) -> frozenset[int]:
@@ -204,8 +204,8 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
         parts.append(past.say("blocked only one direction"))
     if messages:
         amounts, news = enumerated(_amount(*kind) for kind in kinds.items()), NOTHING_SAID
-        if len(messages) >= MOST_STOPPED:
-            amounts = Phrase((f"at least {MOST_STOPPED} messages",))
+        if not fault.is_complete:
+            amounts = Phrase(("at least ", _amount(_MessageNoun("message"), messages)))
         elif len(kinds) > _MOST_KINDS:
             amounts = _amount(_MessageNoun("message"), messages)
         elif fault.is_single and (index := news_of(past, messages[0])):
@@ -214,6 +214,8 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
         verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "stopped"
         parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2), news)))
     elif not leader:
+        if not fault.is_complete:
+            return past.say("Too many messages were lost to tell which of them it stopped.")
         if past.moment.history.is_recording:
             return past.say("The recording does not show which messages it stopped.")
         parts.append(
@@ -242,7 +244,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
             template = "{me} kept its log and forgot which entries are <committed>, but they stay committed."
             rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
         yield FaultEffect(rank, text, (fault.number,))
-    if fault.stopped_host or not fault.messages:
+    if fault.stopped_host or not (fault.messages and fault.is_complete):
         return
     crashes = {}
     for stopped in fault.messages:
@@ -262,7 +264,7 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
     """Explain why a fault made no difference: it stopped no message, or only one that was useless or lost anyway."""
     past = fault.past
     is_unused = not (fault.messages or fault.stopped_host or fault.is_single)
-    if is_unused and not past.moment.history.is_recording:
+    if is_unused and fault.is_complete and not past.moment.history.is_recording:
         yield FaultEffect(EffectRank.DETAIL, _why_unused(fault), (fault.number,))
     if fault.is_single and fault.messages:
         flight = past.before(fault.number).moment.state.flights.get(fault.messages[0].flight.id)
@@ -303,11 +305,9 @@ def _why_unused(fault: PastFault) -> Phrase:
             "It separated only <followers>, which send each other messages only in an <election>."
         )
     elif any(then.first_after(("lost", *link), fault.number) >= 0 for link in links):
-        template = "The messages on these links were lost anyway."
-    elif fault.end < 0:
-        template = "A message is lost only when it is due to arrive, and none was due there so far."
+        template = "Messages on these links were lost for another reason."
     else:
-        template = "It ended before the next message was due to arrive there."
+        template = "A blocked link stops only messages that have not yet passed its middle."
     return past.say(template, down=past.moment.naming.mentions(down))
 
 

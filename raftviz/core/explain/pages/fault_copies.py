@@ -154,15 +154,16 @@ def _copy(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
         return None
     elif (due_us := _repeats_at(past, stopped, entry)) < NEVER:
         template = (
-            "{me} still lacks {lacked}, <because> {leader} repeats it only with the second <heartbeat> "
-            "after the copy{when}."
+            "{me} still lacks {lacked}, <because> {leader} repeats a copy only with the second <heartbeat> "
+            "after it{when}."
         )
         when = (due_us and f",{past.moment.history.times.when('at', due_us, 0)}") or ""
     else:
         template = "{me} still lacks {lacked}."
-    first = past.host(me).server.log.last_index + 1
-    span = "entries {first} to {index}" if first < index else "{index:entry}"
-    lacked = past.say(span, first=first, index=index)
+    own, log = past.host(me).server.log, past.host(leader).server.log
+    first = min(own.last_common_index(log) + 1, index)
+    span = "entries {first} to {index}" if first < log.last_index else "{index:entry}"
+    lacked = past.say(span, first=first, index=log.last_index)
     text = past.say(template, me=me, leader=leader, index=index, lacked=lacked, when=when)
     return FaultEffect(EffectRank.COPY, text, (max(stored, stopped.event),), why.RESEND_ENTRIES)
 

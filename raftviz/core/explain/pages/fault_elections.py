@@ -4,11 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.causes.blames import (
-    Blame,
-    blame_for,
-    blame_for_stop,
-)
+from raftviz.core.explain.causes.blames import Blame, blame_for, blame_for_stop
 from raftviz.core.explain.causes.fates import FROM_LEADER, Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage
@@ -185,14 +181,14 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
     template, events = "Without <heartbeats>{also}, {me} timed out{when}", [end, silence.missed]
     because = past.record(down).find(why.STEP_DOWN) if down > end and winner != me else None
     series = attempts(past.as_of(down), me) if because and because.values.get("other") == me else []
-    if (
-        end in series
-        and past.as_of(series[0]).host(me).server.current_term
-        == past.as_of(down).host(leader).server.current_term
-    ):
-        template += ", and its higher <term> deposed {leader}"
+    term = past.as_of(down).host(leader).server.current_term
+    if end in series and past.as_of(series[0]).host(me).server.current_term == term:
+        if term == silence.host.server.current_term + 1:
+            template += ", and its higher <term> deposed {leader}"
+        else:
+            template += ", and its later <election> in <term> {term} deposed {leader}"
         events.append(down)
-    text = past.say(template + ".", me=me, leader=leader, also=also, when=past.when(end))
+    text = past.say(template + ".", me=me, leader=leader, also=also, when=past.when(end), term=term)
     yield FaultEffect(
         EffectRank.TIMEOUT, text, (*events, *losses.values()), why.START_ELECTION, others
     )

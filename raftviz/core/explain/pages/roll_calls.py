@@ -429,6 +429,8 @@ def _heartbeats(
             missed.insert(0, unsent)
         unsent = Exchange(leader, follower, Fate.NEVER_SENT)
     if stopped := [exchange for exchange in missed if exchange.is_stopped]:
+        if stopped[0].concerns_response:  # This heartbeat has replaced those that were lost.
+            stopped = [exchange for exchange in stopped if exchange.concerns_response]
         return _deciding(past, stopped, _MOST_MISSED) + heard
     if heard and past.leader_until(leader) >= 0 and past.host(leader).is_up and not missed:
         return [unsent, *heard]

@@ -140,6 +140,9 @@ def line_of(
         template = "because of {blame}" if main.is_stopped else "sent again after {blame}"
         if not main.is_stopped and main.fate is Fate.NEVER_SENT:
             template = "because {blame} left {leader} waiting for a response"
+        # What stopped an earlier request has not stopped this response, and vice versa.
+        alike = (it.blamed for it in exchanges if it.concerns_response == main.concerns_response)
+        blamed = blamed_by(alike) if main.blamed else blamed
         cause = past.say(template, leader=main.sender, blame=action_words(past, *blamed))
     elif cause:
         cause = say("<because> {cause}", cause=cause)

@@ -3,9 +3,10 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.causes.blames import action_words, end_of, losses_by
+from raftviz.core.explain.causes.blames import action_words, end_of
 from raftviz.core.explain.causes.fates import FROM_LEADER, exchange_at, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.stopped_messages import PastFault
 from raftviz.core.explain.pages import roll_calls, roll_words
 from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.sim.staging import Staging
@@ -113,7 +114,7 @@ def test_a_fault_that_is_over_has_its_end_and_only_its_own_losses():
     cut = last_action(past, "cut")
     assert str(action_words(past, cut)) == "your cut S1 → S3 from 100 to 200 ms"
     assert end_of(past, cut) == last_action(past, "heal")
-    assert {past.record(loss).event.flight.target for loss in losses_by(past, cut)} == {3}
+    assert {stopped.flight.target for stopped in PastFault.of(past, cut).messages} == {3}
 
 
 def test_the_actions_of_a_lesson_are_not_called_yours():
