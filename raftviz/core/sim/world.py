@@ -675,7 +675,8 @@ class World(ClientSimulator):
             self.queue.add_client(after)
             if self._client_index is not None:
                 self._client_index.note(before, after)
-        if self._has_wrong_rules or (type(after) is Host and after.disk.writes):
+        is_saving = type(after) is Host and after.disk.writes
+        if is_saving or self._has_wrong_rules or self.cluster.lost_data:
             because = self._reworded(part, after, because)
         flights: tuple[Flight, ...] = ()
         if self._new_flights:
@@ -706,9 +707,12 @@ class World(ClientSimulator):
         return before
 
     def _reworded(self, part: Address, after: Part, because: Because) -> Because:
-        """Return explanations that are true under changed rules, and while messages wait for a disk."""
+        """Return explanations that are true under changed rules, after data loss, and while messages wait for a disk."""
         if self._has_wrong_rules:
             because = self._with_changed_rules(part, because)
+        elif self.cluster.lost_data:
+            hosts, network = self.hosts, self.network
+            because = tuple([reworded(told, hosts, network, is_secret=False) for told in because])
         if type(after) is Host and after.disk.writes:
             because = tuple([unless_sent(told, after, self._new_flights) for told in because])
         return because

@@ -8,6 +8,8 @@ from raftviz.core.explain.causes.stopped_messages import PastFault
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
 from raftviz.core.explain.pages.timeout_answers import no_timeout
+from raftviz.core.reason_words.table import reason_sentence
+from raftviz.raft.reasons import LEADER_COMMITS
 from tests.core.explain.pages.scripted_pasts import last_action, past_of
 
 CLUSTER = "cluster 3 seed=1 machine=seats disk=0ms"
@@ -101,3 +103,13 @@ def test_a_leader_whose_news_was_forgotten_is_not_said_to_have_sent_none():
     )
     (page,) = pages(script, "Why do S2 and S3 not know")
     assert "sent none" not in page
+
+
+def test_a_copy_that_a_disk_has_lost_is_not_said_to_be_stored():
+    script = (
+        "cluster 3 no_op=off; whiteboard on; elect S1 with S2; request x=1 to S1; "
+        "copy S1 -> S2 but hold response; crash S2; wipe S2; release AppendEntriesResponse S2 -> S1"
+    )
+    past = past_of(script)
+    commit = past.record(past.committed_at(1, 1)).find(LEADER_COMMITS)
+    assert "not all of them store entry 1" in reason_sentence(commit)
