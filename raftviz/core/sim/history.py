@@ -520,6 +520,8 @@ class History:
         commits.trusts_followers = self.trusts_followers
         self.root = Branch(0, "main", None, 0, start.time_us, commits)
         self.branches = [self.root]
+        self.causality: tuple[Callable[[], History | None], Any] | None = None
+        """A weak reference to this history, and the indexes of causes that its views share. A copy needs its own."""
         self._latest: tuple[Branch, int, _Parts] | None = None
 
     def open_branch(self, parent: Branch, count: int, time_us: int, name: str = "") -> Branch:

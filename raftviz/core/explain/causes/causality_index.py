@@ -9,7 +9,9 @@ the index of its parent branch.
 from array import array
 from bisect import bisect_left
 from collections.abc import Hashable, Iterator, MutableSequence
-from typing import Self
+from functools import partial
+from typing import Self, cast
+from weakref import proxy, ref
 
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.sim.clients.client import Client
@@ -157,8 +159,11 @@ class CausalityIndex(BranchIndex):
 
 
 def causality_indexes(history: History) -> Indexes[CausalityIndex]:
-    """Return an object that creates the ``CausalityIndex`` of each branch when it is first needed."""
-    return Indexes(lambda branch, parent: CausalityIndex(history, branch, parent))
+    """Return the object that creates the ``CausalityIndex`` of each branch when it is first needed."""
+    if history.causality is None or history.causality[0]() is not history:
+        # A reference cycle would keep a closed run in memory.
+        history.causality = ref(history), Indexes(partial(CausalityIndex, proxy(history)))
+    return cast("Indexes[CausalityIndex]", history.causality[1])
 
 
 # Read the facts from event records

@@ -22,7 +22,7 @@ from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.events import Delivered, Lost
-from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment, Part, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -165,13 +165,31 @@ def unsent_exchange(
     requests that no move let through.
     """
     history, stop = past.moment.history, past.stopped_at(sender)
-    if _waiting(past.host(sender), receiver, types):
+    if waiting_for_disk(past.host(sender), receiver, types):
         return Exchange(sender, receiver, Fate.BEING_SAVED, blamed=blame_for_disk(past, sender))
     if stop >= max(since, 0):
         fate = Fate.CRASHED if past.host(sender).status is Status.CRASHED else Fate.NEVER_SENT
         return Exchange(sender, receiver, fate, ended=stop, blamed=blame_for_stop(past, sender))
     is_told = history.recording is None or (history.recording.complete and not history.is_from_logs)
     return Exchange(sender, receiver, Fate.NEVER_SENT if is_told else Fate.UNKNOWN)
+
+
+def request_arrival(moment: Moment, response: Flight) -> int:
+    """Return the event in which a server handled the request to which it sent this response at once, or -1."""
+    decision = decision_of(moment, response)
+    request = _handled(moment.branch[decision]) if decision >= 0 else None
+    if request is None or request.source != response.target:
+        return -1
+    return (
+        decision if type(response.message) in RESPONSE_TYPES.get(type(request.message), ()) else -1
+    )
+
+
+def saved_responses(arrival: Record, request: Flight) -> list[raft.Message]:
+    """Return the responses to a request that wait for the disk after its arrival."""
+    types = RESPONSE_TYPES.get(type(request.message), ())
+    earlier = waiting_for_disk(arrival.before, request.source, types)
+    return waiting_for_disk(arrival.after, request.source, types)[len(earlier) :]
 
 
 def _as_sent(past: RunPast, flight_id: int) -> Flight:
@@ -219,11 +237,9 @@ def _with_response(past: RunPast, exchange: Exchange, request: Flight) -> Exchan
         return _with_later_response(past, exchange, request)
     if responses := _sent_in(past, exchange.arrived, request.source, types):
         return _with_sent_response(past, exchange, responses[0])
-    earlier = _waiting(record.before, request.source, types)
-    if saved := _waiting(record.after, request.source, types)[len(earlier) :]:
-        return _with_saved_response(
-            past, _decided(past, exchange, saved[0]), saved[0], len(earlier)
-        )
+    if saved := saved_responses(record, request):
+        ahead = len(waiting_for_disk(record.before, request.source, types))
+        return _with_saved_response(past, _decided(past, exchange, saved[0]), saved[0], ahead)
     if isinstance(record.after, Host) and record.after.status is Status.CRASHED:
         return _crashed(past, attrs.evolve(exchange, concerns_response=True), exchange.arrived)
     is_untold = types and past.moment.history.is_recording
@@ -246,7 +262,7 @@ def _with_saved_response(
         if isinstance(record.after, Host) and record.after.status is Status.CRASHED:
             return _crashed(past, exchange, number)
         old, new = (
-            _waiting(host, exchange.sender, types) for host in (record.before, record.after)
+            waiting_for_disk(host, exchange.sender, types) for host in (record.before, record.after)
         )
         if ahead < len(old) - len(new):
             sent = _sent_in(past, number, exchange.sender, types)
@@ -329,10 +345,8 @@ def _exchange_of_response(past: RunPast, response: Flight) -> Exchange:
             if asked.request and asked.arrived >= 0 and _serial(asked.request) == _serial(response):
                 exchange = attrs.evolve(exchange, request=asked.request, arrived=asked.arrived)
                 break
-    elif (decision := decision_of(past.moment, response)) >= 0:
-        request = _handled(past.record(decision))
-        if request and type(request.message) is kind and request.source == response.target:
-            exchange = attrs.evolve(exchange, request=request, arrived=decision)
+    elif (arrived := request_arrival(past.moment, response)) >= 0:
+        exchange = attrs.evolve(exchange, request=_handled(past.record(arrived)), arrived=arrived)
     return _with_own_response(past, exchange, response)
 
 
@@ -355,7 +369,9 @@ def _sent_in(past: RunPast, event: int, target: Address, types: tuple[type, ...]
     return [sent for sent in flights if sent.target == target and type(sent.message) in types]
 
 
-def _waiting(host: Part | None, target: Address, types: tuple[type, ...]) -> list[raft.Message]:
+def waiting_for_disk(
+    host: Part | None, target: Address, types: tuple[type, ...]
+) -> list[raft.Message]:
     """Return the messages to a server that wait for the disk of a host, the oldest first."""
     writes = host.disk.writes if isinstance(host, Host) else ()
     addressed = (addressed for write in writes for addressed in write.messages)

@@ -4,12 +4,14 @@ from itertools import islice, takewhile
 
 import attrs
 
+from raftviz.core.explain.causes.entry_facts import commit_event
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest
+from raftviz.raft.server import Leader
 
 _MOST_FOLLOWED = 8
 """Of a request's attempts, and of its entries, the first two and this many of the latest are examined."""
@@ -82,6 +84,30 @@ def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
         if entry and entry.command and entry.command.serial == request.command.serial:
             found.append(AppendedRequest(event, past.moment.branch[event].part, entry))
     return found
+
+
+def deletion_of(past: RunPast, appended: AppendedRequest) -> int:
+    """Return the event in which the server that appended an entry deleted it, or -1. A committed entry gives -1."""
+    key = "stored", "cut", appended.leader
+    cuts = past.index.facts.forwards(key, appended.event + 1, past.moment.count)
+    deletion = next((event for event, kept in cuts if kept < appended.entry.index), -1)
+    return deletion if deletion >= 0 and commit_of(past, appended) < 0 else -1
+
+
+def commit_of(past: RunPast, appended: AppendedRequest) -> int:
+    """Return the event in which an entry was committed, or -1."""
+    event = commit_event(past.moment, appended.entry)
+    return -1 if event is None else event
+
+
+def open_entry(past: RunPast, entries: list[AppendedRequest]) -> AppendedRequest | None:
+    """Return the entry of a request that its leader still tries to commit, unless the request is committed."""
+    if not entries or any(commit_of(past, entry) >= 0 for entry in entries):
+        return None
+    server, term = past.host(entries[-1].leader).server, entries[-1].entry.term
+    if not isinstance(server.role, Leader) or server.current_term != term:
+        return None
+    return next(entry for entry in entries if entry.entry.term == term)
 
 
 def _followed(past: RunPast, request: SentRequest, fact: str) -> list[tuple[int, int]]:

@@ -32,7 +32,7 @@ from raftviz.core.explain.pages.request_course import (
 )
 from raftviz.core.explain.pages.roll_calls import read_roll_call
 from raftviz.core.explain.pages.waiting_answers import waiting_answer
-from raftviz.core.explain.wordings.waiting_clients import why_waiting
+from raftviz.core.explain.pages.waiting_clients import why_waiting
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.clients import client as clients

@@ -7,13 +7,13 @@ from itertools import groupby
 import attrs
 
 from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
-from raftviz.core.explain.causes.entry_facts import commit_event
 from raftviz.core.explain.causes.fates import Exchange, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     AppendedRequest,
     SentRequest,
     attempts_of,
+    deletion_of,
     entries_of,
 )
 from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence, WhyStep
@@ -79,18 +79,6 @@ class RequestCourse:
     def entry_of(self, attempt: Exchange) -> AppendedRequest | None:
         """Return the entry that a leader appended when an attempt arrived."""
         return next((entry for entry in self.entries if entry.event == attempt.arrived), None)
-
-    def commit_of(self, appended: AppendedRequest) -> int:
-        """Return the event in which an entry was committed, or -1."""
-        event = commit_event(self.past.moment, appended.entry)
-        return -1 if event is None else event
-
-    def deletion_of(self, appended: AppendedRequest) -> int:
-        """Return the event in which the server that appended an entry deleted it, or -1. A committed entry gives -1."""
-        key, count = ("stored", "cut", appended.leader), self.past.moment.count
-        cuts = self.past.index.facts.forwards(key, appended.event + 1, count)
-        deletion = next((event for event, kept in cuts if kept < appended.entry.index), -1)
-        return deletion if self.commit_of(appended) < 0 else -1
 
     def _outcome(self, attempt: Exchange, given_up: int) -> RequestFinding:
         """Say what became of an attempt, for which the client waited until the event ``given_up``."""
@@ -197,7 +185,7 @@ class RequestCourse:
         template = f"{{server}} {has}, but {ending}"
         if blamed:
             template = "{server} could not <commit> {client}'s {request} as {index:entry} because of {blame}"
-        if appended and (deletion := self.deletion_of(appended)) >= 0:
+        if appended and (deletion := deletion_of(self.past, appended)) >= 0:
             template, events = f"{template}, and later deleted it", (*events, deletion)
         elif attempt.fate is Fate.CRASHED:
             template += ", and later crashed"
@@ -224,7 +212,7 @@ class RequestCourse:
             text = self.say("{client} asked {times}", times=times)
             steps.append(WhyStep(text, (self.attempts[:2][-1].sent,)))
         for appended in self.entries:
-            if (deletion := self.deletion_of(appended)) >= 0:
+            if (deletion := deletion_of(self.past, appended)) >= 0:
                 values = {"server": appended.leader, "index": appended.entry.index}
                 steps.append(WhyStep(self.say("{server} deleted #{index}", **values), (deletion,)))
         return steps

@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.causes.request_attempts import commit_of, deletion_of, open_entry
 from raftviz.core.explain.pages.answer import (
     Fate,
     WhyAnswer,
@@ -16,7 +16,6 @@ from raftviz.core.explain.pages.request_course import (
     worst_of,
 )
 from raftviz.core.explain.pages.roll_calls import copies_roll_call, read_roll_call
-from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
@@ -29,15 +28,12 @@ from raftviz.raft.server import Follower, Leader
 
 def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyAnswer:
     """Say why a client has no result yet, and whether it will retry by itself."""
-    past, last, moment = course.past, course.outcomes[-1], course.past.moment
+    last, moment = course.outcomes[-1], course.past.moment
     findings: list[RequestFinding | None] = [*(_uncommitted(course) or _pending_read(course))]
     has_timeout = client.retries and client.wake_us < NEVER and not moment.network.is_whiteboard
     is_idle = not (has_timeout or moment.history.is_recording)
-    action = action_of(past.record(course.request.first))
-    template = "{client} does not ask again until you say so."
-    if isinstance(action, Request) and action.waits and action.target is not None:
-        template = "You chose the server, so {client} asks again only when you say so."
-    idle, attempt = RequestFinding(course.say(template)), course.attempts[-1]
+    idle = RequestFinding(course.say("{client} does not ask again until you say so."))
+    attempt = course.attempts[-1]
     appended = course.entry_of(attempt)
     if is_idle and last.rule == clients.RETRY.rule:
         last = attrs.evolve(
@@ -77,14 +73,9 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
 def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     """If a leader still tries to commit the request, say which copies are missing."""
     past = course.past
-    if not course.entries or any(course.commit_of(entry) >= 0 for entry in course.entries):
+    if (appended := open_entry(past, course.entries)) is None:
         return []
-    leader, term = course.entries[-1].leader, course.entries[-1].entry.term
-    host = past.host(leader)
-    if not isinstance(host.server.role, Leader) or host.server.current_term != term:
-        return []
-    appended = next(entry for entry in course.entries if entry.entry.term == term)
-    index = appended.entry.index
+    leader, index = appended.leader, appended.entry.index
     roll_call = copies_roll_call(past, leader, index)
     count, template = roll_call.count if roll_call else None, "has not <committed> it yet"
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
@@ -109,7 +100,7 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
 def _replacement(course: RequestCourse) -> RequestFinding | None:
     """Say which leader's entry has replaced the last entry of a request."""
     past = course.past
-    if not course.entries or (deletion := course.deletion_of(course.entries[-1])) < 0:
+    if not course.entries or (deletion := deletion_of(past, course.entries[-1])) < 0:
         return None
     record = past.record(deletion)
     if not (isinstance(record.event, Delivered) and record.has(why.REPLACE_ENTRIES)):
@@ -127,7 +118,7 @@ def _replacement(course: RequestCourse) -> RequestFinding | None:
 def _unknown_commit(course: RequestCourse) -> RequestFinding | None:
     """Say that the request is committed, if it is."""
     for appended in course.entries:
-        if (commit := course.commit_of(appended)) >= 0:
+        if (commit := commit_of(course.past, appended)) >= 0:
             template = "The {request} is <committed> as {index:entry}, but {client} does not know."
             return RequestFinding(course.say(template, index=appended.entry.index), (commit,))
     return None

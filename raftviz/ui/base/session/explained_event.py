@@ -17,7 +17,7 @@ from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.explain.majorities.argument import MajorityArgument, argument_lasts
-from raftviz.core.explain.wordings.waiting_clients import waiting_note, waiting_reasons
+from raftviz.core.explain.pages.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.narration import CaptionNote

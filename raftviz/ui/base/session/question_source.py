@@ -10,9 +10,7 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.pages.answer import WhyQuestion
-from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.selection import Picked
-from raftviz.core.sim.history import History
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.controller import SessionController
 
@@ -31,7 +29,6 @@ class QuestionSource(QObject):
     def __init__(self, controller: SessionController) -> None:
         super().__init__(controller)
         self._controller = controller
-        self._indexed: tuple[History, Indexes[CausalityIndex]] | None = None
         self._listed_for: object = None
         self._listed: list[WhyQuestion] = []
         self._next_slice = QTimer(self, singleShot=True)
@@ -40,19 +37,13 @@ class QuestionSource(QObject):
 
     def _forget(self) -> None:
         """Drop the references to a closed run, which can use much memory."""
-        self._indexed = self._listed_for = None
-
-    def indexes(self, history: History) -> Indexes[CausalityIndex]:
-        """Return the indexes of a history. Only the most recently requested history is cached."""
-        if self._indexed is None or self._indexed[0] is not history:
-            self._indexed = history, causality_indexes(history)
-        return self._indexed[1]
+        self._listed_for = None
 
     def read_on(self) -> CausalityIndex | None:
         """Read at most one slice in each turn of the event loop. Return the index if it is complete."""
         moment = self._controller.session.moment
         most = 0 if self._next_slice.isActive() else self.SLICE
-        index = self.indexes(moment.history).read_on(moment.branch, most)
+        index = causality_indexes(moment.history).read_on(moment.branch, most)
         if index is None and most:
             self._next_slice.start(0)
         return index

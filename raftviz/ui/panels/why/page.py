@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.findings.election_start import is_win
 from raftviz.core.explain.pages.answer import WhyAnswer, WhyQuestion
 from raftviz.core.explain.pages.answers import answer_for
@@ -25,7 +25,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
@@ -64,7 +63,7 @@ class WhyPage(IndexedView[CausalityIndex]):
     """Emitted with the event in which a server won an election, to ask how likely this was."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(question_source(context).indexes)
+        super().__init__(causality_indexes)
         self._context, self._controller = context, context.controller
         self._theme = LIGHT
         self.answer: WhyAnswer | None = None

@@ -1,7 +1,7 @@
 """Choose what *Why?* explains when it opens."""
 
 from raftviz.core.explain.pages.answer import WhyQuestion
-from raftviz.core.explain.wordings.waiting_clients import (
+from raftviz.core.explain.pages.waiting_clients import (
     RESPONSE_LOST,
     waiting_reasons,
     why_waiting,

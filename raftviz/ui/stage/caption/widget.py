@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QFrame, QLabel
 from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.explain.events.outcomes import protection_note, silence
+from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.explain.wordings.clauses import as_sentence
-from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
 from raftviz.core.session.steps import last_step

@@ -19,7 +19,7 @@ from raftviz.core.explain.findings.receipts import (
     torn_ticket,
 )
 from raftviz.core.explain.harms.harm import Harm
-from raftviz.core.explain.wordings.waiting_clients import is_request_deleted
+from raftviz.core.explain.pages.waiting_clients import is_request_deleted
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.clients.confirmations import REFUSALS

@@ -1,6 +1,6 @@
 """The clients that offer *Ask again*, because they do not ask again by themselves."""
 
-from raftviz.core.explain.wordings.waiting_clients import why_waiting
+from raftviz.core.explain.pages.waiting_clients import why_waiting
 from raftviz.core.session.moves import rests
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address

@@ -12,7 +12,7 @@ from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.events.subject import NO_SUBJECT
-from raftviz.core.explain.wordings.waiting_clients import waiting_note
+from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.offers.clients import leader_write_offer
 from raftviz.core.offers.offer import Offer
 from raftviz.core.session.session import Session

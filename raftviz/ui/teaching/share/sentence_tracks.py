@@ -22,7 +22,7 @@ from raftviz.core.explain.events.outcomes import (
 )
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
-from raftviz.core.explain.wordings.waiting_clients import waiting_note
+from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.properties.properties import Violation
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import MilestoneKind

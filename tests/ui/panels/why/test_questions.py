@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.pages import questions as questions_module
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import (
@@ -178,7 +178,9 @@ class TestSelection:
 
     def test_the_questions_follow_the_reading(self, shared_window, qtbot, monkeypatch):
         monkeypatch.setattr(QuestionSource, "SLICE", 5)
-        person = shared_window.open(played(NO_LEADER))
+        person = shared_window.open(
+            played(REPLACED)
+        )  # A waiting client would need all events at once.
         assert not person.inspector.questions.questions
         qtbot.waitUntil(lambda: bool(person.inspector.questions.questions))
 
@@ -219,7 +221,7 @@ def test_the_work_for_the_list_and_its_pages_does_not_grow_with_the_run(shared_w
         )
         person = shared_window.open(played(script))
         context, moment = person.window.context, person.session.moment
-        question_source(context).indexes(moment.history).of(moment.branch)
+        causality_indexes(moment.history).of(moment.branch)
 
         def open_all():
             for question in question_source(context).listed(None):

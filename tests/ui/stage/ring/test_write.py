@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.explain.findings.receipts import is_rejected
-from raftviz.core.explain.wordings.waiting_clients import waiting_note
+from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.offers.clients import NO_RUNNING_SERVER
 from raftviz.core.session.session import Session
 from raftviz.core.sim.staging import Staging

@@ -7,7 +7,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.wordings.waiting_clients import waiting_note
+from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import State

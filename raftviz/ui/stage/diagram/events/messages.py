@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
+from raftviz.core.explain.causes.fates import request_arrival, saved_responses, waiting_for_disk
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.actions.messages import Release
 from raftviz.core.sim.events import Acted, Delivered, Lost
@@ -80,9 +81,10 @@ class MessageIndex:
 
     def _add(self, flight: Flight, since: int) -> None:
         self._originals.setdefault(_identity(flight), flight.id)
-        arrival = decision_of(self._end, flight) if isinstance(flight.message, RESPONSES) else -1
-        request = ended_flight(self._branch[arrival]) if arrival >= since else None
-        is_answer = request and request.source == flight.target
+        arrival = (
+            request_arrival(self._end, flight) if isinstance(flight.message, RESPONSES) else -1
+        )
+        is_answer = arrival >= since and ended_flight(self._branch[arrival])
         (self._responses[arrival] if is_answer else self.openers).append(flight)
 
     def responses(self, request: Flight) -> list[Flight]:
@@ -97,10 +99,9 @@ class MessageIndex:
         """Yield a request's responses that waited for a write, as if they were sent at once."""
         if (end := self.endings.get(request.id)) is None:
             return
-        asker, record = request.source, self._branch[end]
-        had = [*map(id, _waiting(record.before, asker))]
-        for message in (new for new in _waiting(record.after, asker) if id(new) not in had):
-            yield Flight(-1 - request.id, request.target, asker, message, end, 0, 0)
+        for message in saved_responses(self._branch[end], request):
+            if isinstance(message, RESPONSES):
+                yield Flight(-1 - request.id, request.target, request.source, message, end, 0, 0)
 
     def note_of(self, flight: Flight) -> tuple[str, int]:
         """Return a note on a message, and the event from which the note holds, or ``("", -1)``.
@@ -202,7 +203,8 @@ class MessageIndex:
         for flight in self._saved_first(request.flight):
             later = enumerate(self._branch.records(request.end, self._end.count), request.end)
             own = ((number, event.after) for number, event in later if event.part == me)
-            gone = next((at for at, host in own if flight.message not in _waiting(host, asker)), -1)
+            saving = ((at, waiting_for_disk(host, asker, RESPONSES)) for at, host in own)
+            gone = next((at for at, messages in saving if flight.message not in messages), -1)
             is_slow = self._end.time_us - record.time_us > self._end.network.quality.latency_us[0]
             if gone >= 0 or is_slow or self._scope.shows_disks:
                 yield self.stub(flight, WAITS_FOR_DISK if gone < 0 else NEVER_SENT, gone)
@@ -230,10 +232,3 @@ class MessageIndex:
 def _identity(flight: Flight) -> object:
     """Return a value that only a message and its duplicates share."""
     return flight.cause, flight.target, id(flight.message)
-
-
-def _waiting(host: object, target: int) -> list[raft.Message]:
-    """Return the responses to a server that wait for the disk of a host."""
-    writes = host.disk.writes if isinstance(host, Host) else ()
-    messages = (message for write in writes for to, message in write.messages if to == target)
-    return [message for message in messages if isinstance(message, RESPONSES)]

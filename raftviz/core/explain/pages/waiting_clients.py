@@ -1,12 +1,22 @@
-"""Say why clients get no response at the servers where they wait (§8)."""
+"""Say in one sentence why clients get no response at the servers where they wait (§8)."""
 
 from collections.abc import Iterable
 
+from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.causes.fates import Exchange, exchange_of
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.causes.request_attempts import (
+    attempts_of,
+    deletion_of,
+    entries_of,
+    open_entry,
+    request_at,
+)
 from raftviz.core.explain.findings.receipts import is_rejected
+from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.sim.clients.client import Client, Operation
-from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import PAUSED, Host
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.partition import is_connected
 from raftviz.core.sim.moment_counts import known_cluster
@@ -23,15 +33,14 @@ UNHEARD = "{clients} {wait} at {server}, which hears from too few servers."
 DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
 DELETED = "{clients} {wait} at {server}, whose log no longer contains the {request}."
 HELD = "{clients} {wait} at {server}, because a message is held."
-LOST = "{clients} {wait} at {server}, because a request or its response was lost."
+LOST = "{clients} {wait} at {server}, because the {request} {was} lost."
+RESTARTED = "{clients} {wait} at {server}, which crashed before it could respond."
+STEPPED_DOWN = "{clients} {wait} at {server}, which stepped down before it could respond."
 RESPONSE_LOST = "{clients} {wait}, because the response from {server} was lost."
 OVERDUE = "{clients} {wait} at {server}, which has not responded yet."
 
 _MOST_NAMES = 4
 """A sentence counts the clients if it would have to name more than this number."""
-
-_SEARCHED_ENTRIES, _SEARCHED_EVENTS = 50, 500
-"""An entry or a lost response is searched only this far after its request, because each frame asks for it."""
 
 
 def waiting_note(moment: Moment) -> str:
@@ -65,6 +74,7 @@ def reasons_of_clients(moment: Moment, clients: Iterable[Client]) -> str:
         reason.format(
             clients=listed(names) if len(names) <= _MOST_NAMES else f"{len(names)} clients",
             wait="wait" if names[1:] else "waits",
+            was="were" if names[1:] else "was",
             request="requests" if names[1:] else "request",
             server=name(server),
         )
@@ -82,20 +92,28 @@ def why_waiting(moment: Moment, client: Client) -> str:
     ]
     if own:
         return HELD if all(isinstance(flight, HeldFlight) for flight in own) else ""
-    if is_rejected(moment, client):
-        return REJECTED
-    host = state.hosts[operation.asked]
-    if not host.is_up:
-        return IS_PAUSED if host.status is PAUSED else HAS_CRASHED
-    return DISK_FULL if host.disk.full else _why_unanswered(moment, host, operation)
+    return REJECTED if is_rejected(moment, client) else _why_silent(_past_of(moment), operation)
+
+
+def _why_silent(past: RunPast, operation: Operation) -> str:
+    """Return what became of the last attempt to send a request, when no message is on its way."""
+    host, request = past.host(operation.asked), request_at(past, operation.command.client)
+    if request is None or not (attempts := attempts_of(past, request)):
+        return _why_stopped(host) or OVERDUE  # The history begins after the request.
+    attempt = exchange_of(past, attempts[-1])
+    is_lost = attempt.fate in (Fate.LOST, Fate.CRASHED)
+    if is_lost and attempt.response:
+        return RESPONSE_LOST
+    if is_lost and not open_entry(past, entries_of(past, request)):
+        if attempt.fate is Fate.CRASHED and host.status is CRASHED:
+            return HAS_CRASHED
+        return RESTARTED if attempt.concerns_response else LOST
+    return _why_stopped(host) or _why_unanswered(past, host, operation, attempt)
 
 
 def is_request_deleted(moment: Moment, operation: Operation) -> bool:
     """Return whether the server at which a client stays has deleted its entry, unless this is hidden."""
-    if not (operation.waits and _shows_reasons(moment)):
-        return False
-    server = moment.state.hosts[operation.asked].server
-    return _has_deleted(moment, server, operation, _last_sending(moment, operation))
+    return operation.waits and _shows_reasons(moment) and _has_deleted(_past_of(moment), operation)
 
 
 def _shows_reasons(moment: Moment) -> bool:
@@ -104,64 +122,46 @@ def _shows_reasons(moment: Moment) -> bool:
     )
 
 
-def _last_sending(moment: Moment, operation: Operation) -> int:
-    """Return the number of the event at which a client last sent its request."""
-    client = operation.command.client
-    sent = moment.branch.last_change(client, moment.count) or 0
-    while sent and not moment.branch[sent].flights:  # A client also changes without sending.
-        sent = moment.branch.last_change(client, sent) or 0
-    return sent
+def _past_of(moment: Moment) -> RunPast:
+    return RunPast(causality_indexes(moment.history).of(moment.branch, moment.count), moment)
 
 
-def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
+def _has_deleted(past: RunPast, operation: Operation) -> bool:
+    """Return whether the asked server has deleted the entry that it appended for the last attempt."""
+    client, server = operation.command.client, operation.asked
+    sent = past.last_change("asked", client)
+    if past.first_after(("stored", "cut", server), sent) < 0:
+        return False
+    request = request_at(past, client)
+    return any(
+        entry.event > sent and entry.leader == server and deletion_of(past, entry) >= 0
+        for entry in (entries_of(past, request) if request else ())
+    )
+
+
+def _why_stopped(host: Host) -> str:
+    if not host.is_up:
+        return HAS_CRASHED if host.status is CRASHED else IS_PAUSED
+    return DISK_FULL if host.disk.full else ""
+
+
+def _why_unanswered(past: RunPast, host: Host, operation: Operation, attempt: Exchange) -> str:
     """Return why a running server sends no response."""
-    server, command, history = host.server, operation.command, moment.history
-    sent = _last_sending(moment, operation)
-    before = history.host_at(moment.branch, host.id, sent).server
-    if _has_applied(before, server, operation) and _is_response_lost(moment, operation, sent):
-        return RESPONSE_LOST
-    if _has_deleted(moment, server, operation, sent):
+    moment, server, command = past.moment, host.server, operation.command
+    if _has_deleted(past, operation):
         return DELETED
-    leads = isinstance(server.role, Leader)
-    if not leads and isinstance(before.role, Leader):
+    if past.leader_until(host.id) > attempt.arrived >= 0:
         return DEPOSED
-    if leads and not _reaches_quorum(moment, server, Counted.COPIES):
+    if isinstance(server.role, Leader) and not _reaches_quorum(moment, server, Counted.COPIES):
         return UNHEARD if _requests_reach_quorum(moment, server) else CUT_OFF
     unapplied = server.log.slice(server.last_applied + 1, server.log.last_index)
     has_entry = any(entry.command and entry.command.client == command.client for entry in unapplied)
     # A read can wait outside the log, and a response can wait for the disk.
     if not (has_entry or server.replica.is_read(command.text) or host.disk.writes):
-        return LOST
-    is_overdue = moment.time_us - moment.branch[sent].time_us > history.settings.client_timeout_us
+        return STEPPED_DOWN if past.leader_since(host.id) > attempt.arrived >= 0 else OVERDUE
+    waited_us = moment.time_us - past.record(attempt.sent).time_us
+    is_overdue = waited_us > moment.history.settings.client_timeout_us
     return OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
-
-
-def _has_applied(before: Server, server: Server, operation: Operation) -> bool:
-    """Return whether a server has applied a command of the operation's client since an earlier state."""
-    last = min(server.last_applied, before.last_applied + _SEARCHED_ENTRIES)
-    entries = server.log.slice(before.last_applied + 1, last)
-    client = operation.command.client
-    return any(entry.command and entry.command.client == client for entry in entries)
-
-
-def _has_deleted(moment: Moment, server: Server, operation: Operation, sent: int) -> bool:
-    """Return whether a server has appended a command after the event ``sent``, and no longer has this entry."""
-    for record in moment.branch.records(sent, min(moment.count, sent + _SEARCHED_EVENTS)):
-        if record.part == server.id and isinstance(record.after, Host):
-            log = record.after.server.log
-            for entry in log.slice(log.last_index, log.last_index):
-                if entry.command == operation.command:
-                    is_compacted = entry.index < server.log.snapshot_index
-                    return not is_compacted and server.log.term_at(entry.index) != entry.term
-    return False
-
-
-def _is_response_lost(moment: Moment, operation: Operation, sent: int) -> bool:
-    """Return whether a message from the asked server to the client was lost after the event ``sent``."""
-    link = operation.asked, operation.command.client
-    records = moment.branch.records(sent, min(moment.count, sent + _SEARCHED_EVENTS))
-    lost = (record.event.flight for record in records if isinstance(record.event, Lost))
-    return any((flight.source, flight.target) == link for flight in lost)
 
 
 def _is_settled(moment: Moment, host: Host) -> bool:
