@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.events.outcomes import (
     explained_count,
     milestone_headline,
@@ -11,7 +12,6 @@ from raftviz.core.explain.events.outcomes import (
 )
 from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.bug_text import reasons_with_values
 from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.reason_words.table import reason_phrase

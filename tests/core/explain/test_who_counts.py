@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import event_headline
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.decisions.open_decisions import open_decisions

@@ -5,6 +5,7 @@ counts as on its way. To ask what had become of a request at an earlier event, p
 """
 
 from collections.abc import Iterable, Iterator
+from enum import Enum, auto
 from heapq import merge
 from itertools import islice, takewhile
 
@@ -18,7 +19,6 @@ from raftviz.core.explain.causes.blames import (
     blame_for_wait,
 )
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.events import Delivered, Lost
@@ -55,6 +55,23 @@ _IGNORING = (
     extensions.IGNORE_VOTE_REQUEST, extensions.IGNORE_LATE_PRE_VOTE, extensions.IGNORE_REMOVED,
     extensions.IGNORE_TIMEOUT_NOW, extensions.NO_READ_INDEX, extensions.READ_FORGOTTEN,
 )  # fmt: skip
+
+
+class Fate(Enum):
+    """What has become of a request and its response."""
+
+    COUNTED = auto()
+    ARRIVED = auto()
+    """The message was handled, but does not count towards a majority."""
+    REFUSED = auto()
+    LOST = auto()
+    ON_ITS_WAY = auto()
+    BEING_SAVED = auto()
+    CRASHED = auto()
+    IGNORED = auto()
+    NEVER_SENT = auto()
+    UNKNOWN = auto()
+    """The recording does not show what became of the message."""
 
 
 @attrs.frozen

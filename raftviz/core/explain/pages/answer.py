@@ -1,9 +1,10 @@
 """The questions of *Why?*, and the content of its page."""
 
-from enum import Enum, IntEnum, auto
+from enum import IntEnum, auto
 
 import attrs
 
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.selection import Subject
 from raftviz.core.sim.quorum_counts import QuorumCount
@@ -49,23 +50,6 @@ class WhySentence:
 
     def __bool__(self) -> bool:
         return bool(self.text)
-
-
-class Fate(Enum):
-    """What has become of a request and its response."""
-
-    COUNTED = auto()
-    ARRIVED = auto()
-    """The message was handled, but does not count towards a majority."""
-    REFUSED = auto()
-    LOST = auto()
-    ON_ITS_WAY = auto()
-    BEING_SAVED = auto()
-    CRASHED = auto()
-    IGNORED = auto()
-    NEVER_SENT = auto()
-    UNKNOWN = auto()
-    """The recording does not show what became of the message."""
 
 
 @attrs.frozen

@@ -4,10 +4,10 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_of, action_words
-from raftviz.core.explain.causes.fates import FROM_LEADER, exchanges_between
+from raftviz.core.explain.causes.fates import FROM_LEADER, Fate, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
-from raftviz.core.explain.pages.answer import Fate, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.roll_words import RollSummary
 from raftviz.core.explain.wordings.bug_text import bug_words

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, RollCall
+from raftviz.core.explain.pages.answer import RollCall
 from raftviz.core.explain.pages.election_words import (
     UNSAID,
     refusals_for,

@@ -7,11 +7,12 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_of
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.pages import roll_calls
-from raftviz.core.explain.pages.answer import Fate, WhyAnswer
+from raftviz.core.explain.pages.answer import WhyAnswer
 from raftviz.core.explain.pages.commit_answers import (
     confirmed_read,
     explain_commit,

@@ -6,9 +6,10 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_words, blamed_by
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
-from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.entry_questions import entry_name
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, line_of, sum_up

@@ -5,11 +5,10 @@ from itertools import islice, permutations
 from typing import NamedTuple
 
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blamed_by
-from raftviz.core.explain.causes.fates import exchange_of
+from raftviz.core.explain.causes.fates import Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage, events_of
 from raftviz.core.explain.pages.answer import (
-    Fate,
     QuestionGroup,
     WhyAnswer,
     WhyQuestion,

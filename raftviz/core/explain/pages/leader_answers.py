@@ -2,8 +2,9 @@
 
 import attrs
 
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
 from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
 from raftviz.core.explain.pages.roll_calls import (
     contacts_roll_call,

@@ -7,7 +7,7 @@ from itertools import groupby
 import attrs
 
 from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
-from raftviz.core.explain.causes.fates import Exchange, exchange_of
+from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     AppendedRequest,
@@ -16,7 +16,7 @@ from raftviz.core.explain.causes.request_attempts import (
     deletion_of,
     entries_of,
 )
-from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer, WhySentence, WhyStep
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.explain.pages.answer_form import MOST_WORDS, has_room
 from raftviz.core.explain.pages.roll_calls import copies_roll_call, sum_up
 from raftviz.core.sim.clients.client import Client

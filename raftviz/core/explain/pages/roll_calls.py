@@ -14,6 +14,7 @@ from raftviz.core.explain.causes.causality_index import CANDIDATE, LEADER
 from raftviz.core.explain.causes.fates import (
     FROM_LEADER,
     Exchange,
+    Fate,
     exchange_at,
     exchange_of,
     exchanges_between,
@@ -21,7 +22,7 @@ from raftviz.core.explain.causes.fates import (
 )
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_words as words
-from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
+from raftviz.core.explain.pages.answer import RollCall, RollLine
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, RollTopic, sum_up
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import Host

@@ -6,9 +6,9 @@ from itertools import pairwise
 import attrs
 
 from raftviz.core.explain.causes.blames import Blame, action_words, blame_for_link, blamed_by
-from raftviz.core.explain.causes.fates import Exchange
+from raftviz.core.explain.causes.fates import Exchange, Fate
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
+from raftviz.core.explain.pages.answer import RollCall, RollLine
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.links.network import HeldFlight

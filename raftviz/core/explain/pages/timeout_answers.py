@@ -5,9 +5,9 @@ from itertools import islice, takewhile
 import attrs
 
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for_stop
-from raftviz.core.explain.causes.fates import exchange_of
+from raftviz.core.explain.causes.fates import Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
 from raftviz.core.explain.pages.election_words import UNSAID, page, tell
 from raftviz.core.explain.pages.roll_calls import election_roll_call, heartbeat_roll_call
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, sum_up

@@ -2,9 +2,9 @@
 
 import attrs
 
-from raftviz.core.explain.causes.fates import exchanges_between
+from raftviz.core.explain.causes.fates import Fate, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.pages.answer import Fate, RollCall, WhyAnswer
+from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
 from raftviz.core.explain.pages.answer_form import MOST_WORDS
 from raftviz.core.explain.pages.election_failures import candidates_of, failed_before, refusal_cause
 from raftviz.core.explain.pages.election_words import (

@@ -2,11 +2,9 @@
 
 import attrs
 
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.request_attempts import commit_of, deletion_of, open_entry
-from raftviz.core.explain.pages.answer import (
-    Fate,
-    WhyAnswer,
-)
+from raftviz.core.explain.pages.answer import WhyAnswer
 from raftviz.core.explain.pages.request_course import (
     RequestCourse,
     RequestFinding,

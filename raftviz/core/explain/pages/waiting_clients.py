@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.causes.fates import Exchange, exchange_of
+from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     attempts_of,
@@ -13,7 +13,6 @@ from raftviz.core.explain.causes.request_attempts import (
     request_at,
 )
 from raftviz.core.explain.findings.receipts import is_rejected
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host

@@ -2,7 +2,7 @@
 
 import re
 
-from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.host import Host, Status

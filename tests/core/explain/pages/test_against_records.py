@@ -6,9 +6,10 @@ import attrs
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
-from raftviz.core.explain.pages.answer import Fate, WhyAnswer, WhySentence
+from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
 from raftviz.core.sim.actions.apply import perform

@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import client_answers
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.session.session import Session

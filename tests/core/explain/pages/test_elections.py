@@ -1,9 +1,9 @@
 """The answers about leaders, elections and timeouts."""
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import election_answers
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.pages.questions import questions_at
 from raftviz.core.session.selection import QuestionKind as Kind
 from tests.core.explain.moments import after

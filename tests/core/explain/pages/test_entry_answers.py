@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import entry_answers
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.explain.pages.questions import questions_at
 from raftviz.core.explain.pages.topics import topic_answer
 from raftviz.core.scenario.parser import parse_scenario

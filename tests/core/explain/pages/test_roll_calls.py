@@ -4,11 +4,10 @@ import attrs
 import pytest
 
 from raftviz.core.explain.causes.blames import action_words, end_of
-from raftviz.core.explain.causes.fates import FROM_LEADER, exchange_at, exchanges_between
+from raftviz.core.explain.causes.fates import FROM_LEADER, Fate, exchange_at, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault
 from raftviz.core.explain.pages import roll_calls, roll_words
-from raftviz.core.explain.pages.answer import Fate
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.messages import ClientRequest, RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID

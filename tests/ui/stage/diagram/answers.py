@@ -3,14 +3,8 @@
 from functools import cache
 
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.pages.answer import (
-    Fate,
-    RollCall,
-    RollLine,
-    WhyAnswer,
-    WhySentence,
-    WhyStep,
-)
+from raftviz.core.explain.causes.fates import Fate
+from raftviz.core.explain.pages.answer import RollCall, RollLine, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.sentences import as_phrase

@@ -6,7 +6,8 @@ import attrs
 import pytest
 from PySide6.QtCore import QPointF, Qt
 
-from raftviz.core.explain.pages.answer import Fate, RollCall, RollLine
+from raftviz.core.explain.causes.fates import Fate
+from raftviz.core.explain.pages.answer import RollCall, RollLine
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import as_phrase
 from raftviz.ui.base.theme.primitives import Label

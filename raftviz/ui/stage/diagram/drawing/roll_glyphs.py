@@ -1,6 +1,6 @@
 """Draw the column beside the lanes of *Why?*: a tally and a text per server, or steps."""
 
-from raftviz.core.explain.pages.answer import Fate
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,

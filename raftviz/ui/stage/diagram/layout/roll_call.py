@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 import attrs
 
-from raftviz.core.explain.pages.answer import Fate, RollLine
+from raftviz.core.explain.causes.fates import Fate
+from raftviz.core.explain.pages.answer import RollLine
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.cited_marks import time_words
 from raftviz.ui.stage.diagram.events.lanes import lane_state
