@@ -74,20 +74,8 @@ class FactIndex:
             yield events[at], values[at]
 
     def last(self, key: Key, before: int) -> tuple[int, int] | None:
-        """Return the last value of a key before event number ``before``, or None if there is no value.
-
-        The value comes with the number of the event that set it.
-        """
-        facts: FactIndex | None = self
-        while facts is not None:
-            track = facts._own.get(key)
-            if track is not None:
-                at = bisect_left(track[0], before) - 1
-                if at >= 0:
-                    return track[0][at], track[1][at]
-            before = min(before, facts._fork)
-            facts = facts._parent
-        return None
+        """Return the last event before number ``before`` that set a key, with its value, or None."""
+        return next(self.backwards(key, before), None)
 
     def first_reaching(self, key: Key, value: int, since: int, before: int) -> int | None:
         """Return the first event in which the value of a key was at least ``value``, or None.
@@ -120,7 +108,30 @@ class CausalityIndex(BranchIndex):
         self.facts: FactIndex = FactIndex(parent.facts if parent else None, branch.fork)
 
     def _note(self, number: int, record: Record) -> None:
-        _note_record(self.facts, number, record)
+        facts, after, before = self.facts, record.after, record.before
+        if isinstance(after, Host):
+            assert isinstance(before, Host)
+            _note_host(facts, number, record, before, after)
+        elif isinstance(after, Client):
+            _note_client(facts, number, record, after)
+        elif after is not before:
+            facts.note("network", number, NETWORK)
+        if isinstance(record.event, Lost):
+            flight = record.event.flight
+            facts.note(("lost", flight.source, flight.target), number, number)
+            crashed = flight.target if record.event.why == "crashed" else 0
+            facts.note(("lost by", record.event.why, crashed), number, number)
+        for flight in record.flights:
+            is_new = flight.id // FLIGHTS_PER_EVENT == number
+            kind: type = type(flight.message)
+            if (
+                is_new and kind is not AppendEntriesResponse
+            ):  # Its request leads to such a response.
+                facts.note((kind, flight.source, flight.target), number, flight.id)
+            if is_new and flight.cause != number:
+                facts.note(("duplicated", flight.cause), number, flight.id)
+            if flight.cause != number:  # this event changed a message that was sent earlier
+                facts.note(("changed in flight", flight.id), number, flight.id)
 
     def entry_event(
         self, server: int, index: int, before: int, term: int | None = None, where: str = "stored"
@@ -130,13 +141,13 @@ class CausalityIndex(BranchIndex):
         ``where`` is "stored" for the log in memory and "durable" for the log on disk. If ``term``
         is given, ignore entries from other terms.
         """
-        facts, log = self.facts, (where, server)
+        facts = self.facts
         while True:
             cut = facts.last((where, "cut", server), before)
             if cut is not None and index <= cut[1]:
                 before = cut[0]
                 continue
-            found = facts.first_reaching(log, index, cut[0] if cut else 0, before)
+            found = facts.first_reaching((where, server), index, cut[0] if cut else 0, before)
             if found is not None and self._is_of_term(found, index, term):
                 return found
             if cut is None:
@@ -144,9 +155,7 @@ class CausalityIndex(BranchIndex):
             before = cut[0]
 
     def _is_of_term(self, event: int, index: int, term: int | None) -> bool:
-        if term is None:
-            return True
-        entry = self.entry_at(event, index)
+        entry = None if term is None else self.entry_at(event, index)
         return entry is None or entry.term == term
 
     def entry_at(self, event: int, index: int) -> Entry | None:
@@ -177,35 +186,14 @@ STATUSES = tuple(Status)
 """The possible statuses of a server. A fact about the status stores a position in this tuple."""
 
 
-def _note_record(facts: FactIndex, number: int, record: Record) -> None:
-    """Add the new facts from an event's record."""
-    after, before = record.after, record.before
-    if isinstance(after, Host):
-        assert isinstance(before, Host)
-        _note_host(facts, number, record, before, after)
-    elif isinstance(after, Client):
-        _note_client(facts, number, record, after)
-    elif after is not before:
-        facts.note("network", number, NETWORK)
-    if isinstance(record.event, Lost):
-        flight = record.event.flight
-        facts.note(("lost", flight.source, flight.target), number, number)
-        crashed = flight.target if record.event.why == "crashed" else 0
-        facts.note(("lost by", record.event.why, crashed), number, number)
-    for flight in record.flights:
-        is_new = flight.id // FLIGHTS_PER_EVENT == number
-        kind: type = type(flight.message)
-        if is_new and kind is not AppendEntriesResponse:  # Its request leads to such a response.
-            facts.note((kind, flight.source, flight.target), number, flight.id)
-        if is_new and flight.cause != number:
-            facts.note(("duplicated", flight.cause), number, flight.id)
-        if flight.cause != number:  # this event changed a message that was sent earlier
-            facts.note(("changed in flight", flight.id), number, flight.id)
-
-
 def _note_host(facts: FactIndex, number: int, record: Record, before: Host, after: Host) -> None:
     if after.server is not before.server:
         _note_server(facts, number, before.server, after.server)
+    old, new = before.server.log, after.server.log
+    if new is not old and isinstance(after.server.role, Leader):
+        for entry in new.slice(old.last_index + 1, new.last_index):
+            if entry.command:
+                facts.note(("appended for", entry.command.client), number, entry.index)
     if after.server.role is before.server.role and record.has(ASK_PRE_VOTES):
         # In a recording, a server that asks again can keep its equal role.
         facts.note(("pre_asked", after.id), number, after.server.current_term + 1)
@@ -229,8 +217,6 @@ def _note_server(facts: FactIndex, number: int, old: Server, new: Server) -> Non
         _note_role(facts, number, old, new)
     if new.log is not old.log:
         _note_log(facts, number, me, old.log, new.log, "stored")
-        if isinstance(new.role, Leader):
-            _note_commands(facts, number, new.log.slice(old.log.last_index + 1, new.log.last_index))
     if new.commit_index != old.commit_index:
         _note_mark(facts, number, ("commit", me), old.commit_index, new.commit_index)
     if new.last_applied != old.last_applied:
@@ -238,12 +224,6 @@ def _note_server(facts: FactIndex, number: int, old: Server, new: Server) -> Non
         _note_values(facts, number, old, new)
     if new.snapshot is not old.snapshot and new.snapshot is not None:
         facts.note(("snapshot", me), number, new.snapshot.last_included_index)
-
-
-def _note_commands(facts: FactIndex, number: int, entries: tuple[Entry, ...]) -> None:
-    for entry in entries:
-        if entry.command:
-            facts.note(("appended for", entry.command.client), number, entry.index)
 
 
 def _note_values(facts: FactIndex, number: int, old: Server, new: Server) -> None:

@@ -52,21 +52,16 @@ def waiting_note(moment: Moment) -> str:
     )
     if not is_settled:
         clients = [client for client in clients if why_waiting(moment, client) == RESPONSE_LOST]
-    return reasons_of_clients(moment, clients)
+    return waiting_reasons(moment, clients)
 
 
-def waiting_reasons(moment: Moment) -> str:
-    """In free play, return one sentence for all clients that wait at the same server for the same reason."""
-    return reasons_of_clients(moment, moment.state.clients.values())
-
-
-def reasons_of_clients(moment: Moment, clients: Iterable[Client]) -> str:
-    """Return ``waiting_reasons`` for these clients."""
+def waiting_reasons(moment: Moment, clients: Iterable[Client] | None = None) -> str:
+    """In free play, return one sentence for all ``clients`` that wait at the same server for the same reason."""
     if not _shows_reasons(moment):
         return ""
     name = moment.naming.name
     groups: dict[tuple[str, int], list[str]] = {}
-    for client in clients:
+    for client in moment.state.clients.values() if clients is None else clients:
         if client.operation and (reason := why_waiting(moment, client)):
             groups.setdefault((reason, client.operation.asked), []).append(name(client.id))
     return " ".join(
@@ -83,13 +78,10 @@ def reasons_of_clients(moment: Moment, clients: Iterable[Client]) -> str:
 
 def why_waiting(moment: Moment, client: Client) -> str:
     """Return the template of the reason, or an empty text if the client retries or can expect a response."""
-    operation, state = client.operation, moment.state
+    operation, flights = client.operation, moment.state.flights.values()
     if operation is None or not operation.waits:
         return ""
-    own = [
-        flight for flight in state.flights.values() if client.id in (flight.source, flight.target)
-    ]
-    if own:
+    if own := [flight for flight in flights if client.id in (flight.source, flight.target)]:
         return HELD if all(isinstance(flight, HeldFlight) for flight in own) else ""
     return REJECTED if is_rejected(moment, client) else _why_silent(_past_of(moment), operation)
 
