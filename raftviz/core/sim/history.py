@@ -818,6 +818,13 @@ class Moment:
         return bool(self.variants) and not self.named_variants
 
     @property
+    def hides_anything(self) -> bool:
+        """Whether a lesson, a question or homework hides any part of the run."""
+        history = self.history
+        hides_rules = history.is_bug_hunt or history.hides_right_answers or history.hidden_variants
+        return self.secrecy.hides_anything or bool(hides_rules)
+
+    @property
     def committed(self) -> Committed:
         """The log entries that are committed at this moment."""
         return self.branch.committed(self.count)

@@ -70,7 +70,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
         *("ask-again", "try-a-setting", "copy-diagram", "save-diagram", "enlarge-diagram"),
         *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard", "moves"),
         *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
-        *("add-server", "change-members", "finish-apply", "play-from-start"),
+        *("add-server", "change-members", "finish-apply", "play-from-start", "copy-for-tutor"),
     }
 
 

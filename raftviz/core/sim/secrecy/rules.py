@@ -81,6 +81,16 @@ class Secrecy:
     """Whether the window shows only the ring, because the logs would answer a question."""
 
     @property
+    def hides_anything(self) -> bool:
+        """Whether a lesson or a question hides anything. A user's own choice of details does not count."""
+        is_asking = self.hides_conclusions or self.hides_later_events or self.hides_changed_rules
+        return (
+            is_asking
+            or self.hides_cards
+            or bool(self.withheld or self.untaught or self.unmarked_servers)
+        )
+
+    @property
     def hides_conclusions(self) -> bool:
         """Whether to omit what follows from the state, such as which side of a partition can commit."""
         return self.phase >= _PENDING

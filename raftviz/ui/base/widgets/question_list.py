@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QEvent, Qt, Signal
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.pages.answer import WhyQuestion
@@ -27,21 +28,30 @@ class _QuestionLink(WrappingButton):
 
 
 class QuestionList(QWidget):
-    """Shows a link for each question. Without questions, it is empty."""
+    """Shows a link for each question, and a last one for the command ``tutor``. Without questions, it is empty."""
 
     asked = Signal(object)
     """Emitted with the subject of the question that the user has chosen."""
 
-    def __init__(self) -> None:
+    def __init__(self, tutor: QAction) -> None:
         super().__init__()
         self.setAccessibleName("Questions about this moment")
         self.questions: Sequence[WhyQuestion] = ()
         self.links = [_QuestionLink("") for _ in range(_ROWS)]
-        column_layout(self, *self.links, margins=0, spacing=0)
+        self.tutor_link = _QuestionLink("Another question? Copy this run for a tutor")
+        self.tutor_link.setProperty("question", "true")
+        self.tutor_link.clicked.connect(tutor.trigger)
+        self.tutor_link.hide()
+        self._tutor = tutor
+        tutor.enabledChanged.connect(self._show_tutor_link)
+        column_layout(self, *self.links, self.tutor_link, margins=0, spacing=0)
         for row, link in enumerate(self.links):
             link.setProperty("question", "true")
             link.clicked.connect(lambda _=False, row=row: self._ask(row))
             link.hide()
+
+    def _show_tutor_link(self) -> None:
+        self.tutor_link.setVisible(bool(self.questions) and self._tutor.isEnabled())
 
     def _ask(self, row: int) -> None:
         self.asked.emit(self.questions[row].subject)
@@ -61,3 +71,4 @@ class QuestionList(QWidget):
             link.setChecked(question is current)
         for row, link in enumerate(self.links):
             link.setVisible(row < len(questions))
+        self._show_tutor_link()

@@ -154,7 +154,7 @@ class SelectionPage(WholeLinesArea):
         self.why = link_button("Why?", why.trigger, tip=why.toolTip())
         self.why.setProperty("accent", "true")
         self.why.setObjectName("why-selected")
-        self.questions = QuestionList()
+        self.questions = QuestionList(context.actions["copy-for-tutor"])
         self.questions.asked.connect(self.field_asked)
         self.questions.hide()
         self.values, self.followers, self.other_values = ValueTable(), FollowerTable(), ValueTable()

@@ -1,5 +1,7 @@
 """Commands that explain the selected item and show its causes."""
 
+from PySide6.QtGui import QGuiApplication
+
 from raftviz.core.explain.findings.committed_entries import commits_at, is_shown
 from raftviz.core.explain.findings.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
@@ -37,6 +39,20 @@ def _ask_about_cause(context: AppContext) -> None:
 @requires("The page “Why?” is not open.")
 def _is_open(context: AppContext) -> bool:
     return context.is_panel_shown(PanelId.WHY)
+
+
+@requires("A lesson or a question hides a part of this run.")
+def _hides_nothing(context: AppContext) -> bool:
+    return not context.controller.session.moment.hides_anything
+
+
+def _copy_for_tutor(context: AppContext) -> None:
+    from raftviz.core.explain.tutor.text import tutor_text  # noqa: PLC0415 - slow to import
+
+    QGuiApplication.clipboard().setText(tutor_text(context.controller.session))
+    context.controller.show_status(
+        "The run was copied. Paste it into a message, and add your question."
+    )
 
 
 def _can_go(step: int) -> Can:
@@ -102,6 +118,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
         "Go to the time of the event that the page “Why?” explains.",
         lambda c: c.panels[PanelId.WHY].view.go_to_event(), _is_open, formerly=("Go there in time",),
+    ),
+    WindowCommand(
+        "copy-for-tutor", "Copy run for a tutor", "Why", (),
+        "Copy the run up to the displayed time in plain English, to ask a person, a forum or an AI assistant "
+        "about it. raftviz sends nothing anywhere.",
+        _copy_for_tutor, _hides_nothing,
     ),
 )  # fmt: skip
 

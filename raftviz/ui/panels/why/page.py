@@ -108,7 +108,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.rule.setProperty("tone", "muted")
 
     def _create_list(self) -> None:
-        self.list = QuestionList()
+        self.list = QuestionList(self._context.actions["copy-for-tutor"])
         self.list.asked.connect(self._choose)
         self._side = QWidget()
         heading = text_label(self.list.accessibleName(), tone="muted", bold=True)
@@ -151,7 +151,9 @@ class WhyPage(IndexedView[CausalityIndex]):
     def _open_menu(self) -> None:
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for link in self.list.links[: len(self.list.questions)]:
+        for link in (*self.list.links, self.list.tutor_link):
+            if link.isHidden():
+                continue
             entry = menu.addAction(literal(link.text()), link.click)
             entry.setCheckable(link.isChecked())
             entry.setChecked(link.isChecked())

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication, QMenu
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.pages import questions as questions_module
+from raftviz.core.explain.tutor.text import tutor_text
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import (
     PickedClient,
@@ -231,3 +232,22 @@ def test_the_work_for_the_list_and_its_pages_does_not_grow_with_the_run(shared_w
         return work_of(open_all)
 
     assert 0 < work_after(20) < 1.5 * work_after(2)
+
+
+class TestTutor:
+    def test_the_last_link_copies_the_run(self, person, page):
+        assert not page.list.tutor_link.isHidden()
+        page.list.tutor_link.click()
+        assert QApplication.clipboard().text() == tutor_text(person.session) != ""
+
+    def test_the_menu_of_a_narrow_page_ends_with_the_link(self, page):
+        page.more.click()
+        menu = page.findChildren(QMenu)[-1]
+        menu.close()
+        assert menu.actions()[-1].text() == page.list.tutor_link.text()
+
+    def test_a_hidden_bug_removes_the_link_and_disables_the_command(self, person, page):
+        person.session.history.is_bug_hunt = True
+        person.window.context.update_actions()
+        assert page.list.tutor_link.isHidden()
+        assert not person.window.context.actions["copy-for-tutor"].isEnabled()
