@@ -165,20 +165,21 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
     """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”.
 
     If a fault is over, the phrase also says when it ended. Actions of one kind share their noun: “your crashes of S1 at
-    225 ms and of S2 at 263 ms”. If a lesson or a scenario performed one of them, the phrase begins with “the”.
+    225 ms and S2 at 263 ms”. If a lesson or a scenario performed one of them, the phrase begins with “the”.
     """
-    past, details = past.present, dict[str, list[Text]]()
+    past, details = past.present, dict[tuple[str, str], list[Text]]()
     for action in sorted(set(actions)):
-        noun, detail = _noun(past, action)
+        noun, word, detail = _noun(past, action)
         end = end_of(past, action)
         span = _span(past, action, -1 if end in actions else end, noun) if has_times else ""
-        details.setdefault(noun, []).append(Phrase((detail, span)))
+        details.setdefault((noun, word), []).append(Phrase((detail, span)))
     owner = "your" if all(map(past.moment.is_by_user, actions)) else "the"
     phrases = []
-    for noun, items in details.items():
+    for (noun, word), items in details.items():
         first, *others = [*{str(item): item for item in items if str(item)}.values()] or [""]
-        rest = (Phrase((" and", item)) for item in others)
-        phrases.append(Phrase((f"{owner} {plural(noun) if items[1:] else noun}", first, *rest)))
+        rest = (Phrase((" and" if item is others[-1] else ",", item)) for item in others)
+        subject = f"{owner} {plural(noun) if items[1:] else noun}{word}"
+        phrases.append(Phrase((subject, first, *rest)))
     return enumerated(phrases) if phrases else NOTHING_SAID
 
 
@@ -187,8 +188,8 @@ def blamed_by(blames: Iterable[Blame]) -> Blame:
     return tuple(sorted({action for blame in blames for action in blame}))
 
 
-def _noun(past: RunPast, action: int) -> tuple[str, Text]:
-    """Return the noun for an action and the words that follow it, such as “crash” and “ of S1”."""
+def _noun(past: RunPast, action: int) -> tuple[str, str, Text]:
+    """Return the noun for an action, its preposition and its object, such as “crash”, “ of” and “ S1”."""
     record, mention = past.record(action), past.moment.naming.mention
     act, after = action_of(record), record.after
     noun = _NOUNS.get(type(act), _MOVE if act and act.reach else _ACTION)
@@ -197,13 +198,12 @@ def _noun(past: RunPast, action: int) -> tuple[str, Text]:
         if links := sorted(old.cuts ^ new.cuts):
             source, target = map(mention, links[0])
             arrow = "↔" if links[1:] else "→"
-            return noun, say(" {a} {arrow} {b}", a=source, arrow=arrow, b=target)
+            return noun, "", say(" {a} {arrow} {b}", a=source, arrow=arrow, b=target)
     if isinstance(after, Host) and noun != _MOVE:
         if isinstance(record.before, Host) and record.before.status is not after.status:
             noun = {Status.CRASHED: _CRASH, Status.PAUSED: "pause"}.get(after.status, noun)
-        word = "on" if noun == _ACTION else "of"
-        return noun, say(" {word} {server}", word=word, server=mention(after.id))
-    return noun, ""
+        return noun, " on" if noun == _ACTION else " of", say(" {it}", it=mention(after.id))
+    return noun, "", ""
 
 
 def _span(past: RunPast, action: int, end: int, noun: str) -> str:

@@ -9,7 +9,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
-from raftviz.core.explain.pages.roll_words import RollSummary
+from raftviz.core.explain.pages.roll_words import RollSummary, prevents_majority
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, words_for
 from raftviz.core.session.selection import PickedQuestion
@@ -201,19 +201,17 @@ def tell_failed_copies(page: EntryPage) -> None:
         )
         return
     page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index, past)
-    if is_stopped := any(line.decides and line.blamed for line in page.lines):
+    if any(line.decides and line.blamed for line in page.lines):
         page.keep_stopped_requests(then)
-    if has_ended and not is_stopped:
+    template = "{summary}."
+    if prevents_majority(page.count, page.lines):
+        template = "{me} never <committed> {entry}, <because> {summary}."
+    elif has_ended:
         missing = (line.server for line in page.lines if line.decides)
         is_cause = not all(then.moment.network.is_cut(host.id, server) for server in missing)
         _tell_end(page, end, "had counted enough copies", is_cause=is_cause)
-    page.add_summary(
-        "{me} never <committed> {entry}, <because> {summary}."
-        if is_stopped
-        else "By then, {summary}.",
-        then,
-        me=host.id,
-    )
+        template = "By then, {summary}."
+    page.add_summary(template, then, me=host.id)
 
 
 def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:

@@ -1,6 +1,7 @@
-"""Find the recent elections that have failed, and say why."""
+"""Find the recent elections that have failed, and the refusals or timers that made them fail."""
 
 from collections.abc import Iterator
+from itertools import permutations
 
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
@@ -11,8 +12,11 @@ from raftviz.core.explain.pages.election_words import (
     tell,
     vote_requests,
 )
+from raftviz.core.explain.pages.leader_answers import is_cut_off
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
+from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.units import ms_words, span_words
 from raftviz.raft import reasons as why
 
 _MOST_TERMS = 4
@@ -74,3 +78,35 @@ def failed_before(past: RunPast, term: int) -> RollSummary:
         template = "<term> {last}, like the one before, had no winner"
     failed = tell(past, template, began, last=term - 1)
     return tell(past, "{failed}, <because> {cause}", failed=failed, cause=cause) or failed
+
+
+def timing_cause(past: RunPast) -> RollSummary:
+    """Name the timers or the latency that prevent a stable leader, although a majority is connected (§5.6)."""
+    history, network = past.moment.history, past.moment.network
+    running = [server for server in past.moment.servers if past.host(server).is_up]
+    settings = [settings_of(history.settings, network, server) for server in running]
+    timers = {(own.election_timeout_us, own.heartbeat_us) for own in settings}
+    is_exact = not (history.is_recording or network.is_whiteboard or history.settings.drift)
+    is_exact = is_exact and all(own.clock == 1 for own in settings)
+    links = [network.quality_of(*link) for link in permutations(running, 2)]
+    if not (is_exact and links) or len(timers) > 1 or all(is_cut_off(past, it) for it in running):
+        return UNSAID
+    ((timeout_us, heartbeat_us),) = timers
+    trip_us = 2 * min(it.latency_us[0] for it in links), 2 * max(it.slowest_us for it in links)
+    term = max(past.host(server).server.current_term for server in running)
+    starts = [past.record(event).time_us for event in candidates_of(past, term - 1).values()]
+    has_failed = bool(starts) and past.first_after(("Leader", term - 1), -1) < 0
+    is_split = has_failed and len(starts) > 1 and starts[0] - starts[1] < trip_us[1]
+    end = past.leader_until(max(past.moment.servers, key=past.leader_since))
+    if has_failed and trip_us[0] > sum(timeout_us) / 2:
+        template = "the network takes {trip} to return a <vote>, but a <candidate> starts again after {timeout}"
+    elif is_split and timeout_us[0] == timeout_us[1]:
+        template = "all election timeouts are {timeout}, so servers that start an <election> together also time out together"
+    elif heartbeat_us >= timeout_us[0] and end >= 0 and past.record(end).has(why.STEP_DOWN):
+        template = (
+            "a <leader> sends a <heartbeat> every {beat}, but <followers> time out after {timeout}"
+        )
+    else:
+        return UNSAID
+    trip, timeout = span_words(trip_us), span_words(timeout_us)
+    return tell(past, template, trip=trip, timeout=timeout, beat=ms_words(heartbeat_us))

@@ -56,7 +56,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
 
 def _lacking(page: EntryPage) -> bool:
     past, entry, me, event = page.past, page.entry, page.picked.who, page.picked.event
-    page.rule = why.SEND_HEARTBEAT.rule
+    page.rule = "send-entries"
     if event >= 0 and past.record(event).part != me:
         return _tell_repetition(page)
     if not facts.lacks_entry(past.host(me), entry):
@@ -142,7 +142,12 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
     if is_lost and (moment.network.is_cut(leader.id, me) or not past.host(me).is_up):
         page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
     elif fate is Fate.NEVER_SENT and window.in_flight:
-        page.add("{leader} first waits for the response to an earlier message.", leader=leader.id)
+        template = "{leader} first waits for the response to an earlier message."
+        if page.lines[0].exchanges[-1].fate in (Fate.LOST, Fate.CRASHED):
+            template = (
+                "An earlier message was lost, and {leader} tries again at a later <heartbeat>."
+            )
+        page.add(template, leader=leader.id)
     elif fate is Fate.REFUSED:
         page.add("{leader} goes back until the logs match.", leader=leader.id)
     elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):

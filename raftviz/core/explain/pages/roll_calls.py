@@ -296,7 +296,13 @@ def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCoun
         return _count(past, server, what)
     record = past.record(end)
     if what is Counted.VOTES and record.has(WIN_ELECTION):
-        return event_counts(past.moment, record)[what]
+        count = event_counts(past.moment, record)[what]
+        if count.is_reached or hides_rules(past.moment) or not isinstance(server.role, Candidate):
+            return count
+        # The votes were too few even for the changed rule, which can have counted the refusals.
+        last = {record.event.flight.source} if isinstance(record.event, Delivered) else set()
+        heard = _count(past, server, what, agreed={*count.agreed, *server.role.refused, *last})
+        return heard if heard.is_reached else count
     if what is Counted.VOTES:
         return _count(past, server, what)
     granted = set(server.role.granted if isinstance(server.role, PreCandidate) else ())
@@ -395,8 +401,14 @@ def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Excha
         return carrying
     unsent = unsent_exchange(past, leader, follower, FROM_LEADER)
     waits_anyway = past.moment.network.is_whiteboard or past.host(leader).batch_us < NEVER
-    sent = exchanges_between(past, leader, follower, since if waits_anyway else began, FROM_LEADER)
-    unconfirmed = takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, sent)
+    since = since if waits_anyway else began
+    earlier = [*exchanges_between(past, leader, follower, since, FROM_LEADER)]
+    unconfirmed = [*takewhile(lambda exchange: exchange.fate is not Fate.COUNTED, earlier)]
+    # The response to a heartbeat does not confirm the last copy, for which the leader can still wait.
+    if past.acknowledged_at(leader, follower, index - 1) < 0:
+        unconfirmed += [it for it in earlier if it.request and raft.entries_of(it.request.message)][
+            :1
+        ]
     failed = next((it for it in unconfirmed if it.is_stopped or it.agrees is False), None)
     if failed is None or unsent.fate is Fate.BEING_SAVED:
         return [unsent]

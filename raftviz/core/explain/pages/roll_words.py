@@ -1,7 +1,7 @@
 """Word a roll call (see ``roll_calls``): the line of each server, and a clause that sums up the lines."""
 
-from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, pairwise
 
 import attrs
 
@@ -171,16 +171,18 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     """Return the deciding lines as a clause: “your partition at 404 ms stopped the vote requests to S1 and S2”.
 
     Servers with the same fate and the same blamed actions are named together. A clause with more than ``most_words`` is
-    shortened: first the reasons for refusals and the earlier exchanges are omitted, then the times, and then its last
-    parts. The clause is empty if no line about another server decides.
+    shortened: first the reasons for refusals and the earlier exchanges are omitted, then the times, and then its smallest
+    parts, unless they are needed to prevent the majority. The clause is empty if no line about another server decides.
     """
     deciding = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
     deciding = [_without_futile_repeat(past, line) for line in deciding]
     brief = _grouped(past, [*map(_brief, deciding)])
     attempts = [(_grouped(past, deciding), True), (brief, True), (brief, False)]
-    attempts += [
-        (brief[:size], times) for size in range(len(brief) - 1, 0, -1) for times in (True, False)
-    ]
+    brief = sorted(brief, key=lambda group: (not group[0].blamed, -len(group)))
+    is_prevented = prevents_majority(roll_call.count, deciding)
+    for size in range(len(brief) - 1, 0, -1):
+        if prevents_majority(roll_call.count, chain(*brief[:size])) == is_prevented:
+            attempts += [(brief[:size], True), (brief[:size], False)]
     text, parts = NOTHING_SAID, brief
     for parts, has_times in attempts:
         clauses = [
@@ -196,6 +198,13 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> RollSumm
     events.pop(-1, None)
     blamed = blamed_by(line.blamed for line in told)
     return RollSummary(text, tuple(events), blamed)
+
+
+def prevents_majority(count: QuorumCount | None, lines: Iterable[RollLine]) -> bool:
+    """Return whether actions stopped the messages of so many of these lines that the other servers are too few."""
+    stopped = {line.server for line in lines if line.decides and line.blamed}
+    groups = count.groups if count else ()
+    return any(len({*group.voters} - stopped) < (group.needed or 0) for group in groups)
 
 
 def _with_joints(clauses: list[Phrase]) -> Iterator[Text]:

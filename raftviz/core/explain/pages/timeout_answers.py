@@ -104,8 +104,15 @@ def timeout_cause(past: RunPast, event: int) -> tuple[RollSummary, RollCall | No
         return tell(past, "it had not won in time"), election_roll_call(then, me)
     if not isinstance(record.event, TimedOut) or past.moment.history.is_from_logs:
         return tell(past, _UNRECORDED), None
-    if leader := awaited_leader(then, me):
-        return _silence(then, leader, me)
+    leader = awaited_leader(then, me)
+    return _silence(then, leader, me) if leader else _unknown_leader(then, me)
+
+
+def _unknown_leader(past: RunPast, me: int) -> tuple[RollSummary, RollCall | None]:
+    if running := leader_of(past.moment.state.hosts):
+        sent = heartbeat_roll_call(past, running.id, me)
+        if (missed := sum_up(past, sent, 16)).blamed:
+            return tell(past, "it knew of no <leader>, and {missed}", missed=missed), sent
     return tell(past, "it knew of no <leader>, and no <heartbeat> reset its timer"), None
 
 

@@ -2,11 +2,16 @@
 
 import attrs
 
-from raftviz.core.explain.causes.fates import Fate, exchanges_between
+from raftviz.core.explain.causes.fates import Fate, exchange_of, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
 from raftviz.core.explain.pages.answer_form import MOST_WORDS
-from raftviz.core.explain.pages.election_failures import candidates_of, failed_before, refusal_cause
+from raftviz.core.explain.pages.election_failures import (
+    candidates_of,
+    failed_before,
+    refusal_cause,
+    timing_cause,
+)
 from raftviz.core.explain.pages.election_words import (
     UNSAID,
     changed_rule,
@@ -17,7 +22,7 @@ from raftviz.core.explain.pages.election_words import (
 )
 from raftviz.core.explain.pages.leader_answers import leaders
 from raftviz.core.explain.pages.roll_calls import election_roll_call
-from raftviz.core.explain.pages.roll_words import RollSummary, sum_up
+from raftviz.core.explain.pages.roll_words import VOTES, RollSummary, line_of, sum_up
 from raftviz.core.explain.pages.timeout_answers import attempts, first_timeout, next_timeout
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Delivered
@@ -54,8 +59,11 @@ def won(past: RunPast, event: int) -> WhyAnswer:
             fact, changed_rule(then, me), rule=because.reason if because else why.WIN_ELECTION
         )
     others = [voter for voter in count.agreed if voter != me]
+    refusers = {it.receiver for it in vote_requests(roll_call) if it.agrees is False} & {*others}
     template = "{voters} <voted> for {me}" if others else "{me} counted only its own <vote>"
-    if count.is_plain and count.is_reached and others:
+    if refusers:
+        others, template = [*refusers], "{me} counted a refusal of {voters} as a <vote>"
+    elif count.is_plain and count.is_reached and others:
         own = " with its own" if me in count.agreed else ""
         template += f", so{own} it had the {{needed}} votes that it needed"
     fact = tell(
@@ -261,9 +269,18 @@ def _ending(past: RunPast, me: int, end: int) -> RollSummary:
 def rising_term(past: RunPast, me: int) -> WhyAnswer:
     """Say why the last finished election of a candidate has failed."""
     then, roll_call = _previous(past, me)
+    if roll_call:
+        # If an action stopped a refusal, it would also have stopped a vote.
+        refused = (it.request for it in vote_requests(roll_call) if it.fate is Fate.REFUSED)
+        ended = (exchange_of(then, request) for request in refused if request)
+        topic = attrs.evolve(VOTES, response="response")
+        lost = {it.receiver: line_of(then, topic, [it], decides=True) for it in ended if it.blamed}
+        lines = tuple(lost.get(line.server, line) for line in roll_call.lines)
+        roll_call = attrs.evolve(roll_call, lines=lines)
     template = "{me} wins no <election>, and each timeout starts another in a higher <term>"
     return page(
         tell(past, template, attempts(past, me)[0], me=me),
+        timing_cause(past),
         tell(past, "last time, {missed}", missed=sum_up(then, roll_call)) if roll_call else UNSAID,
         rule=why.START_ELECTION,
         roll_call=roll_call,
@@ -285,6 +302,8 @@ def no_leader(past: RunPast) -> WhyAnswer:
     tally = _tally(past, me, calls[me], is_over=False)
     template = "no <candidate> has won: {tally}" if len(calls) > 1 else "the <candidate> {tally}"
     fact = tell(past, template, tally=tally) if calls[me].count else tally
+    if timing := timing_cause(past):
+        return page(fact, timing, _last_leader(past), rule=why.START_ELECTION, roll_call=calls[me])
     obstacles = _obstacles(past, me, calls[me])
     ended = _last_leader(past, MOST_WORDS - word_count(fact, obstacles))
     return page(
@@ -338,7 +357,7 @@ def _no_election(past: RunPast) -> WhyAnswer:
     fact = tell(past, "{ended}, and no <election> is running", ended=_last_leader(past))
     return page(
         fact or tell(past, "all <servers> begin as <followers>, and no election is running"),
-        tell(past, waiting),
+        timing_cause(past) or tell(past, waiting),
         rule=why.START_ELECTION,
         what_follows=next_timeout(past, min(running, key=lambda host: host.timer_us).id),
     )

@@ -133,7 +133,9 @@ class RecordOracle:
         tallies = [self.tally(host, count) for host in hosts]
         for record in self.records[last:]:
             tallies.append(self.tally(record.after, count))
-            tallies.append(self.tally(record.before, count, record))
+            tallies.append(last_tally := self.tally(record.before, count, record))
+            if self.has_bugs and last_tally and count.what is Counted.VOTES:
+                tallies.append(last_tally.union(getattr(record.before.server.role, "refused", ())))
         voters = {*count.voters}
         if {*count.agreed} not in [tally & voters for tally in tallies if tally is not None]:
             yield f"no server has counted {count.agreed} for {count.what.value}"

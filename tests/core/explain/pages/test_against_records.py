@@ -221,7 +221,14 @@ def test_the_oracle_rejects_a_wrong_fate_and_a_wrong_tally():
 
 @pytest.mark.parametrize(
     ("kind", "seed"),
-    [("members", 14), ("whiteboard", 10), ("whiteboard", 16), ("snapshots", 22), ("bugs", 18)],
+    [
+        ("members", 14),
+        ("whiteboard", 10),
+        ("whiteboard", 16),
+        ("snapshots", 22),
+        ("bugs", 18),
+        ("bugs", 102),
+    ],
 )
 def test_the_pages_of_rare_runs_agree_with_the_records(kind, seed):
     """These runs have crashes that stop no message, and two leaders of one term."""

@@ -71,7 +71,7 @@ def test_servers_with_the_same_fate_and_blame_are_named_together():
 
 
 def test_a_summary_keeps_to_its_length_and_blames_only_what_it_names():
-    past = past_of(f"{THREE}; cut S1 -> S2; cut S3 -> S1; timeout S1; run 30ms")
+    past = past_of(f"{THREE}; cut S1 -> S2; timeout S1; run 18ms")
     short = roll_calls.sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
     assert str(short.text) == "your cut S1 → S2 at 0 ms stopped the vote request to S2"
     assert short.blamed == (0,)
@@ -179,7 +179,7 @@ def test_the_responses_decide_a_win_without_a_majority():
     past = past_of(
         f"{THREE}; variant-on responses_are_votes; crash S3; timeout S1; timeout S2; run 25ms"
     )
-    assert summary(past, roll_calls.election_roll_call(past, 1)).startswith("S2 refused")
+    assert summary(past, roll_calls.election_roll_call(past, 1)) == "S2 was counted wrongly"
 
 
 def test_a_counted_vote_of_an_earlier_term_is_named():

@@ -1,0 +1,118 @@
+"""A page names the fault or the setting that decided, and not one that is only near."""
+
+import pytest
+
+from raftviz.core.explain.causes.blames import action_words
+from raftviz.core.explain.pages import roll_calls
+from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.pages.questions import all_questions
+from tests.core.explain.pages.scripted_pasts import past_of
+
+SEATS = "machine=seats disk=0ms interrupt_writes=on answer_only_asked=on"
+LED = f"cluster 5 {SEATS}; timeout S1; until leader; run 200ms"
+NO_LEADER = "Why is there no leader?"
+LOST_COPY = (
+    f"cluster 3 seed=1 {SEATS}; timeout S1; run 100ms; crash S1; timeout S2; run 145ms; restart S1; "
+    "request book Ann to S2 wait; run 60ms"
+)
+
+
+def answer_to(script, title):
+    past = past_of(script)
+    (question,) = (it for it in all_questions(past.index, past.moment) if title in str(it.title))
+    return answer_for(past.index, past.moment, question.subject, None)
+
+
+def text_of(script, title):
+    return " ".join(str(sentence.text) for sentence in answer_to(script, title).sentences)
+
+
+def test_a_short_answer_keeps_the_fault_that_prevented_the_majority():
+    script = (
+        f"{LED}; crash S1; timeout S5; run 800ms; partition S1 S5 | S2 S3 S4; run 600ms; "
+        "request book Kim to S5 wait from C1; run 100ms; heal; run 5ms"
+    )
+    assert "stopped the copies to S2, S3 and S4" in text_of(script, "be deleted")
+
+
+def test_a_short_summary_keeps_two_faults_that_decide_only_together():
+    past = past_of("cluster 3 seed=1; cut S1 -> S2; cut S3 -> S1; timeout S1; run 30ms")
+    summary = roll_calls.sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
+    assert len(summary.blamed) == 2
+
+
+def test_a_crash_decides_if_the_copies_that_were_not_stopped_were_enough():
+    script = (
+        f"cluster 3 {SEATS}; timeout S1; until leader; run 110ms; request book Ann to S1 wait from C1; "
+        "until S1.last_log_index == 2; run 2ms; drop AppendEntries S1 -> S2; run 3ms; crash S1; run 80ms"
+    )
+    assert "came before S1 had counted enough copies" in text_of(script, "not committed")
+
+
+def test_a_step_down_names_the_partition_in_which_the_higher_term_began():
+    script = (
+        f"cluster 7 {SEATS}; timeout S1; until leader; run 200ms; partition S2 S3 | S1 S4 S5 S6 S7; "
+        "run 900ms; heal; run 150ms"
+    )
+    assert "your partition" in text_of(script, "Why did S1 step down?")
+
+
+def test_a_rising_term_names_the_cuts_and_not_refusals_that_never_arrived():
+    script = (
+        "cluster 3 machine=seats disk=0ms; timeout S1; until leader; run 60ms; cut S1 -> S3; "
+        "cut S2 -> S3; request book Ann; run 1390ms"
+    )
+    text = text_of(script, "keep rising")
+    assert ("cut S1 → S3" in text, "cut S2 → S3" in text, "refused" in text) == (True, True, False)
+
+
+def test_a_missing_entry_names_the_crash_that_lost_the_awaited_message():
+    text = text_of(LOST_COPY, "Why does S1 lack")
+    assert "crash of S1" in text
+    assert "tries again at a later heartbeat" in text
+
+
+def test_a_missing_entry_cites_the_rule_that_sends_entries():
+    assert answer_to(LOST_COPY, "Why does S1 lack").rule == "send-entries"
+
+
+def test_a_win_names_the_refusal_that_a_bug_counted():
+    script = (
+        f"cluster 3 {SEATS}; variant-on responses_are_votes; timeout S1; run 100ms; partition S3; "
+        "request book Ann to S1; run 60ms; crash S1; heal; timeout S3; run 35ms"
+    )
+    assert "S3 counted a refusal of S2 as a vote" in text_of(script, "Why is S3 the leader?")
+
+
+@pytest.mark.parametrize(
+    ("script", "sentence"),
+    [
+        (f"{LED}; election-timeout 150ms; run 300ms; crash S1; run 1500ms", "All election timeouts are 150 ms"),
+        (
+            f"cluster 5 {SEATS}; latency 200..250ms; run 1500ms",
+            "The network takes 400–500 ms to return a vote, but a candidate starts again after 150–300 ms.",
+        ),
+        (
+            f"{LED}; heartbeat 400ms; until leaders == 0",
+            "A leader sends a heartbeat every 400 ms, but followers time out after 150–300 ms.",
+        ),
+    ],
+    ids=["equal timeouts", "latency", "heartbeat"],
+)  # fmt: skip
+def test_a_missing_leader_names_the_setting_with_its_numbers(script, sentence):
+    assert sentence in text_of(script, NO_LEADER)
+
+
+def test_latency_is_not_blamed_if_no_majority_runs():
+    script = f"cluster 5 {SEATS}; latency 200..250ms; crash S1; crash S2; crash S3; run 1500ms"
+    assert "The network takes" not in text_of(script, NO_LEADER)
+
+
+def test_slow_heartbeats_are_not_blamed_if_the_leader_crashed():
+    assert "every 400 ms" not in text_of(f"{LED}; heartbeat 400ms; crash S1; run 5ms", NO_LEADER)
+
+
+def test_three_actions_of_one_kind_form_one_list():
+    past = past_of(f"{LED}; crash S2; crash S3; crash S4")
+    crashes = [past.stopped_at(server) for server in (2, 3, 4)]
+    assert str(action_words(past, *crashes, has_times=False)) == "your crashes of S2, S3 and S4"
