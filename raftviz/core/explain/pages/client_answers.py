@@ -279,7 +279,7 @@ def _read_result(course: RequestCourse, server: int, responded: int) -> list[Req
     if because := record.find(extensions.READ_LOCALLY, extensions.READ_WITH_LEASE):
         text = past.moment.naming.renamed(reason_title(because))
         return [RequestFinding(text, events, rule=because.reason.rule)]
-    roll_call, rule = read_roll_call(then, server), extensions.ANSWER_READS.rule
+    roll_call, rule = read_roll_call(then, server), extensions.CONFIRM_LEADER.rule
     if not record.has(extensions.ANSWER_READS):
         roll_call, rule, template = None, "be-answered", "{server} sent {client} this result."
     elif roll_call:

@@ -19,7 +19,7 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.quorum_counts import QuorumCount
 from raftviz.raft import reasons as why
-from raftviz.raft.extensions.reasons import ANSWER_READS
+from raftviz.raft.extensions.reasons import ANSWER_READS, CONFIRM_LEADER
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
 
 
@@ -66,23 +66,13 @@ def _tell_commit(page: EntryPage, event: int) -> None:
     if entry.term != server.current_term:
         page.rule = why.HOLD_COMMIT.rule
         waited = "{entry} is from <term> {old}, so it had to wait for an entry of {me}'s own term {term}."
-        page.add(
-            waited,
-            facts.creation(past, entry.index, entry.term),
-            me=leader,
-            old=entry.term,
-            term=server.current_term,
-        )
+        created = facts.creation(past, entry.index, entry.term)
+        page.add(waited, created, me=leader, old=entry.term, term=server.current_term)
         template = "{me} <committed> both{when}"
     if count.number != entry.index:
         counted = say("{counted} for {index:entry}", counted=counted, index=count.number)
-    page.add(
-        template + ", <because> {counted}.",
-        event,
-        me=leader,
-        when=past.when(event),
-        counted=counted,
-    )
+    template += ", <because> {counted}."
+    page.add(template, event, me=leader, when=past.when(event), counted=counted)
     page.add_changed_rule(event)
     if len(page.parts) == 1 and count.number != entry.index:
         page.add("This <committed> all earlier entries, too.")
@@ -156,26 +146,16 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
 def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
     """Say how many copies of an entry a leader has counted, and why the other copies are missing."""
     past, entry, leader, index = page.past, page.entry, host.id, count.number
-    template = "{me} {has} counted {copies}"
+    got, has = len(count.agreed), "had" if past.is_over else "has"
+    template, copies = "{me} {has} counted {copies}", f"{got} {'copy' if got == 1 else 'copies'}"
     if count.is_plain and not count.is_reached:
-        template = "{me} {has} counted {got} of the {needed} needed copies"
+        copies = f"{f'only {got}' if got else 'none'} of the {count.needed_text} needed copies"
         if count.needed_text == "1":
             template = "{me} {has} not yet counted any copy"
         elif count.members.outgoing:
             template = "{me} {has} too few copies among the old or the new members"
-    template += "" if index == entry.index else " of {index:entry}"
-    got, has = len(count.agreed), "had" if past.is_over else "has"
-    copies = f"{got} {'copy' if got == 1 else 'copies'}"
-    page.add(
-        template + ".",
-        page.event,
-        me=leader,
-        has=has,
-        got=f"only {got}" if got else "none",
-        copies=copies,
-        needed=count.needed_text,
-        index=index,
-    )
+    template += "." if index == entry.index else " of {index:entry}."
+    page.add(template, page.event, me=leader, has=has, copies=copies, index=index)
     if not count.is_reached:
         page.add_summary("{summary}.", past)
     if not host.is_up:
@@ -236,19 +216,11 @@ def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
         return None
     servers = past.moment.naming.mentions(roll_call.count.agreed)
     cause = say(words_for(ANSWER_READS).cause, servers=servers)
-    sentences = (
-        WhySentence(
-            past.say("{me} answered, <because> {cause}.", me=picked.who, cause=cause),
-            (picked.event,),
-        ),
-        WhySentence(
-            say(
-                "These confirmations belong to <heartbeats> that were sent after the read had arrived."
-            )
-        ),
-    )
+    fact = past.say("{me} answered, <because> {cause}.", me=picked.who, cause=cause)
+    fresh = "These confirmations belong to <heartbeats> that were sent after the read had arrived."
+    sentences = WhySentence(fact, (picked.event,)), WhySentence(say(fresh))
     question = past.say("Why did {me} answer the read?", me=picked.who)
-    return WhyAnswer(question, sentences, picked.event, ANSWER_READS.rule, roll_call=roll_call)
+    return WhyAnswer(question, sentences, picked.event, CONFIRM_LEADER.rule, roll_call=roll_call)
 
 
 # What a server knows of a commit
@@ -319,14 +291,9 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
         "{me} <committed> it{when}" if is_own else "{me} knows it", me=leader, when=past.when(since)
     )
     if end >= 0 and not is_sent:
-        _tell_end(
-            page,
-            end,
-            "had told {names} of its <commit>{then}",
-            is_cause=any(end in line.blamed for line in page.lines),
-            names=names,
-            then=past.when(since),
-        )
+        rest = "had told {names} of its <commit>{then}"
+        is_cause = any(end in line.blamed for line in page.lines)
+        _tell_end(page, end, rest, is_cause=is_cause, names=names, then=past.when(since))
         page.parts[-1] = attrs.evolve(page.parts[-1], events=(end, since))
         return
     template = "{known}, but <followers> learn this only from its next copy or <heartbeat>."
@@ -336,10 +303,8 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
     elif not any(any(exchanges_between(past, leader, it, since, FROM_LEADER)) for it in servers):
         page.add("It has sent none since then.")
     if any(line.fate is Fate.ARRIVED for line in page.lines):
-        page.add(
-            "That message did not yet show that the logs match up to {index:entry}.",
-            index=entry.index,
-        )
+        template = "That message did not yet show that the logs match up to {index:entry}."
+        page.add(template, index=entry.index)
     host, fates = past.host(leader), {line.fate for line in page.lines}
     if fates == {Fate.NEVER_SENT} and (when := next_heartbeat(past, host)):
         page.what_follows = page.say("{me} sends its next <heartbeat>{when}.", me=leader, when=when)
@@ -353,17 +318,11 @@ def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool
         page.add("{names} knew it, but the <commit> index went back.", *events, names=names)
         page.add_changed_rule(events[0])
     elif is_short or len(actions) < len(events):
-        page.add(
-            "{names} forgot the <commit>, because a crash erases the commit index.",
-            *events,
-            names=names,
-        )
+        template = "{names} forgot the <commit>, because a crash erases the commit index."
+        page.add(template, *events, names=names)
     else:
-        text = say(
-            "{names} knew it, but forgot it in {actions}.",
-            names=names,
-            actions=action_words(past, *actions),
-        )
+        crashed = action_words(past, *actions)
+        text = say("{names} knew it, but forgot it in {actions}.", names=names, actions=crashed)
         page.parts.append(RollSummary(text, actions, actions))
         page.add("A server does not save its <commit> index on the disk.")
 

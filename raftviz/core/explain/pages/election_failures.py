@@ -6,12 +6,7 @@ from itertools import permutations
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall
-from raftviz.core.explain.pages.election_words import (
-    UNSAID,
-    refusals_for,
-    tell,
-    vote_requests,
-)
+from raftviz.core.explain.pages.election_words import UNSAID, refusals_for, tell, vote_requests
 from raftviz.core.explain.pages.leader_answers import is_cut_off
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.roll_words import RollSummary, sum_up

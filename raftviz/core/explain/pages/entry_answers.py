@@ -92,11 +92,10 @@ def _lacking(page: EntryPage) -> bool:
 def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     past, entry, me = page.past, page.entry, page.picked.who
     if me not in known_cluster(past.moment, leader.id).configuration_of(leader.server).members:
-        page.add(
-            "{me} is not among the members of {leader}, which sends entries only to its members.",
-            me=me,
-            leader=leader.id,
+        template = (
+            "{me} is not among the members of {leader}, which sends entries only to its members."
         )
+        page.add(template, me=me, leader=leader.id)
         return
     # After a leadership has ended, its requests can still arrive or be lost.
     is_rejection = page.picked.event >= 0
@@ -169,13 +168,8 @@ def _tell_repetition(page: EntryPage) -> bool:
     then, leader = past.before(event), past.record(event).part
     page.question = page.say("Why did {leader} send {entry} to {me} again?", me=me, leader=leader)
     page.roll_call = roll_calls.missing_copy_roll_call(then, leader, page.entry.index, me)
-    page.add_summary(
-        "{leader} had no confirmation from {me}, <because> {summary}.",
-        then,
-        11,
-        me=me,
-        leader=leader,
-    )
+    template = "{leader} had no confirmation from {me}, <because> {summary}."
+    page.add_summary(template, then, 11, me=me, leader=leader)
     page.add("A <leader> keeps sending entries until the follower confirms them.", event)
     return True
 
@@ -213,30 +207,17 @@ def _deletion(page: EntryPage) -> bool:
         why.INSTALL_AND_DELETE,
     )
     because, first = record.find(*deletions), facts.deleted_in(past, event)[0]
-    rival = past.index.entry_at(event, first.index)
+    rival, sender = past.index.entry_at(event, first.index), record.event.flight.source
     if because and because.reason is why.REPLACE_ENTRIES and because.form == "usual" and rival:
         template = "The <leader> {leader} had {rival}[ of <term> {term}] as {index:entry}, so {me} replaced its own entries from there on."
-        leader = record.event.flight.source
-        page.add(
-            template,
-            event,
-            record.cause,
-            me=record.part,
-            leader=leader,
-            rival=entries_words([rival]),
-            term=rival.term,
-            index=rival.index,
-        )
+        values = {"rival": entries_words([rival]), "term": rival.term, "index": rival.index}
+        page.add(template, event, record.cause, me=record.part, leader=sender, **values)
     elif because:
         page.rule = because.reason.rule
         page.add("{reason}", event, reason=reason_title(because))
     else:
-        page.add(
-            "{me} deleted {entry} after a message from {other}.",
-            event,
-            me=record.part,
-            other=record.event.flight.source,
-        )
+        template = "{me} deleted {entry} after a message from {other}."
+        page.add(template, event, me=record.part, other=sender)
     if (committed := facts.commit_event(page.past.moment, entry)) is None:
         tell_failed_copies(page)
         page.parts += _retry(page)

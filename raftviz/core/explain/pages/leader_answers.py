@@ -132,13 +132,8 @@ def stays_leader(past: RunPast, me: int) -> WhyAnswer:
         own = RollCall(tuple(attrs.evolve(line, decides=True) for line in lines))
         template = "{me} stays the <leader> until it learns of a higher <term>, and has not learned of {other}'s term {term}"
         fact = tell(past, template, past.last_change("role", rival), me=me, other=rival, term=term)
-        return page(
-            fact,
-            sum_up(past, own, 24),
-            changed_rule(past, me),
-            rule=why.STEP_DOWN,
-            roll_call=own if own.lines else None,
-        )
+        causes = sum_up(past, own, 24), changed_rule(past, me)
+        return page(fact, *causes, rule=why.STEP_DOWN, roll_call=own if own.lines else None)
     sent = heartbeat_roll_call(past, me)
     roll_call = heartbeat_roll_call(past, me, with_responses=True)
     network = past.moment.network
@@ -159,10 +154,8 @@ def stays_leader(past: RunPast, me: int) -> WhyAnswer:
     fact = tell(past, template, me=me, has=has, reach=reach, reset="reset", servers=servers)
     rule, lesson = why.STEP_DOWN, "missing responses do not make a <leader> step down"
     if cluster_at(past.moment, me).options.check_quorum:
-        rule, lesson = (
-            extensions.LOSE_QUORUM,
-            "CheckQuorum acts only after a whole <timeout> without a <majority>",
-        )
+        rule = extensions.LOSE_QUORUM
+        lesson = "CheckQuorum acts only after a whole <timeout> without a <majority>"
     is_missed = any(line.fate is not Fate.COUNTED for line in roll_call.lines)
     missed = sum_up(past, roll_call, 25) if is_missed else UNSAID
     return page(fact, missed, tell(past, lesson), rule=rule, roll_call=roll_call)
@@ -212,11 +205,8 @@ def returned(past: RunPast, event: int) -> WhyAnswer:
     """Say why a restarted server is a follower, and what it has kept."""
     me = past.record(event).part
     host, naming = past.as_of(event).host(me), past.moment.naming
-    fact = tell(
-        past,
-        "every server restarts as a <follower>, <because> its role is not stored on its disk",
-        event,
-    )
+    template = "every server restarts as a <follower>, <because> its role is not stored on its disk"
+    fact = tell(past, template, event)
     template = "{me} read its log[, <term> {term}] and its <vote> for {whom} from there"
     if not (vote := host.server.voted_for):
         template = "{me} read its log[ and <term> {term}] from there, but no <vote>"
@@ -225,11 +215,6 @@ def returned(past: RunPast, event: int) -> WhyAnswer:
     heard, later = past.first_after(("follows", me), event), UNSAID
     if heard >= 0:
         leader = past.as_of(heard).host(me).server.leader_id
-        later = tell(
-            past,
-            "it heard from the <leader> {leader}{when}",
-            heard,
-            leader=leader,
-            when=past.when(heard),
-        )
+        template = "it heard from the <leader> {leader}{when}"
+        later = tell(past, template, heard, leader=leader, when=past.when(heard))
     return page(fact, UNSAID if host.unknown else kept, later, rule=RESTART)

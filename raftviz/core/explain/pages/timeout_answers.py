@@ -172,11 +172,8 @@ def timed_out(past: RunPast, event: int) -> WhyAnswer:
     if roll_call and not isinstance(host.server.role, Follower):
         more = sum_up(then, roll_call)
     elif isinstance(record.event, TimedOut) and has_timer(then, me):
-        more = tell(
-            past,
-            "it had waited for its whole election <timeout> of {waited}",
-            waited=duration_words(host.timer_us - host.timer_from_us),
-        )
+        waited = "it had waited for its whole election <timeout> of {whole}"
+        more = tell(past, waited, **_timer_words(then, me))
     because = record.find(extensions.ASK_PRE_VOTES, extensions.TAKE_OVER)
     rule = because.reason if because else why.START_ELECTION
     fact = tell(past, template, event, me=me, cause=cause)
@@ -195,14 +192,8 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
         return page(tell(past, template, me=me), rule=why.START_ELECTION)
     waiting = tell(past, "{me}'s election <timeout> has not expired yet", me=me)
     if has_timer(past, me):
-        waiting = tell(
-            past,
-            "only {passed} of {me}'s election <timeout> of {whole} have passed",
-            reset,
-            me=me,
-            passed=duration_words(past.moment.time_us - host.timer_from_us),
-            whole=duration_words(host.timer_us - host.timer_from_us),
-        )
+        template = "only {passed} of {me}'s election <timeout> of {whole} have passed"
+        waiting = tell(past, template, reset, me=me, **_timer_words(past, me))
     if not leader:
         return page(waiting, rule=why.START_ELECTION, what_follows=next_timeout(past, me))
     sent = heartbeat_roll_call(past, leader, me)
@@ -233,6 +224,12 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
     )
 
 
+def _timer_words(past: RunPast, me: int) -> dict[str, str]:
+    host = past.host(me)
+    ends = {"passed": past.moment.time_us, "whole": host.timer_us}
+    return {key: duration_words(end_us - host.timer_from_us) for key, end_us in ends.items()}
+
+
 def _stopped(past: RunPast, roll_call: RollCall) -> RollSummary:
     """Sum up a roll call, if an action has stopped one of its responses."""
     lines = (line for line in roll_call.lines if isinstance(line, ExchangeLine))
@@ -255,14 +252,7 @@ def survived_gap(past: RunPast, me: int, heard: int) -> WhyAnswer:
     """Say why a follower did not time out before it heard its leader again in the event ``heard``."""
     then, leader = past.before(heard), past.as_of(heard).host(me).server.leader_id
     host, roll_call = then.host(me), heartbeat_roll_call(then, leader, me)
-    gap = tell(
-        past,
-        "{me} heard {leader} again after {gap}, which was less than its election <timeout> of {whole}",
-        heard,
-        host.timer_cause,
-        me=me,
-        leader=leader,
-        gap=duration_words(then.moment.time_us - host.timer_from_us),
-        whole=duration_words(host.timer_us - host.timer_from_us),
-    )
+    template = "{me} heard {leader} again after {passed}, which was less than its election <timeout> of {whole}"
+    timer = _timer_words(then, me)
+    gap = tell(past, template, heard, host.timer_cause, me=me, leader=leader, **timer)
     return page(gap, sum_up(then, roll_call), rule=why.HEAR_HEARTBEAT, roll_call=roll_call)

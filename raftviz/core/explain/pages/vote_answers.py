@@ -75,16 +75,9 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     failed, began = failed_before(past, term), first_timeout(then, me)
     if failed:
         began = tell(past, "earlier, {began}", began=began) if began.blamed else UNSAID
-    return page(
-        fact,
-        stale,
-        changed_rule(then, me) if is_odd else UNSAID,
-        failed,
-        began,
-        _deposed(past, me, term),
-        rule=why.WIN_ELECTION,
-        roll_call=roll_call,
-    )
+    bug = changed_rule(then, me) if is_odd else UNSAID
+    causes = stale, bug, failed, began, _deposed(past, me, term)
+    return page(fact, *causes, rule=why.WIN_ELECTION, roll_call=roll_call)
 
 
 def _stale_vote(past: RunPast, me: int, term: int) -> RollSummary:
@@ -253,11 +246,8 @@ def _ending(past: RunPast, me: int, end: int) -> RollSummary:
     if host.status is Status.CRASHED:
         return tell(past, "then {me} crashed", end, me=me)
     if not isinstance(happened, Delivered):
-        return (
-            tell(past, "then {me} timed out", end, me=me)
-            if me in candidates(past.as_of(end))
-            else UNSAID
-        )
+        is_retry = me in candidates(past.as_of(end))
+        return tell(past, "then {me} timed out", end, me=me) if is_retry else UNSAID
     template = "then it heard from the <leader> {other}"
     if not host.server.leader_id:
         template = "then it learned of a higher <term> from {other}"
@@ -324,20 +314,14 @@ def _last_leader(past: RunPast, room: int = MOST_WORDS) -> RollSummary:
     leads = isinstance(past.host(leader).server.role, Leader)
     end = past.stopped_at(leader) if leads else past.leader_until(leader)
     host = past.as_of(end).host(leader)
-    if end >= 0 and (because := past.record(end).find(why.STEP_DOWN)):
-        other = because.values.get("other")
-        runners = candidates_of(past.as_of(end), host.server.current_term)
-        templates = ["the <leader> {leader} stepped down for {other}'s higher <term>"]
-        if (
-            isinstance(other, int)
-            and other in runners
-            and past.network_after(runners[other]).is_cut(leader, other)
-        ):
-            templates.insert(
-                0,
-                "the <leader> {leader} stepped down for the higher <term> that {other} reached while cut off",
-            )
-        for template in templates if other else ():
+    because = past.record(end).find(why.STEP_DOWN) if end >= 0 else None
+    if because and isinstance(other := because.values.get("other"), int) and other:
+        began = candidates_of(past.as_of(end), host.server.current_term).get(other, -1)
+        terms = ["{other}'s higher <term>"]
+        if began >= 0 and past.network_after(began).is_cut(leader, other):
+            terms.insert(0, "the higher <term> that {other} reached while cut off")
+        for term in terms:
+            template = "the <leader> {leader} stepped down for " + term
             if word_count(told := tell(past, template, end, leader=leader, other=other)) <= room:
                 return told
     did = {Status.UP: "stepped down", Status.PAUSED: "was paused"}.get(
@@ -382,23 +366,12 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     roll_call = election_roll_call(past, leader, state.current_term)
     count = roll_call.count if roll_call else None
     voters = [voter for voter in count.agreed if voter != leader] if count else []
-    naming = past.moment.naming
+    names = past.moment.naming.mentions(voters)
+    times = {"when": past.when(vote), "later": past.when(arrived)}
     return page(
-        tell(
-            past,
-            template,
-            vote,
-            arrived,
-            me=me,
-            whom=whom,
-            leader=leader,
-            when=past.when(vote),
-            later=past.when(arrived),
-        ),
+        tell(past, template, vote, arrived, me=me, whom=whom, leader=leader, **times),
         tell(past, "a <vote> stays on the disk for its whole <term>, even through a crash"),
-        tell(past, "{leader} won with {voters}", leader=leader, voters=naming.mentions(voters))
-        if voters
-        else UNSAID,
+        tell(past, "{leader} won with {names}", leader=leader, names=names) if voters else UNSAID,
         rule=why.REFUSE_VOTE_ALREADY_VOTED,
         roll_call=roll_call,
     )
