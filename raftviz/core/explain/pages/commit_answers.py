@@ -9,6 +9,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
+from raftviz.core.explain.pages.leader_answers import is_cut_off
 from raftviz.core.explain.pages.roll_words import RollSummary, prevents_majority
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, words_for
@@ -187,9 +188,7 @@ def tell_failed_copies(page: EntryPage) -> None:
     if prevents_majority(page.count, page.lines):
         template = "{me} never <committed> {entry}, <because> {summary}."
     elif has_ended:
-        missing = (line.server for line in page.lines if line.decides)
-        is_cause = not all(then.moment.network.is_cut(host.id, server) for server in missing)
-        _tell_end(page, end, "had counted enough copies", is_cause=is_cause)
+        _tell_end(page, end, "had counted enough copies", is_cause=not is_cut_off(then, host.id))
         template = "By then, {summary}."
     page.add_summary(template, then, me=host.id)
 
@@ -197,7 +196,7 @@ def tell_failed_copies(page: EntryPage) -> None:
 def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:
     """Say that a leader crashed or stepped down in the event ``end``. The template ``rest`` follows “before it”.
 
-    The action behind a crash is blamed only if ``is_cause`` says that the crash kept a message from arriving.
+    The action behind a crash is blamed only if ``is_cause`` says that the crash decided.
     """
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED

@@ -57,6 +57,7 @@ class RecordOracle:
         for action in filter(self.is_fault, {*answer.blamed} - {subject_event}):
             # A server's own crash also explains what it has forgotten.
             is_own_stop = self.records[action].part in answer.question.servers
+            is_own_stop = is_own_stop or self.has_ended_count(action, answer.roll_call)
             if not (is_own_stop or self.has_stopped(action, named, concerned)):
                 faults.append(f"event {action} has stopped no message of the page")
         return faults
@@ -213,6 +214,16 @@ class RecordOracle:
     def is_fault(self, action):
         kinds = acts.Crash, acts.Pause, acts.Cut, acts.Partition, acts.Drop, acts.Hold, acts.Delay
         return isinstance(self.act(action), kinds)
+
+    def has_ended_count(self, action, roll_call):
+        """Return whether a leader crashed with an uncommitted entry, while it was connected to a majority."""
+        record, count = self.records[action], roll_call and roll_call.count
+        if not (count and count.what is Counted.COPIES and _is_crash(record)):
+            return False
+        server, is_cut = record.before.server, self.network(action).is_cut
+        cut = {at for at in count.voters if is_cut(server.id, at) or is_cut(at, server.id)}
+        is_connected = all(2 * len({*it.voters} - cut) > len(it.voters) for it in count.groups)
+        return type(server.role) is Leader and server.commit_index < count.number and is_connected
 
     def has_stopped(self, action, events, concerned):
         """Return whether an action stopped a message of these events, or kept one to a server from being sent."""
