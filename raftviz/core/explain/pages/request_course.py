@@ -191,8 +191,8 @@ class RequestCourse:
             template += ", and later crashed"
         text = self.say(f"{template}.", blame=action_words(self.past, *blamed), **values)
         short = self.say(label + ", but {stopped}" * bool(stopped), **values)
-        events = attempt.arrived, *events
-        return RequestFinding(text, events, blamed, "answer-committed", short, Setback.UNANSWERED)
+        events, rule = (attempt.arrived, *events), "answer-committed" if appended else ""
+        return RequestFinding(text, events, blamed, rule, short, Setback.UNANSWERED)
 
     def steps(self, deciding: Sequence[RequestFinding]) -> list[WhyStep]:
         """Return a step for each attempt and each deleted entry. Consecutive attempts that went alike share a step."""

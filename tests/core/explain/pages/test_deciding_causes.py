@@ -116,3 +116,16 @@ def test_three_actions_of_one_kind_form_one_list():
     past = past_of(f"{LED}; crash S2; crash S3; crash S4")
     crashes = [past.stopped_at(server) for server in (2, 3, 4)]
     assert str(action_words(past, *crashes, has_times=False)) == "your crashes of S2, S3 and S4"
+
+
+def test_a_read_that_is_in_no_log_does_not_cite_the_rule_about_commits():
+    script = (
+        "cluster 3 reads=index; timeout S1; run 200ms; partition S2; request get x to S2 wait from C1; "
+        "run 400ms"
+    )
+    assert answer_to(script, "still wait").rule == ""
+
+
+def test_an_answered_read_cites_the_rule_that_confirms_the_leader():
+    script = "cluster 3 reads=index; timeout S1; run 200ms; request get x to S1 from C1; run 200ms"
+    assert answer_to(script, "How did C1").rule == "confirm-leader"
