@@ -180,7 +180,7 @@ def causality_indexes(history: History) -> Indexes[CausalityIndex]:
 _ROLES = (Follower, Candidate, Leader, PreCandidate)
 """The possible roles. A fact about the role of a server stores a position in this tuple."""
 
-CANDIDATE, LEADER = _ROLES.index(Candidate), _ROLES.index(Leader)
+CANDIDATE, LEADER, PRE_CANDIDATE = map(_ROLES.index, (Candidate, Leader, PreCandidate))
 
 STATUSES = tuple(Status)
 """The possible statuses of a server. A fact about the status stores a position in this tuple."""

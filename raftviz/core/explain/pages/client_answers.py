@@ -76,7 +76,7 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
             subject = PickedQuestion(
                 QuestionKind.REPEATED, client.id, entry.index, entry.term, request.first
             )
-            title = _repeat_title(past, request, copies)
+            title = _repeat_title(past, request)
             yield WhyQuestion(subject, title, QuestionGroup.ODD, copies[-1].event, about)
 
 
@@ -305,9 +305,9 @@ def _repeats(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
     return most if most[1:] else []
 
 
-def _repeat_title(past: RunPast, request: SentRequest, copies: list[AppendedRequest]) -> Phrase:
+def _repeat_title(past: RunPast, request: SentRequest) -> Phrase:
     what = "booking" if passenger_of(request.command.text) else "request"
-    times = "more than once" if copies[2:] else "twice"
+    times = "more than once" if entries_of(past, request)[2:] else "twice"
     return past.say(f"Why is {{client}}'s {what} in the log {times}?", client=request.client)
 
 
@@ -354,5 +354,5 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
         what_follows = course.say(
             "The serial numbers are equal, so the <servers> execute it at most once."
         )
-    page = request_page(course, _repeat_title(past, course.request, copies), findings, steps)
+    page = request_page(course, _repeat_title(past, course.request), findings, steps)
     return attrs.evolve(page, what_follows=what_follows)

@@ -68,7 +68,9 @@ class RequestCourse:
         self.past, self.request = past, request
         self.attempts = [exchange_of(past, flight) for flight in attempts_of(past, request)]
         self.entries = entries_of(past, request)
-        ends = [*(attempt.sent for attempt in self.attempts[1:]), request.done]
+        # The next attempt can be missing from ``attempts``, which leaves out the middle of a long series.
+        retries = [past.first_after(("asked", request.client), it.sent) for it in self.attempts]
+        ends = [*retries[:-1], request.done]
         self.outcomes = [self._outcome(*pair) for pair in zip(self.attempts, ends, strict=False)]
 
     def say(self, template: str, /, **values: object) -> Phrase:

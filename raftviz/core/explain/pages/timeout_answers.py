@@ -1,10 +1,11 @@
 """Answer why a server has timed out, and why it has not."""
 
-from itertools import islice, takewhile
+from itertools import groupby, islice, takewhile
 
 import attrs
 
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for_stop
+from raftviz.core.explain.causes.causality_index import CANDIDATE, PRE_CANDIDATE
 from raftviz.core.explain.causes.fates import Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
@@ -20,10 +21,10 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, split_reason
-from raftviz.raft.server import Candidate, Follower, PreCandidate
+from raftviz.raft.server import Follower
 
 _MOST_READ = 100
-"""The number of elections, heartbeats or actions after which a search gives up."""
+"""The number of heartbeats or actions after which a search gives up."""
 
 _UNRECORDED = "it received no <heartbeat> in time, as far as the recording tells"
 
@@ -33,14 +34,10 @@ def attempts(past: RunPast, server: int) -> list[int]:
 
     Only its last series of attempts counts, during which it was never a follower or a leader.
     """
-
-    def is_running(event: int) -> bool:
-        return isinstance(past.as_of(event).host(server).server.role, Candidate | PreCandidate)
-
     changes = past.index.facts.backwards(("role", server), past.moment.count)
-    events = (event for event, _ in islice(changes, _MOST_READ))
-    latest = next(filter(is_running, events), None)
-    return [] if latest is None else [latest, *takewhile(is_running, events)]
+    periods = groupby(changes, lambda change: change[1] in (CANDIDATE, PRE_CANDIDATE))
+    series = next((period for is_running, period in periods if is_running), ())
+    return [event for event, _ in series]
 
 
 def awaited_leader(past: RunPast, server: int) -> int:
