@@ -110,3 +110,10 @@ def test_a_copy_of_a_history_has_its_own_indexes():
     history = after(BOOK).history
     assert causality_indexes(history) is causality_indexes(history)
     assert causality_indexes(copy.copy(history)) is not causality_indexes(history)
+
+
+def test_a_request_becomes_overdue_between_two_events():
+    moment = after(BOOK, each_ms=16).moment
+    later = attrs.evolve(moment, time_us=ms(9000))
+    assert not waiting.waiting_reasons(moment)
+    assert waiting.why_waiting(later, later.state.clients[-1]) == waiting.OVERDUE

@@ -106,6 +106,8 @@ class CausalityIndex(BranchIndex):
         super().__init__(branch, parent)
         self.history = history
         self.facts: FactIndex = FactIndex(parent.facts if parent else None, branch.fork)
+        self.waits: dict[int, tuple[Key, str]] = {}
+        """For each client, the last reason for waiting and what it depends on. Each frame asks for it."""
 
     def _note(self, number: int, record: Record) -> None:
         facts, after, before = self.facts, record.after, record.before
@@ -148,15 +150,12 @@ class CausalityIndex(BranchIndex):
                 before = cut[0]
                 continue
             found = facts.first_reaching((where, server), index, cut[0] if cut else 0, before)
-            if found is not None and self._is_of_term(found, index, term):
+            entry = None if found is None or term is None else self.entry_at(found, index)
+            if found is not None and (entry is None or entry.term == term):
                 return found
             if cut is None:
                 return -1
             before = cut[0]
-
-    def _is_of_term(self, event: int, index: int, term: int | None) -> bool:
-        entry = None if term is None else self.entry_at(event, index)
-        return entry is None or entry.term == term
 
     def entry_at(self, event: int, index: int) -> Entry | None:
         """Return the entry that a server's log had at this index after an event, or None."""

@@ -1,6 +1,7 @@
 """Say in one sentence why clients get no response at the servers where they wait (§8)."""
 
 from collections.abc import Iterable
+from operator import attrgetter
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
@@ -18,7 +19,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.partition import is_connected
-from raftviz.core.sim.moment_counts import known_cluster
+from raftviz.core.sim.moment_counts import hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, would_suffice
 from raftviz.raft.server import Leader, Server
 from raftviz.system.word_lists import listed
@@ -37,6 +38,8 @@ RESTARTED = "{clients} {wait} at {server}, which crashed before it could respond
 STEPPED_DOWN = "{clients} {wait} at {server}, which stepped down before it could respond."
 RESPONSE_LOST = "{clients} {wait}, because the response from {server} was lost."
 OVERDUE = "{clients} {wait} at {server}, which has not responded yet."
+
+_progress = attrgetter("current_term", "log.last_index", "log.last_term")
 
 _MOST_NAMES = 4
 """A sentence counts the clients if it would have to name more than this number."""
@@ -83,7 +86,14 @@ def why_waiting(moment: Moment, client: Client) -> str:
         return ""
     if own := [flight for flight in flights if client.id in (flight.source, flight.target)]:
         return HELD if all(isinstance(flight, HeldFlight) for flight in own) else ""
-    return REJECTED if is_rejected(moment, client) else _why_silent(_past_of(moment), operation)
+    past, key = _past_of(moment), (moment.count, hides_rules(moment))
+    if past.index.waits.get(client.id, (None,))[0] != key:
+        reason = REJECTED if is_rejected(moment, client) else _why_silent(past, operation)
+        past.index.waits[client.id] = key, reason
+    waited_us = moment.time_us - moment.branch.time_at(past.last_change("asked", client.id) + 1)
+    is_overdue = waited_us > moment.history.settings.client_timeout_us
+    late = OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
+    return past.index.waits[client.id][1] or late
 
 
 def _why_silent(past: RunPast, operation: Operation) -> str:
@@ -108,9 +118,8 @@ def is_request_deleted(moment: Moment, operation: Operation) -> bool:
 
 
 def _shows_reasons(moment: Moment) -> bool:
-    return (
-        moment.is_free_play and not moment.secrecy.hides_cluster and moment.secrecy.shows_forecasts
-    )
+    secrecy = moment.secrecy
+    return moment.is_free_play and not secrecy.hides_cluster and secrecy.shows_forecasts
 
 
 def _past_of(moment: Moment) -> RunPast:
@@ -148,11 +157,9 @@ def _why_unanswered(past: RunPast, host: Host, operation: Operation, attempt: Ex
     unapplied = server.log.slice(server.last_applied + 1, server.log.last_index)
     has_entry = any(entry.command and entry.command.client == command.client for entry in unapplied)
     # A read can wait outside the log, and a response can wait for the disk.
-    if not (has_entry or server.replica.is_read(command.text) or host.disk.writes):
-        return STEPPED_DOWN if past.leader_since(host.id) > attempt.arrived >= 0 else OVERDUE
-    waited_us = moment.time_us - past.record(attempt.sent).time_us
-    is_overdue = waited_us > moment.history.settings.client_timeout_us
-    return OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
+    if has_entry or server.replica.is_read(command.text) or host.disk.writes:
+        return ""
+    return STEPPED_DOWN if past.leader_since(host.id) > attempt.arrived >= 0 else OVERDUE
 
 
 def _is_settled(moment: Moment, host: Host) -> bool:
@@ -181,8 +188,9 @@ def _is_settled(moment: Moment, host: Host) -> bool:
     return not (has_open_entry and _reaches_quorum(moment, server, Counted.COPIES))
 
 
-def _progress(server: Server) -> tuple[int, int, int]:
-    return server.current_term, server.log.last_index, server.log.last_term
+def _reaches_quorum(moment: Moment, server: Server, what: Counted) -> bool:
+    reached = [other.id for other in _reached(moment, server)]
+    return would_suffice(known_cluster(moment, server.id), server, what, reached)
 
 
 def _reached(moment: Moment, server: Server) -> list[Server]:
@@ -193,11 +201,6 @@ def _reached(moment: Moment, server: Server) -> list[Server]:
         for host in state.hosts.values()
         if host.can_write and is_connected(state.network, server.id, host.id)
     ]
-
-
-def _reaches_quorum(moment: Moment, server: Server, what: Counted) -> bool:
-    reached = [other.id for other in _reached(moment, server)]
-    return would_suffice(known_cluster(moment, server.id), server, what, reached)
 
 
 def _requests_reach_quorum(moment: Moment, leader: Server) -> bool:
