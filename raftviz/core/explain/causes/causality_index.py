@@ -106,8 +106,7 @@ class CausalityIndex(BranchIndex):
         super().__init__(branch, parent)
         self.history = history
         self.facts: FactIndex = FactIndex(parent.facts if parent else None, branch.fork)
-        self.waits: dict[int, tuple[Key, str]] = {}
-        """For each client, the last reason for waiting and what it depends on. Each frame asks for it."""
+        self.waits: dict[int, tuple[Key, str]] = {}  # Each client's last reason for waiting.
 
     def _note(self, number: int, record: Record) -> None:
         facts, after, before = self.facts, record.after, record.before

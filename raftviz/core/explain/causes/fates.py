@@ -197,9 +197,8 @@ def request_arrival(moment: Moment, response: Flight) -> int:
     request = _handled(moment.branch[decision]) if decision >= 0 else None
     if request is None or request.source != response.target:
         return -1
-    return (
-        decision if type(response.message) in RESPONSE_TYPES.get(type(request.message), ()) else -1
-    )
+    types = RESPONSE_TYPES.get(type(request.message), ())
+    return decision if type(response.message) in types else -1
 
 
 def saved_responses(arrival: Record, request: Flight) -> list[raft.Message]:
