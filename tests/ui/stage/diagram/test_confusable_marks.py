@@ -14,8 +14,8 @@ from raftviz.ui.stage.diagram.layout.counted_lines import route_to
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.ui.fixed_typeface import FixedTypeface
+from tests.ui.stage.diagram.drafts import draft_after, words_of
 from tests.ui.stage.diagram.sheets import after_script, scope_of
-from tests.ui.stage.diagram.test_omissions import draft_after, words_of
 
 
 def places_of(draft, width=2400):

@@ -1,22 +1,10 @@
 """What a diagram without sentences omits must read neither as absent nor as an instant."""
 
-import re
-
 import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.layout.folding import columns_of
-from tests.ui.stage.diagram.sheets import after_script, scope_of
-
-
-def draft_after(script, settings="3"):
-    start = f"raft 1\ncluster {settings} latency=10ms..10ms seed=1\ntimeout S1\nrun 125ms\n"
-    return TimedDraft(scope_of(after_script(start + script)))
-
-
-def words_of(draft):
-    return [re.sub(r"[\d.]+\sm?s", "T", note.text) for it in draft.marks for note in it.notes]
+from tests.ui.stage.diagram.drafts import draft_after, words_of
 
 
 @pytest.mark.parametrize(

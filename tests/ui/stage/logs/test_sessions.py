@@ -17,7 +17,7 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do
-from tests.ui.stage.model.cards.test_state_machines import cluster, played, repeated, table
+from tests.ui.stage.model.cards.clusters import cluster, played, repeated, table
 from tests.ui.stage.random_runs import every_moment, random_sale
 from tests.ui.worlds import step_until
 

@@ -19,7 +19,7 @@ from raftviz.ui.stage.ring import link_glyphs
 from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.shrinking import TokenSizes
 from tests.core.sim.worlds import played
-from tests.ui.stage.ring.test_token_courses import RING, frames
+from tests.ui.stage.ring.frames import RING, frames
 from tests.ui.worlds import now, picture
 
 EIGHT = "cluster 5 seed=1\ntimeout S1\ntimeout S3\nrun 7ms"

@@ -8,14 +8,11 @@ import attrs
 import pytest
 
 from raftviz.core.explain.events.subject import subject_of
-from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.ring.frames import RingPictures
 from tests.core.sim.worlds import do, played
 from tests.ui.stage.random_runs import every_moment, random_run
+from tests.ui.stage.ring.frames import RING, frames
 from tests.ui.worlds import frame_at, now
-
-RING = (385.0, 535.0)
-"""The size of the ring in a window of 1366×768."""
 
 
 def contested(seed, servers=None):
@@ -29,12 +26,6 @@ def contested(seed, servers=None):
 
 def with_faults(seed, servers=None):
     return random_run(servers or 3 + seed % 3, Random(seed), actions=4)
-
-
-def frames(seen, times):
-    end = now(seen)
-    for time_us in times:
-        yield frame_at(Moment(end.history, end.branch, end.branch.count_at(time_us), time_us))
 
 
 def longest_jump(seen, times):

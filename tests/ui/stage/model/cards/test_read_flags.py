@@ -18,7 +18,7 @@ from raftviz.ui.stage.model.cards.read_flags import ReadFlag, read_flag
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
-from tests.ui.stage.model.cards.test_waits import JOINT, after
+from tests.ui.stage.model.cards.scripts import JOINT, after
 from tests.ui.stage.random_runs import every_moment, random_run, random_sale
 from tests.ui.worlds import now
 

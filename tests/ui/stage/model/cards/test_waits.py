@@ -15,27 +15,19 @@ from raftviz.ui.stage.model.cards.notes import RowNote, fact_wordings, facts_of,
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.sim.worlds import played
 from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.logs.tables import all_words, moments, now, table_at
+from tests.ui.stage.model.cards.scripts import JOINS, JOINT, LED, after
 
 ASKS = "cluster 5; whiteboard on; elect S1 with S2"
 WROTE = "cluster 5 no_op=off; whiteboard on; elect S1 with S2 S3 S4; request x=1 to S1"
 OLD = f"{WROTE}; copy S1 -> S2; crash S1; restart S1; elect S1 with S2 S3 S4"
-LED = "timeout S1; run 100ms"
-JOINS = f"cluster 5 members=3 reads=index; {LED}; members S1 S2 S3 S4 S5"
 LEARNS = (
     "cluster 4 members=3 no_op=off; whiteboard on; elect S3 with S1 S2; request x=1 to S3; "
     "copy S3 -> S1 S2; members S1 S2 S3 S4"
 )
-JOINT = f"{JOINS}; until S1.last_log_index == 3; partition S1; run 10ms"
 READ = "request get x to S1 from C2; deliver ClientRequest C2 -> S1"
 RIVALS = "cluster 5; whiteboard on; elect S1; elect S2 with S1"
-
-
-def after(script, variant=""):
-    script = script.replace("; ", f"; variant {variant}; ", 1) if variant else script
-    return played(script.replace("; ", "\n")).world
 
 
 def parts(moment, server=1):
