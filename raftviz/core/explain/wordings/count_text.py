@@ -170,8 +170,9 @@ def saving_words(change: Change, moment: Moment, server: int) -> str:
 
     Return an empty text if this is unknown, or if it could reveal a bug.
     """
-    host = hosts_at(moment).get(server)
-    if not host or hides_rules(moment) or "recovered" in moment.history.own_rules:
+    history = moment.history
+    host = history.part_at(moment.branch, server, moment.count)
+    if not isinstance(host, Host) or hides_rules(moment) or "recovered" in history.own_rules:
         return ""
 
     def survives(written: Persistent) -> bool:
