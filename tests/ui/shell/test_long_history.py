@@ -80,6 +80,7 @@ def person(qtbot: QtBot, session: Session, monkeypatch: pytest.MonkeyPatch) -> I
     # The clock of the tests does not advance. So end each slice of a task after one step.
     monkeypatch.setattr("raftviz.ui.base.widgets.chunked_task.DIALOG_DELAY_S", 0)
     monkeypatch.setattr("raftviz.ui.base.widgets.chunked_task.SLICE_S", 0)
+    session.history.causality = None  # Otherwise only the first test has to index the causes.
     with open_window(qtbot, Session(session.history, session.checker)) as user:
         yield user
 

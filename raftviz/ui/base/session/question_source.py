@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject, QTimer, Signal
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.pages.answer import WhyQuestion
 from raftviz.core.session.selection import Picked
+from raftviz.core.sim.history import Moment
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.controller import SessionController
 
@@ -40,9 +41,12 @@ class QuestionSource(QObject):
         self._listed_for = None
 
     def read_on(self) -> CausalityIndex | None:
-        """Read at most one slice in each turn of the event loop. Return the index if it is complete."""
-        moment = self._controller.session.moment
-        most = 0 if self._next_slice.isActive() else self.SLICE
+        """Read a slice of the displayed branch. Return the index if it is complete."""
+        return self.read_slice(self._controller.session.moment, self.SLICE)
+
+    def read_slice(self, moment: Moment, size: int) -> CausalityIndex | None:
+        """Read at most one slice in each turn of the event loop, however many panels ask for one."""
+        most = 0 if self._next_slice.isActive() else size
         index = causality_indexes(moment.history).read_on(moment.branch, most)
         if index is None and most:
             self._next_slice.start(0)

@@ -71,12 +71,15 @@ class IndexedView(View, Generic[Index]):
         If all events have been read, show the collected data instead.
         """
         moment = self._without_hidden_events(moment)
-        index = self._indexes.read_on(moment.branch, self.SLICE)
+        index = self._read_slice(moment)
         if index is not None:
             self._show_moment(moment, index)
             return
         self._show_progress(self._indexes.progress_text(moment.branch))
         self._next_slice.start(0)
+
+    def _read_slice(self, moment: Moment) -> Index | None:
+        return self._indexes.read_on(moment.branch, self.SLICE)
 
     def _without_hidden_events(self, moment: Moment) -> Moment:
         """Return ``moment.known``. If possible, use the previous branch again, because it has an index."""

@@ -25,6 +25,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
@@ -260,6 +261,9 @@ class WhyPage(IndexedView[CausalityIndex]):
             self._show_notice(ANSWER_FIRST)
         elif self._context.is_panel_shown(PanelId.WHY):  # A slide can refuse the page.
             super()._read(moment)
+
+    def _read_slice(self, moment: Moment) -> CausalityIndex | None:
+        return question_source(self._context).read_slice(moment, self.SLICE)
 
     def _show_moment(self, moment: Moment, causality: CausalityIndex) -> None:
         subject = self.subject
