@@ -225,7 +225,7 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
     events = (responded, request.done, *([appended.event] if appended else []))
     findings = [RequestFinding(text, events, rule="answer-committed"), delay]
     if receipt.passenger:
-        findings.append(RequestFinding(course.say("Seats follow the order of the log.")))
+        findings.append(RequestFinding(course.say("Seats go to <committed> bookings, in order.")))
     elif receipt.result == SESSION_EXPIRED:
         text = course.say(
             "The session of {client} had expired, so {index:entry} had no effect.", **values

@@ -49,7 +49,9 @@ def refusal_cause(past: RunPast, me: int, term: int, roll_call: RollCall | None)
     if behind := refusals_for(roll_call, why.REFUSE_VOTE_LOG_BEHIND):
         template, voters = "{voters} found {me}'s log behind", (it.receiver for it in behind)
         return tell(past, template, behind[0].arrived, voters=mentions(voters), me=me)
-    if len(runners) > 1 and (taken := refusals_for(roll_call, why.REFUSE_VOTE_ALREADY_VOTED)):
+    taken = refusals_for(roll_call, why.REFUSE_VOTE_ALREADY_VOTED)
+    counts = (call.count for it in runners if (call := election_roll_call(past, it, term)))
+    if taken and len(runners) > 1 and all({*runners} <= {*it.voters} for it in counts if it):
         return tell(past, "{all} split the <votes>", taken[0].arrived, all=mentions(runners))
     return UNSAID
 
@@ -63,7 +65,9 @@ def failed_before(past: RunPast, term: int) -> RollSummary:
             break
     if first == term:
         return UNSAID
-    me, began = next(iter(runners.items()))
+    winner = past.index.facts.last(("Leader", term), past.moment.count)
+    me = winner[1] if winner and winner[1] in runners else next(iter(runners))
+    began = runners[me]
     roll_call, end = election_roll_call(past, me, term - 1), past.first_after(("role", me), began)
     cause = refusal_cause(past, me, term - 1, roll_call)
     if roll_call and not cause:

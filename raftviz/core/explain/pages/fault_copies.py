@@ -118,11 +118,14 @@ def _commit(
     is_blocked = not reached_servers(past.as_of(first), leader)[1]
     rank, names = EffectRank.DELAY, NOTHING_SAID
     if commit >= 0:
-        ends = {end for each in messages for end in (each.flight.source, each.flight.target)}
+        flights = [each.flight for each in messages if each.event < commit]
+        ends = {end for flight in flights for end in (flight.source, flight.target)} - {leader}
         if not (holders := _holders(past, commit)):
             return None
         template = "{leader} <committed> {index:entry} only later{when}."
-        if not is_blocked and (ends - {leader}).isdisjoint(holders):
+        # A delay is certain only if the commit had to wait for a server whose message was stopped.
+        last = past.record(commit).event
+        if not (isinstance(last, Delivered) and last.flight.source in ends):
             template = "{leader} <committed> {index:entry} anyway, with the copies on {names}."
             rank, names = EffectRank.REPLACED, past.moment.naming.mentions(holders)
     elif until < 0:

@@ -18,7 +18,7 @@ from raftviz.core.explain.pages.fault_effects import (
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.timeout_answers import attempts
 from raftviz.core.explain.wordings.count_text import concludes
-from raftviz.core.sim.events import Delivered, TimedOut
+from raftviz.core.sim.events import Acted, Delivered, TimedOut
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import event_counts
 from raftviz.core.sim.quorum_counts import Counted
@@ -27,7 +27,7 @@ from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Follower, Leader
 from raftviz.system.plurals import counted
 
 _MOST_READ = 5_000
@@ -211,8 +211,10 @@ def _next_win(fault: PastFault, silence: _Silence) -> int:
     highest = max(past.host(server).server.current_term for server in past.moment.servers)
     for later in range(term, min(highest + 1, term + _MOST_READ)):
         won = past.first_after(("Leader", later), silence.end)
-        if won >= 0 and (later == term or won < limit):
-            return won
+        me = past.record(won).part if won >= 0 else 0
+        if me and ((later, me) == (term, silence.host.id) or won < limit):
+            starts = (past.record(at).event for at in attempts(past.as_of(won), me))
+            return -1 if any(isinstance(start, Acted) for start in starts) else won
     return -1
 
 
@@ -227,7 +229,8 @@ def _election(
         return FaultEffect(EffectRank.ELECTION, text, (won, refusals[0].arrived), why.WIN_ELECTION)
     down = past.first_after(("role", old_leader), since) if me != old_leader else -1
     template, events = "{me} then won <term> {term}{votes}", [won]
-    if down >= 0 and past.record(down).has(why.STEP_DOWN):
+    is_deposed = down >= 0 and past.record(down).has(why.STEP_DOWN)
+    if is_deposed and past.as_of(down).host(old_leader).server.current_term == term:
         template += ", and {leader} stepped down for a higher term"
         events.append(down)
     elif down < 0 and me != old_leader and past.host(old_leader).is_up:
@@ -275,7 +278,9 @@ def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | N
         text = past.say(template, me=me, term=term, votes=_votes(past, won[0]))
         return FaultEffect(EffectRank.REPLACED, text, (won[0],), why.WIN_ELECTION)
     count = roll_call.count if roll_call else None
-    if count is None or count.is_reached or not count.is_plain:
+    state = past.before(stopped.event).host(me).server
+    has_given_up = isinstance(state.role, Follower) or state.current_term > term
+    if count is None or count.is_reached or not count.is_plain or has_given_up:
         return None
     is_open = then is past and past.last_change("role", me) < stopped.event
     is_open = is_open and not past.host(me).server.leader_id and past.host(me).is_up

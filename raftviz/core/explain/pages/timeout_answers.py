@@ -131,11 +131,17 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall
         template = "the next <heartbeat> of {leader} did not arrive in time"
         return tell(past, template, leader=leader), None
     end = past.leader_until(leader)
-    crash = blame_for_stop(past.as_of(end), leader) if end >= 0 else ()
+    has_mattered = end >= 0 and not all(
+        it.moment.network.is_cut(leader, me) for it in (past.as_of(end), past)
+    )
+    crash = blame_for_stop(past.as_of(end), leader) if has_mattered else ()
     if crash and main.fate is Fate.NEVER_SENT and not line.blamed:
         template = "{crash} had ended its <heartbeats>"
         ended = tell(past, template, end, crash=action_words(past, *crash))
         return attrs.evolve(ended, blamed=crash), roll_call
+    if main.fate is Fate.NEVER_SENT and (running := leader_of(past.moment.state.hosts)):
+        newer = heartbeat_roll_call(past, running.id, me)
+        roll_call = newer if newer.lines and newer.lines[0].blamed else roll_call
     return sum_up(past, roll_call, 22), roll_call
 
 

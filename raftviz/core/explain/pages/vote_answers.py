@@ -70,14 +70,17 @@ def won(past: RunPast, event: int) -> WhyAnswer:
         past, template, event, me=me, voters=naming.mentions(others), needed=count.needed_text
     )
     stale = _stale_vote(then, me, term) or _repeated_votes(then, me, count)
-    because = record.find(why.WIN_ELECTION)
-    is_odd = stale or count.is_changed or (because and because.values.get("exception"))
+    is_odd = stale or refusers or not _has_majority(count)
     failed, began = failed_before(past, term), first_timeout(then, me)
     if failed:
         began = tell(past, "earlier, {began}", began=began) if began.blamed else UNSAID
     bug = changed_rule(then, me) if is_odd else UNSAID
     causes = stale, bug, failed, began, _deposed(past, me, term)
     return page(fact, *causes, rule=why.WIN_ELECTION, roll_call=roll_call)
+
+
+def _has_majority(count: QuorumCount) -> bool:
+    return all(2 * len(group.agreed) > len(group.voters) for group in count.groups)
 
 
 def _stale_vote(past: RunPast, me: int, term: int) -> RollSummary:
@@ -221,7 +224,7 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
         tally,
         _stale_vote(then, me, then.host(me).server.current_term),
         sum_up(then, roll_call, room) if term else _obstacles(past, me, roll_call),
-        changed_rule(then, me) if count and count.is_changed else UNSAID,
+        changed_rule(then, me) if count and count.is_changed and _has_majority(count) else UNSAID,
         ending or _crashed_count(past, roll_call),
         UNSAID if term else _unaware_leader(past, me),
         rule=extensions.COUNT_PRE_VOTE if is_pre_vote else why.COUNT_VOTE,

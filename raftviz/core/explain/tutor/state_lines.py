@@ -1,5 +1,6 @@
 """Tell the settings, and the state of the servers, the network and the clients at one moment."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 import attrs
@@ -19,7 +20,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Log
 from raftviz.raft.messages import RequestVoteResponse
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Leader, PreCandidate
 from raftviz.raft.state_machine import named_command
 from raftviz.system.plurals import counted
 
@@ -30,7 +31,7 @@ _FIELDS = {
     "current_term": "term {}",
     "voted_for": "voted for {}",
     "leader": "follows {}",
-    "granted": "has votes {}",
+    "granted": "has {votes} {}",
     "refused": "refused by {}",
     "commit_index": "commit index {}",
     "machine": "state machine: {}",
@@ -112,7 +113,7 @@ def _from_now(time_us: int, moment: Moment) -> str:
 def _server_line(host: Host, moment: Moment) -> str:
     naming, server = moment.naming, host.server
     parts = [] if host.is_up or "status" in host.unknown else [host.status_word]
-    names = [*_FIELDS]
+    names, votes = [*_FIELDS], "pre-votes" if isinstance(server.role, PreCandidate) else "votes"
     if host.status is CRASHED:
         parts.append("has lost its memory and keeps only its disk")
         names = []
@@ -124,7 +125,7 @@ def _server_line(host: Host, moment: Moment) -> str:
         field = SERVER_FIELDS[name]
         value = field.value_in(host)
         if field.is_known(host) and (value or name == "commit_index"):
-            parts.append(_FIELDS[name].format(value_words(name, value, naming)))
+            parts.append(_FIELDS[name].format(value_words(name, value, naming), votes=votes))
     if (
         host.is_up
         and isinstance(server.role, Leader)
@@ -193,7 +194,9 @@ def _flight_lines(moment: Moment) -> Iterator[str]:
         start = f"{state}: {words} from {naming.name(flight.source)}"
         targets.setdefault(start, []).append(naming.name(flight.target))
     for start, names in targets.items():
-        yield f"{start} to {', '.join(names)}."
+        counts = sorted(Counter(names).items())
+        receivers = (f"{name} ({times} times)" if times > 1 else name for name, times in counts)
+        yield f"{start} to {', '.join(receivers)}."
 
 
 def _client_line(client: Client, moment: Moment) -> str:

@@ -45,7 +45,9 @@ def tutor_text(session: Session) -> str:
     )
     violations = session.checker.violations_at(moment.branch, moment.count)
     present += _section(
-        "Latest violations",
+        f"The last {_MOST_VIOLATIONS} of {len(violations):,} violations"
+        if len(violations) > _MOST_VIOLATIONS
+        else "Violations",
         [
             f"{time_label(moment, found.event, found.time_us)}: {found.heading}. {found.explanation}"
             for found in violations[-_MOST_VIOLATIONS:]

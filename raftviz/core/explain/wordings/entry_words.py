@@ -50,6 +50,8 @@ def distinct_entries_words(
         )
     if is_ambiguous:
         return entries_words(entries, namesakes)
+    if sum(not (entry.command or entry.configuration) for entry in entries) > 1:
+        term = entries[-1].term + 1  # Each of several no-ops needs its index.
     return enumerated(_naming(_distinct_words(entry, term), entry) for entry in entries)
 
 

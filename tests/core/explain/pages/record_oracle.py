@@ -239,7 +239,8 @@ class RecordOracle:
         if any(action in it for it in (*ahead, *(self.stoppers(at) for at in events))):
             return True
         if reach := self.act(action).reach:
-            is_held = any(isinstance(flight, HeldFlight) for flight in sent.values())
+            # A later drop records the same message again, and then it is no longer held.
+            is_held = any(isinstance(it, HeldFlight) for at in events for it in self.sent[at])
             return is_held or any(map(reach.holds_write, concerned))
         if not isinstance(record.after, Host) or record.after.can_write:
             return False
@@ -320,7 +321,8 @@ def _waits(record):
 
 
 def _ignores(record):
-    return any(re.search("ignor|stale|stay|late", told.reason.id) for told in record.because)
+    pattern = "ignor|stale|stay|late|no_longer|response_of_removed"
+    return any(re.search(pattern, told.reason.id) for told in record.because)
 
 
 def _refuses(record, server):
