@@ -1,12 +1,13 @@
 """Draw the figures of the ready classes: ``python -m tests.guides.class_figures``.
 
-Each figure is a page of one PDF file. Plans name the pages by their numbers, so add further pages at the end.
+Each figure is a page of a PDF file. Plans name the pages by their numbers, so add further pages at the end.
+The figures of the proof are also SVG files, which a lesson can show.
 """
 
 from collections.abc import Sequence
 from pathlib import Path
 
-from PySide6.QtCore import QMarginsF, QPointF, QRectF, QSizeF, Qt
+from PySide6.QtCore import QMarginsF, QPointF, QRectF, QSize, QSizeF, Qt
 from PySide6.QtGui import (
     QColor,
     QFont,
@@ -19,11 +20,14 @@ from PySide6.QtGui import (
     QPen,
 )
 
-FILE = Path(__file__).parents[2] / "lessons" / "raft-overview.pdf"
+from raftviz.ui.base.qt.svg_file import svg_bytes
+from raftviz.ui.base.theme.theme import LIGHT
+from tests.guides.figure_canvas import FONT, HEIGHT, INK, MARGIN, MUTED, WIDTH, Canvas
+from tests.guides.proof_figures import FIGURES, Figure
 
-FONT = "Noto Sans"
-WIDTH, HEIGHT, MARGIN = 1280, 720, 48
-INK, MUTED, ACCENT, TINT = "#14181f", "#47505c", "#00617a", "#e9f1f5"
+LESSONS = Path(__file__).parents[2] / "lessons"
+
+ACCENT, TINT = LIGHT.accent, LIGHT.raised
 LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
 
 ROLES = {
@@ -103,7 +107,6 @@ MORE_RULES = {
     "Changes of members": "Under C_old,new, get a majority of each list.\nOr use single-server changes, one at a time.",
 }
 
-TERM_COLORS = {1: ACCENT, 2: "#a84f00", 3: "#45217f"}
 ENTRY_WIDTH, ENTRY_HEIGHT, ENTRY_STEP = 104, 64, 116
 
 
@@ -126,6 +129,7 @@ def write(
 
 
 def draw_title(painter: QPainter, title: str) -> None:
+    painter.fillRect(0, 0, WIDTH, HEIGHT, QColor(LIGHT.surface))
     write(painter, QRectF(MARGIN, 24, WIDTH - 2 * MARGIN, 64), title, size=40, bold=True)
 
 
@@ -211,10 +215,7 @@ def draw_log(painter: QPainter, left: int, top: int, server: str, terms: Sequenc
     write(painter, QRectF(left - 64, top, 60, ENTRY_HEIGHT), server, size=32, bold=True)
     for column, term in enumerate(terms):
         box = QRectF(left + column * ENTRY_STEP, top, ENTRY_WIDTH, ENTRY_HEIGHT)
-        painter.setPen(QPen(QColor(TERM_COLORS[term]), 4))
-        painter.setBrush(QColor("white"))
-        painter.drawRoundedRect(box, 10, 10)
-        write(painter, box, f"t{term}", size=32, align=CENTER)
+        Canvas(painter).entry(box, term)
 
 
 def draw_proof_step(
@@ -288,12 +289,22 @@ def draw_reasons(painter: QPainter) -> None:
         top += card.height() + 6
 
 
-def write_figures(path: Path) -> None:
+def page_size(width: int) -> QPageSize:
+    size = QSizeF(width, HEIGHT)
+    return QPageSize(size, QPageSize.Unit.Point, matchPolicy=QPageSize.SizeMatchPolicy.ExactMatch)
+
+
+def pdf_writer(path: Path, title: str) -> QPdfWriter:
     writer = QPdfWriter(str(path))
-    writer.setTitle("Raft's roles, requests and guarantees")
+    writer.setTitle(title)
     writer.setResolution(72)
-    writer.setPageSize(QPageSize(QSizeF(WIDTH, HEIGHT), QPageSize.Unit.Point))
+    writer.setPageSize(page_size(WIDTH))
     writer.setPageMargins(QMarginsF())
+    return writer
+
+
+def write_overview(path: Path) -> None:
+    writer = pdf_writer(path, "Raft's roles, requests and guarantees")
     with QPainter(writer) as painter:
         draw_roles(painter)
         writer.newPage()
@@ -312,8 +323,26 @@ def write_figures(path: Path) -> None:
         draw_rules(painter, "Summary: four more rules", MORE_RULES)
 
 
+def write_proof(path: Path) -> None:
+    writer = pdf_writer(path, "The proof of Leader Completeness")
+    with QPainter(writer) as painter:
+        for page, figure in enumerate(FIGURES):
+            if page:
+                writer.setPageSize(page_size(figure.width))
+                writer.newPage()
+            figure.draw(Canvas(painter))
+
+
+def svg_of(figure: Figure) -> bytes:
+    size = QSize(figure.width, HEIGHT)
+    return svg_bytes(size, lambda painter: figure.draw(Canvas(painter)), figure.title)
+
+
 if __name__ == "__main__":
     application = QGuiApplication(["class_figures", "-platform", "offscreen"])
     if not QFontDatabase.hasFamily(FONT):
         raise SystemExit(f"Install the font {FONT}. In another font, the texts do not fit.")
-    write_figures(FILE)
+    write_overview(LESSONS / "raft-overview.pdf")
+    write_proof(LESSONS / "raft-proof.pdf")
+    for proof_figure in FIGURES:
+        (LESSONS / "proof" / f"{proof_figure.name}.svg").write_bytes(svg_of(proof_figure))

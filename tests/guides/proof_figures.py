@@ -1,0 +1,463 @@
+"""The figures that prove Leader Completeness (§5.4.3). ``class_figures`` writes them to files.
+
+Each figure makes one point, and says it in the sentences at its bottom. All steps use one example:
+S1 commits ★ in term T = 4, S3 is the voter, and S5 is the supposed leader of term U = 7.
+"""
+
+from collections.abc import Callable, Sequence
+
+import attrs
+from PySide6.QtCore import QRectF
+
+from raftviz.ui.base.theme.theme import LIGHT, blend
+from tests.guides.figure_canvas import (
+    BLUE,
+    GREEN,
+    HEIGHT,
+    INK,
+    LEFT,
+    MARGIN,
+    MUTED,
+    RED,
+    RIGHT,
+    WIDTH,
+    Canvas,
+    Relation,
+    around,
+    middles,
+)
+
+T, U = 4, 7
+CARD, GOLD, GOLD_EDGE = LIGHT.raised, LIGHT.ticket, LIGHT.ticket_edge
+INNER_WIDTH = WIDTH - 2 * MARGIN
+
+FIGURE_8 = {
+    "(c)": ((1, 2, 4), (1, 2), (1, 2), (1,), (1, 3)),
+    "(d)": ((1, 3), (1, 3), (1, 3), (1, 3), (1, 3)),
+    "(e)": ((1, 2, 4), (1, 2, 4), (1, 2, 4), (1,), (1, 3)),
+}
+"""The terms in the logs of S1 to S5."""
+
+VOTER_LOG = (1, 2, 2)
+CANDIDATES = (
+    ((1, 3), True, "a higher last term"),
+    ((1, 2, 2), True, "the same last term, and not shorter"),
+    ((1, 2), False, "the same last term, but shorter"),
+    ((1, 1, 1, 1), False, "a lower last term"),
+)
+"""For each candidate, its log, whether it may get the vote, and why."""
+
+SUMMARY = (
+    ("1", "Suppose not. Let U be the *first* term after T whose leader lacks ★."),
+    ("2", "One majority stored ★, and one elected this leader. They share a *voter*."),
+    ("3", "The voter *stored ★ before it voted*, because afterwards it rejects term T."),
+    ("4", "The voter *kept ★*, because all leaders in between had ★."),
+    ("", "By the voting rule, the log of the leader of U was at least as up-to-date:"),
+    ("5", "With an *equal last term*, it was not shorter, and contained the voter's log."),
+    ("6", "With a *higher last term*, it ended with an entry of a leader in between."),
+)
+"""The lines of the last figure, each with the number of its step."""
+
+
+@attrs.frozen
+class Figure:
+    """A page with a title, a picture and sentences. ``name`` is the name of its SVG file."""
+
+    name: str
+    title: str
+    draw_picture: Callable[[Canvas], None]
+    sentences: Sequence[str] = ()
+    width: int = WIDTH
+
+    def draw(self, canvas: Canvas) -> None:
+        canvas.box(QRectF(0, 0, self.width, HEIGHT), LIGHT.surface, radius=0)
+        canvas.text(MARGIN, 56, f"*{self.title}*", 40, align=LEFT)
+        self.draw_picture(canvas)
+        for row, sentence in enumerate(self.sentences, -len(self.sentences)):
+            canvas.text(MARGIN, HEIGHT + 48 * row, sentence, 32, align=LEFT)
+
+
+def draw_figure_8(canvas: Canvas) -> None:
+    canvas.box(QRectF(MARGIN, 104, 340, 480), CARD)
+    canvas.box(QRectF(484, 104, 748, 480), CARD)
+    canvas.text(436, 316, "*then*")
+    canvas.arrow((402, 352), (472, 352), INK)
+    canvas.line([(858, 130), (858, 316)], LIGHT.link, 3)
+    canvas.line([(858, 388), (858, 558)], LIGHT.link, 3)
+    canvas.text(858, 350, "*or*", 34)
+    panels = (
+        ("(c)", 218, (1, 4), "t2 on a majority", "t2 is not committed", INK, (1, 3)),
+        ("(d)", 662, (5, 5), "S5 wins term 5", "t2 is lost", RED, (1, 5)),
+        ("(e)", 1054, (1, 4), "t4 on a majority", "t2 is committed", GREEN, (2, 3)),
+    )
+    for part, x, (leader, term), heading, result, color, (framed, copies) in panels:
+        canvas.text(x, 138, f"*{part}* {heading}", 30)
+        for row, log in enumerate(FIGURE_8[part]):
+            y = 218 + 66 * row
+            canvas.server(x - 124, y, f"S{row + 1}", 23, term if row + 1 == leader else 0)
+            for column, entry_term in enumerate(log):
+                box = around(x - 48 + 84 * column, y, 68, 50)
+                canvas.entry(box, entry_term, solid=(part, row) == ("(e)", 0))
+        canvas.box(QRectF(x - 89 + 84 * framed, 185, 82, 66 * copies), edge=color)
+        canvas.text(x, 550, f"*{result}*", 30, color)
+
+
+def draw_terms(canvas: Canvas, *, last_lacks: bool) -> None:
+    """Draw the leaders of the terms 4 to 7 along an axis."""
+    canvas.arrow((MARGIN, 178), (WIDTH - MARGIN, 178), LIGHT.faint)
+    canvas.text(WIDTH - MARGIN, 136, "terms", color=MUTED, align=RIGHT)
+    for term, x in enumerate((178, 462, 746, 1030), T):
+        lacks = last_lacks and term == U
+        name = {T: "T = ", U: "U = " if lacks else ""}.get(term, "")
+        canvas.text(x, 136, f"*term {name}{term}*", 32, RED if lacks else INK)
+        canvas.line([(x, 178), (x, 214)], LIGHT.faint, 3)
+        canvas.disc(x, 178, 11, RED if lacks else LIGHT.term(term).solid)
+        card = around(x, 322, 260, 216)
+        canvas.box(card, LIGHT.broken_soft if lacks else CARD, RED if lacks else "", dashed=lacks)
+        canvas.crown(x - 74, 252, 19)
+        canvas.text(x - 44, 252, "its leader", align=LEFT)
+        verb = "commits" if term == T else "has"
+        canvas.text(x, 296, f"*{'lacks' if lacks else verb}*", 32, RED if lacks else INK)
+        canvas.star(x, 372, 44, missing=lacks)
+
+
+def draw_theorem(canvas: Canvas) -> None:
+    draw_terms(canvas, last_lacks=False)
+    canvas.text(1200, 306, "*…*", 38, MUTED)
+    canvas.bracket(48, 308, 460, "*given*")
+    canvas.bracket(332, 1232, 460, "*to prove*", BLUE)
+
+
+def draw_assumption(canvas: Canvas) -> None:
+    draw_terms(canvas, last_lacks=True)
+    canvas.bracket(48, 876, 460, "*all these leaders have ★*")
+    canvas.bracket(900, 1160, 460, "*the first without ★*", RED)
+
+
+def draw_voting_rule(canvas: Canvas) -> None:
+    def draw_row(y: float, name: str, log: Sequence[int], fill: str) -> None:
+        canvas.box(around(WIDTH / 2, y, INNER_WIDTH, 80), fill)
+        canvas.text(72, y, name, 30, align=LEFT)
+        for column, term in enumerate(log):
+            canvas.entry(around(290 + 90 * column, y, 74, 52), term)
+        canvas.box(around(200 + 90 * len(log), y, 88, 66), edge=INK)
+
+    draw_row(146, "*a voter*", VOTER_LOG, LIGHT.accent_soft)
+    canvas.text(632, 146, "compares the last entries", 30, align=LEFT)
+    for row, (log, gets_vote, reason) in enumerate(CANDIDATES):
+        y = 260 + 90 * row
+        draw_row(y, "a candidate", log, CARD)
+        canvas.verdict(652, y, good=gets_vote)
+        canvas.text(688, y, reason, 30, GREEN if gets_vote else RED, LEFT)
+
+
+def draw_majorities(canvas: Canvas) -> None:
+    stored, voted = QRectF(MARGIN, 112, 712, 320), QRectF(520, 192, 712, 320)
+    canvas.box(stored, GOLD, radius=40)
+    canvas.box(voted, LIGHT.accent_soft, radius=40)
+    canvas.box(stored.intersected(voted), blend(GOLD, LIGHT.accent_soft, 0.5), radius=40)
+    canvas.box(stored, edge=GOLD_EDGE, radius=40)
+    canvas.box(voted, edge=BLUE, radius=40)
+    canvas.text(80, 152, "*a majority stored ★ in term T*", 32, LIGHT.on_ticket, LEFT)
+    canvas.text(1200, 472, "*a majority voted for S5 in term U*", 32, BLUE, RIGHT)
+    for number, x in enumerate((168, 404, 640, 876, 1112), 1):
+        canvas.server(x, 298, f"S{number}", 52, {1: T, 5: U}.get(number, 0))
+        if number in (1, 2, 3, 5):
+            canvas.star(x + 52, 332, 27, missing=number == 5)
+    canvas.text(168, 392, "leader of T", 30)
+    canvas.text(640, 392, "*the voter*", 34)
+    canvas.text(1112, 392, "leader of U", 30)
+
+
+def draw_time(canvas: Canvas, left: float, y: float) -> None:
+    canvas.arrow((left, y), (1208, y))
+    canvas.text(1208, y + 36, "time", color=MUTED, align=RIGHT)
+
+
+def draw_order(canvas: Canvas) -> None:
+    orders = (
+        (112, True, "possible", ("*stores ★*", "its term is T"), ("*votes*", "its term is U")),
+        (
+            324,
+            False,
+            "impossible",
+            ("*votes*", "its term is U"),
+            ("*stores ★*", "no: it rejects term T"),
+        ),
+    )
+    for top, possible, verdict, *events in orders:
+        y = top + 98
+        canvas.box(QRectF(MARGIN, top, INNER_WIDTH, 196), CARD if possible else LIGHT.broken_soft)
+        canvas.verdict(96, y, good=possible)
+        canvas.text(130, y, f"*{verdict}*", 32, GREEN if possible else RED, LEFT)
+        draw_time(canvas, 350, y)
+        for x, (event, term) in zip((530, 920), events, strict=True):
+            color = INK if possible or x == 530 else RED
+            canvas.disc(x, y, 14, color)
+            canvas.text(x, y - 50, event, 34, color)
+            canvas.text(x, y + 50, term, 30, color)
+    canvas.line([(836, 374), (1004, 374)], RED)
+
+
+def draw_keeping(canvas: Canvas) -> None:
+    y = 392
+    canvas.box(QRectF(120, y - 36, 980, 72), GOLD, GOLD_EDGE, 36)
+    canvas.line([(MARGIN, y), (120, y)], MUTED, 5)
+    canvas.arrow((1102, y), (WIDTH - MARGIN, y))
+    canvas.text(WIDTH - MARGIN, y - 38, "time", color=MUTED, align=RIGHT)
+    canvas.text(610, y, "*the voter has ★ all this time*", 32, LIGHT.on_ticket)
+    senders = (
+        (156, T, "leader of T\nhas ★", "*stores ★*"),
+        (383, 3, "an older\nleader", "rejects its\nstale term"),
+        (610, 5, "leader of 5\nhas ★", "no conflict\nup to ★"),
+        (837, 6, "leader of 6\nhas ★", "no conflict\nup to ★"),
+    )
+    for x, term, sender, event in senders:
+        color = LIGHT.term(term).solid if term >= T else LIGHT.faint
+        canvas.crown(x, 122, 17)
+        canvas.disc(x, 152, 24, color)
+        canvas.text(x, 204, sender, color=INK if term >= T else MUTED)
+        canvas.arrow((x, 270), (x, y - 42), color)
+        canvas.text(x, y + 66, event, 30, INK if term >= T else MUTED)
+    canvas.disc(1064, 152, 24, LIGHT.broken_soft, RED)
+    canvas.text(1064, 204, "candidate\nof term U")
+    canvas.arrow((1064, y - 44), (1064, 268), BLUE)
+    canvas.text(1064, y + 66, "*votes*", 30, BLUE)
+
+
+def log_box(index: int, y: float) -> QRectF:
+    return around(340 + 118 * index, y, 104, 58)
+
+
+def draw_log(canvas: Canvas, y: float, owner: str, log: Sequence[int], star: int = 3) -> None:
+    """Draw a card with a log, in which ★ has the index ``star``. The term 0 means that ★ is missing."""
+    canvas.box(around(WIDTH / 2, y, INNER_WIDTH, 82), CARD)
+    canvas.text(72, y, owner, 30, align=LEFT)
+    for index, term in enumerate(log, 1):
+        if term:
+            canvas.entry(log_box(index, y), term, starred=index == star)
+        else:
+            canvas.missing_entry(log_box(index, y))
+
+
+def draw_matching(canvas: Canvas, upper: float, lower: float) -> None:
+    """Show that two logs are equal up to index 4, so that the lower log must have ★."""
+    y = (upper + lower) / 2
+    canvas.text(392, y, "*Log Matching*", color=BLUE, align=RIGHT)
+    for index in (1, 2, 4):
+        canvas.relation(log_box(index, y).center().x(), y, "=", BLUE)
+    x = log_box(3, y).center().x()
+    canvas.arrow((x, upper + 36), (x, lower - 34), RED)
+
+
+def draw_equal_terms(canvas: Canvas) -> None:
+    canvas.text(
+        MARGIN,
+        118,
+        "The leader of U got this vote. Compared with the voter's, its last term is:",
+        30,
+        align=LEFT,
+    )
+    for column, case in enumerate(("lower: no vote", "*equal: this step*", "higher: step 6")):
+        box, is_shown = QRectF(MARGIN + 400 * column, 152, 384, 54), column == 1
+        canvas.box(box, BLUE if is_shown else CARD, radius=27)
+        canvas.text(box.center().x(), 179, case, 30, LIGHT.on_accent if is_shown else MUTED)
+    draw_log(canvas, 274, "*the voter*", (1, 2, 4, 5))
+    draw_log(canvas, 414, "*the leader of U*", (1, 2, 0, 5, 5))
+    draw_matching(canvas, 274, 414)
+    canvas.text(1208, 274, "when it votes", color=MUTED, align=RIGHT)
+    canvas.text(1208, 414, "at its election", color=MUTED, align=RIGHT)
+    left, right = log_box(1, 0).left(), log_box(4, 0).right()
+    canvas.bracket(left, right, 476, "must equal the voter's log")
+
+
+def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -> None:
+    """Draw T ≤ the voter's last term < the last term of the leader of U < U, with the reasons."""
+    columns = (118, 466, 814, 1162)
+    canvas.text(columns[0], 178, f"*T = {terms[0]}*", 38)
+    canvas.text(columns[3], 178, f"*U = {terms[3]}*", 38)
+    for at, owner in ((1, "the voter"), (2, "the leader of U")):
+        canvas.text(columns[at], 118, f"last term of {owner}", 28)
+        canvas.entry(around(columns[at], 178, 104, 58), terms[at])
+    relations: Sequence[tuple[Relation, str, bool]] = (
+        ("≤", first_reason, terms[0] <= terms[1]),
+        ("<", "the voting rule leaves\nonly this case", terms[1] < terms[2]),
+        ("<", "a candidate has only\nentries of earlier terms", terms[2] < terms[3]),
+    )
+    for x, (relation, reason, holds) in zip(middles(columns), relations, strict=True):
+        color = BLUE if holds else RED
+        canvas.disc(x, 178, 36, LIGHT.accent_soft if holds else LIGHT.broken_soft)
+        canvas.relation(x, 178, relation, color)
+        canvas.text(x, 242, reason, 30, color)
+        if not holds:
+            canvas.verdict(x - 44, 152, good=False)
+
+
+def draw_higher_term(canvas: Canvas) -> None:
+    draw_inequalities(canvas, (T, 5, 6, U), "the voter has ★,\nan entry of term T")
+    draw_log(canvas, 360, "*the leader of term 6*", (1, 2, 4, 6))
+    draw_log(canvas, 492, "*the leader of U*", (1, 2, 0, 6))
+    draw_matching(canvas, 360, 492)
+    canvas.text(1208, 360, "created t6", color=MUTED, align=RIGHT)
+    canvas.text(1208, 492, "at its election", color=MUTED, align=RIGHT)
+
+
+def draw_question(canvas: Canvas) -> None:
+    stored, voted = QRectF(MARGIN, 98, 786, 288), QRectF(186, 202, 666, 374)
+    canvas.box(stored, GOLD, radius=24)
+    canvas.box(voted, LIGHT.accent_soft, radius=24)
+    canvas.box(stored.intersected(voted), blend(GOLD, LIGHT.accent_soft, 0.5), radius=24)
+    canvas.box(stored, edge=GOLD_EDGE, radius=24)
+    canvas.box(voted, edge=BLUE, radius=24)
+    canvas.text(117, 224, "*store\n★*", 32, LIGHT.on_ticket)
+    canvas.text(820, 432, "*vote for S5*", 32, BLUE, RIGHT)
+    for row, log in enumerate(FIGURE_8["(c)"]):
+        y = 156 + 92 * row
+        canvas.server(240, y, f"S{row + 1}", 31, {0: 4, 4: 5}.get(row, 0))
+        for column, term in enumerate(log):
+            canvas.entry(around(344 + 116 * column, y, 104, 62), term, starred=term == 2)
+    canvas.text(644, 156, "leader of T", 30, align=LEFT)
+    canvas.text(528, 340, "*the voter*", 30, align=LEFT)
+    canvas.text(528, 524, "leader of U", 30, align=LEFT)
+
+
+def draw_answer(canvas: Canvas) -> None:
+    draw_inequalities(canvas, (T, 2, 3, 5), "*false:* ★ is an entry\nof term 2, not of T")
+    draw_log(canvas, 380, "*S3, the voter*", (1, 2), star=2)
+    draw_log(canvas, 476, "*S5, the leader of U*", (1, 3), star=0)
+    canvas.text(664, 380, "stored ★ first, and kept it", 30, align=LEFT)
+    canvas.text(664, 476, "*gets the vote without ★*", 30, RED, LEFT)
+
+
+def draw_summary(canvas: Canvas) -> None:
+    canvas.box(QRectF(MARGIN, 96, INNER_WIDTH, 62), GOLD)
+    claim = "*If entry ★ is committed in its own term T, every later leader has ★.*"
+    canvas.text(72, 127, claim, 32, align=LEFT)
+    for row, (number, step) in enumerate(SUMMARY):
+        y = 194 + 50 * row
+        if number:
+            canvas.disc(72, y, 21, BLUE)
+            canvas.text(72, y, f"*{number}*", color=LIGHT.on_accent)
+        canvas.text(110, y, step, 30, align=LEFT)
+    ending = "*In both cases, the leader of U has ★ by Log Matching. Contradiction.*"
+    canvas.text(110, 544, ending, 30, RED, LEFT)
+    canvas.box(QRectF(MARGIN, 584, INNER_WIDTH, 112), CARD)
+    for column, term in enumerate((1, 2, 4)):
+        box = around(120 + 104 * column, 640, 94, 58)
+        canvas.entry(box, term, starred=term == T, solid=True)
+    earlier = "*Earlier entries are safe, too.* By Log Matching,\nevery log with ★ also has all entries before ★."
+    canvas.text(408, 619, earlier, 32, align=LEFT)
+
+
+FIGURES = (
+    Figure(
+        "commit-rule",
+        "Figure 8: The commit rule",
+        draw_figure_8,
+        (
+            "*A leader counts copies only for an entry of its own term.*",
+            "Once that entry is committed, so are all entries before it.",
+        ),
+    ),
+    Figure(
+        "theorem",
+        "The theorem: Leader Completeness",
+        draw_theorem,
+        (
+            "The leader of term T commits ★, an entry of its own term.",
+            "*Then the leader of every later term has ★ in its log.*",
+            "The proof needs the commit rule, the voting rule and Log Matching.",
+        ),
+    ),
+    Figure(
+        "voting-rule",
+        "The voting rule",
+        draw_voting_rule,
+        (
+            "*A server votes only for a log that is at least as up-to-date as its own.*",
+            "It compares the last terms. If they are equal, it compares the lengths.",
+        ),
+    ),
+    Figure(
+        "step-1",
+        "Step 1: Suppose that a later leader lacks the entry",
+        draw_assumption,
+        (
+            "*Let U be the first term after T whose leader lacks ★.*",
+            "So the leaders of all terms in between have ★.",
+            "Leaders never delete entries, so the leader of U lacked ★ at its election.",
+        ),
+    ),
+    Figure(
+        "step-2",
+        "Step 2: Two majorities share a voter",
+        draw_majorities,
+        (
+            "To commit ★, the leader of T needed copies on a majority.",
+            "To win, the leader of U needed votes from a majority.",
+            "*At least one server is in both majorities. We call it the voter.*",
+        ),
+    ),
+    Figure(
+        "step-3",
+        "Step 3: The voter stored the entry before it voted",
+        draw_order,
+        (
+            "After its vote, the voter's term is at least U, which is higher than T.",
+            "From then on, it rejects every request from the leader of T.",
+            "*So the voter stored ★ first, and voted later.*",
+        ),
+    ),
+    Figure(
+        "step-4",
+        "Step 4: The voter kept the entry until it voted",
+        draw_keeping,
+        (
+            "Leaders delete nothing. Followers delete only at a conflict with a leader.",
+            "All leaders in between have ★ (step 1), and the same entries before it.",
+            "*So the voter still has ★ when it votes.*",
+        ),
+    ),
+    Figure(
+        "step-5",
+        "Step 5: Equal last terms are impossible",
+        draw_equal_terms,
+        (
+            "By the voting rule, the leader of U has a log that is at least as long.",
+            "One leader created both last entries, so this log contains the voter's log.",
+            "*So the leader of U has ★. This contradicts step 1.*",
+        ),
+    ),
+    Figure(
+        "step-6",
+        "Step 6: A higher last term is impossible",
+        draw_higher_term,
+        (
+            "So a leader between T and U created the last entry of the leader of U.",
+            "That leader had ★ (step 1), and appended the entry after ★.",
+            "*So the leader of U has ★ in this case, too. No such term U exists.*",
+        ),
+    ),
+    Figure(
+        "question",
+        "Try the proof on Figure 8 (c)",
+        draw_question,
+        (
+            "Suppose that S1 commits t2 (★) in term *T = 4*.",
+            "S5 can still win term *U = 5* without ★.",
+        ),
+        width=900,
+    ),
+    Figure(
+        "answer",
+        "Step 6 needs an entry of the leader's own term",
+        draw_answer,
+        (
+            "The last entry of S5 is newer than ★, but comes from a term before T.",
+            "Step 1 says nothing about that term's leader, and it did lack ★.",
+            "*This is why a leader counts copies only for an entry of its own term.*",
+        ),
+    ),
+    Figure("summary", "The whole proof", draw_summary),
+)
+"""The figures in the order of their pages."""
