@@ -75,7 +75,7 @@ def _why_uncommitted(context: CheckContext, client: int, serial: int) -> Phrase:
         request = entry.command and (entry.command.client, entry.command.serial)
         if request == (client, serial) and context.facts.find(("committed", entry.index)):
             return say("a different entry had been <committed> at index {at}", at=entry.index)
-    return say("no server knows that the command of this request is <committed>")
+    return say("no server knew then that the command of this request was <committed>")
 
 
 def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:
