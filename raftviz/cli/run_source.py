@@ -32,7 +32,7 @@ from raftviz.teaching.classes import slide_pictures
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.classes.example_tests import with_example_test
 from raftviz.teaching.classes.moments import picture_of
-from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
 from raftviz.teaching.classes.slides import SharedSlides, preparing
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import (
@@ -255,17 +255,16 @@ class RunSource:
     def _prepared(self, slide: Slide) -> slide_pictures.ExportedSlide:
         for warning in slide.warnings:
             print_warning(f"{self.name}, line {warning.line}: {warning.message}")
-        if slide.picture:
-            return self._picture(slide)
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
             if prepared.step_fault:
                 print_warning(f"{self.name}, line {slide.line}: {prepared.step_fault}")
             if prepared.unknown_stops:  # An export must not omit a sentence unnoticed.
                 raise prepared.unknown_stops[0]
             prepared.session.spoilers.level = self.level
-        return prepared
+        picture = self._picture(slide) if slide.picture else None
+        return slide_pictures.with_picture(prepared, picture)
 
-    def _picture(self, slide: Slide) -> slide_pictures.ExportedPicture | None:
+    def _picture(self, slide: Slide) -> ExportedPicture | None:
         """Return the picture of a slide, or None if the slide can do without its unreadable picture."""
         try:
             picture = slide_pictures.SlidePicture.find(slide.picture, Path(self.file).parent)
@@ -273,7 +272,8 @@ class RunSource:
         except SlideError as error:
             if slide.needs_picture:
                 raise
-            print_warning(f"{self.name}, line {slide.line}: {error}; the slide shows its title")
+            rest = "question" if slide.directives else "title"
+            print_warning(f"{self.name}, line {slide.line}: {error}; the slide shows its {rest}")
             return None
 
     def _slide_session(self) -> "Session":

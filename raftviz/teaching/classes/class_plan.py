@@ -154,7 +154,7 @@ class Slide:
     needs_picture: bool = False
     """Whether an unreadable picture is an error. This holds only for the form ``![Title](deck.pdf#page=3)``.
 
-    Plans of earlier releases can contain any other form, which they showed as text.
+    Plans of earlier releases can contain any other form, or a poll, and showed only the text.
     """
     warnings: tuple[ScriptError, ...] = ()
     """Markup that stays plain text, such as images. Only ``markup_mistakes`` fail the check."""
@@ -393,7 +393,10 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     link = None if activity else _LESSON.search(first)
     blocks = [*_blocks(enumerate(lines[1:], line + 1))]
     written = [block for block in blocks if isinstance(block, Directive)]
-    picture = None if activity or link or written else _picture_link(first)
+    # A poll can stand beside a picture. A run needs the picture's place, and homework shows no pictures.
+    beside_picture = () if int(match["points"] or 0) else ("predict", STOPS)
+    is_full = activity or link or any(block.name not in beside_picture for block in written)
+    picture = None if is_full else _picture_link(first)
     found = activity or link or picture or _BOLD.match(first)
     title, rest = first, whole[_LONGEST_LINE:]
     if found:
@@ -413,9 +416,8 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     has_bullet = list_item(lines[0])[:2].rstrip() == "-"
     if picture:
         slide = attrs.evolve(slide, title=title.strip() or picture[2], picture=picture[2])
-        slide = attrs.evolve(
-            slide, needs_picture=_is_usual(picture) and "#page=" in picture[2].lower()
-        )
+        is_page = _is_usual(picture) and "#page=" in picture[2].lower()
+        slide = attrs.evolve(slide, needs_picture=is_page and not written)
     slide = attrs.evolve(
         slide, title=unescaped(slide.title), note=unescaped(note), note_source=note
     )

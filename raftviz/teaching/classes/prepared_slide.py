@@ -1,5 +1,6 @@
 """The run of a slide, and the stops between which a teacher moves."""
 
+import base64
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -44,6 +45,25 @@ _LIST_ITEM = re.compile(r"\d+\. ")
 
 class SlideError(ValueError):
     """Raised if a slide cannot be shown. The message says what is missing."""
+
+
+@attrs.frozen
+class ExportedPicture:
+    """A picture for a handout, a web page or a PDF file. ``kind`` is the format of ``data``."""
+
+    kind: str
+    data: bytes
+    size: tuple[int, int]
+
+    @property
+    def url(self) -> str:
+        """A URL that contains the picture."""
+        return f"data:image/{self.kind};base64,{base64.b64encode(self.data).decode()}"
+
+    def added_to(self, run: SharedRun) -> SharedRun:
+        """Return a run whose text begins with the picture."""
+        passages = f"![{as_markdown(run.title)}](picture)", *run.passages
+        return attrs.evolve(run, passages=passages, pictures={"picture": self.url})
 
 
 @attrs.frozen
@@ -95,6 +115,8 @@ class PreparedSlide:
     """A separate run of the slide's lesson. It finds later stops while the class sees an earlier one."""
     diagram_at: Callable[[Stop], StagedDiagram | None] | None = None
     """If a moment has a diagram, a function that returns it for the stops that show it."""
+    image: ExportedPicture | None = None
+    """In an export, the picture beside a poll that has no cluster."""
 
     def __attrs_post_init__(self) -> None:
         guard, names = self.session.spoilers, self.session.moment.naming.clients.values()
@@ -319,6 +341,7 @@ class PreparedSlide:
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction, names))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
+        shared = self.image.added_to(shared) if self.image else shared
         return attrs.evolve(
             shared, has_cluster=self.has_cluster, diagrams=tuple(self._diagram_cues(end))
         )

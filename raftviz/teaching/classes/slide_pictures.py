@@ -7,7 +7,6 @@ PDFium runs in the process of the window and has no time limit, so an extremely 
 window wait.
 """
 
-import base64
 import re
 import sys
 import threading
@@ -24,7 +23,7 @@ import attrs
 
 from raftviz.files.document_kind import SLIDE_ENDINGS, slide_ending
 from raftviz.teaching.classes.class_plan import MAX_SLIDES, Slide
-from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
 from raftviz.teaching.lessons.markup.markdown import is_safe_picture
 from raftviz.teaching.lessons.parsing.pictures import PictureError, checked_picture, file_in
 
@@ -43,20 +42,6 @@ _ITALIC_DEGREES = 22
 """PDFium reports the slant of italic letters as a rotation."""
 _PDFIUM = threading.Lock()
 """PDFium is not thread-safe, even for different documents."""
-
-
-@attrs.frozen
-class ExportedPicture:
-    """A picture for a handout, a web page or a PDF file. ``kind`` is the format of ``data``."""
-
-    kind: str
-    data: bytes
-    size: tuple[int, int]
-
-    @property
-    def url(self) -> str:
-        """A URL that contains the picture."""
-        return f"data:image/{self.kind};base64,{base64.b64encode(self.data).decode()}"
 
 
 ExportedSlide = PreparedSlide | ExportedPicture | None
@@ -112,6 +97,14 @@ class SlidePicture:
         kind = "png" if image.getcolors(10_000) else "jpeg"
         image.save(file, kind, quality=90)
         return ExportedPicture(kind, file.getvalue(), image.size)
+
+
+def with_picture(prepared: PreparedSlide | None, picture: ExportedPicture | None) -> ExportedSlide:
+    """Return what an export shows of a slide that can have a run or a poll, and a picture."""
+    if prepared is None:
+        return picture
+    prepared.image = picture
+    return prepared
 
 
 def picture_link(name: str, page: int) -> str:

@@ -18,12 +18,11 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.lesson_stops import preparing_lesson
 from raftviz.teaching.classes.moment_stops import prepare_moment
 from raftviz.teaching.classes.moments import has_diagram, reading_moment
-from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
-from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
+from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
+from raftviz.teaching.classes.slide_pictures import ExportedSlide
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
-from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun
@@ -55,11 +54,8 @@ class SharedSlides:
 def _picture_run(title: str, picture: ExportedPicture) -> SharedRun:
     """Return a slide of a page that shows only a picture. Its run has no events."""
     session = Session.of_settings(Settings())
-    stretch, text = (
-        Stretch(session, session.cursor, session.cursor),
-        f"![{as_markdown(title)}](picture)",
-    )
-    return SharedRun(title, (stretch,), (text,), {"picture": picture.url}, has_cluster=False)
+    stretch = Stretch(session, session.cursor, session.cursor)
+    return picture.added_to(SharedRun(title, (stretch,), (), has_cluster=False))
 
 
 def preparing(

@@ -18,8 +18,8 @@ from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader
 from raftviz.teaching.classes import page_topics
 from raftviz.teaching.classes.page_topics import PageTopic
-from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
-from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
+from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, Stop
+from raftviz.teaching.classes.slide_pictures import ExportedSlide
 from raftviz.teaching.lessons.markup.markdown import markdown, without_markup
 from raftviz.teaching.lessons.model.blocks import (
     Block,
@@ -69,7 +69,7 @@ class StopPage:
     question_topics: PageTopic = PageTopic.NONE
     because_topics: PageTopic = PageTopic.NONE
     image: ExportedPicture | None = None
-    """The teacher's own picture, which fills the page."""
+    """The teacher's own picture, which fills the page or stands beside a question."""
     result: StudyResult | None = None
     """The run of sliders, whose timeline is the picture."""
 
@@ -144,6 +144,7 @@ def pages_by_stop(
             session.compared.seek(session.compared.simulate_until(session.time_us))
         sides = shown_page(session) if slide.has_cluster else ()
         page = StopPage(title, sides, slide.picture, columns=columns, labels=slide.labels)
+        page = attrs.evolve(page, image=slide.image)
         own: list[StopPage] = []
         # If the first stop with an answer is removed, the next stop of a moment shows this answer.
         is_kept = stop.name not in slide.choices.removed or slide.text is not None

@@ -199,6 +199,8 @@ class Layouts(QObject):
         is_unrelated = run is not None and not run.lesson.has_cluster
         # Among all tools, the stage keeps its room beside a question without a run.
         text = "This question has no run." if is_unrelated else ""
+        if self._has_poll_picture:  # A blank text hides the cluster behind the picture.
+            text = " "
         self._window.places.stage_card.cover("cluster", text)
         self._window.caption.setHidden(is_unrelated)
         before = self._picture, self._arrangement.situation
@@ -235,12 +237,17 @@ class Layouts(QObject):
         return self._window.context.controller.comparing.beside is not None
 
     @property
+    def _has_poll_picture(self) -> bool:
+        show = self._plans.show
+        return bool(show and show.is_visible and show.picture)
+
+    @property
     def _has_stage(self) -> bool:
         run, slide = self._shown_run, self._lessons.audience.slide_text
         if slide is not None and slide.hides_picture:
             return False
         has_tools = not (self.is_focused or self.presenter.showing)
-        return run is None or run.lesson.has_cluster or has_tools
+        return run is None or run.lesson.has_cluster or has_tools or self._has_poll_picture
 
     def _show_lesson_view(self, *, shown: bool) -> None:
         if shown != self.is_focused:

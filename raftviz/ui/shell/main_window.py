@@ -216,7 +216,7 @@ class MainWindow(WindowParts):
             DemoBar(self)
 
     def _show_stops(self) -> None:
-        from raftviz.ui.shell.presenter.picture_cover import PictureCover
+        from raftviz.ui.shell.presenter.picture_cover import PictureCover, PollPicture
         from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
         from raftviz.ui.shell.presenter.slide_layout import SlideLayout
         from raftviz.ui.shell.stop_view import StopView
@@ -225,6 +225,7 @@ class MainWindow(WindowParts):
         StopView(self, ProjectedBar(self, self.presenter.prompt).point_at, self.presenter.spotlight)
         PictureCover(self.context, self.places, is_projected=False)
         PictureCover(self.context, self.presenter.title_card, is_projected=True)
+        PollPicture(self.context, self.places.stage_card)
 
     def _add_decks(self, names: list[str]) -> None:
         from raftviz.ui.teaching.classes.deck_import import add_decks

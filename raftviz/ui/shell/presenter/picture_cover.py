@@ -1,4 +1,4 @@
-"""Covers the window with the picture of a slide, such as a page of a PDF file."""
+"""Covers the window or the stage with the picture of a slide, such as a page of a PDF file."""
 
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QPainter, QPaintEvent
@@ -60,11 +60,11 @@ class PictureCover(Overlay):
         show = self._show
         if self._plans.show is not show:
             return
-        if self.isVisible() and not (show.is_only_title or show.is_visible):
+        if self.isVisible() and not show.is_open:
             # The teacher has added or removed a slide. Open the current one when the plan is saved.
             QTimer.singleShot(0, self, lambda: show.open(show.number))
         is_shown = self._is_wanted and self._is_projected == self._plans.is_presenting
-        picture = show.picture if is_shown and not show.is_at_end else None
+        picture = show.picture if is_shown and show.is_only_title and not show.is_at_end else None
         self.view.show_picture(picture, show.slide.shown_title)
         (self.cover if picture else self.hide)()
 
@@ -73,3 +73,24 @@ class PictureCover(Overlay):
         with QPainter(self) as painter:
             color = Qt.GlobalColor.black if self._is_projected else self.palette().window()
             painter.fillRect(self.rect(), color)
+
+
+class PollPicture(Overlay):
+    """Covers the card of the stage with the picture beside a poll. It exists while a plan is open."""
+
+    def __init__(self, context: AppContext, card: QWidget) -> None:
+        super().__init__(card)
+        show = context.get(ClassPlans).show
+        assert show is not None
+        self._show, self.view = show, PictureView()
+        column_layout(self, (self.view, 1), margins=8)
+        for signal in (show.slide_shown, show.changed, context.controller.session_changed):
+            signal.connect(self._follow)
+        show.ended.connect(self.hide)
+        show.ended.connect(self.deleteLater)
+
+    @guarded
+    def _follow(self) -> None:
+        picture = self._show.picture if self._show.is_visible else None
+        self.view.show_picture(picture, self._show.slide.shown_title if picture else "")
+        (self.cover if picture else self.hide)()

@@ -9,7 +9,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.example_tests import with_example_test
 from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.classes.slide_pictures import ExportedSlide, SlidePicture
+from raftviz.teaching.classes.slide_pictures import ExportedSlide, SlidePicture, with_picture
 from raftviz.teaching.classes.slides import SharedSlides
 from raftviz.teaching.classes.stop_pages import StopPage, stop_pages
 from raftviz.ui.base.session.app_context import AppContext
@@ -44,10 +44,10 @@ def _with_slides(
                 shown = with_example_test(slide)
                 if prepared := (yield from show.cache.fresh(shown)):
                     prepared.session.spoilers.level = context.controller.level
-                picture = (
-                    slide.picture and SlidePicture.find(slide.picture, plans.folder).exported()
-                )
-                yield from take(shown, picture or prepared) or ()
+                picture = None
+                if slide.picture and not (prepared and slide.content in show.cache.omissions):
+                    picture = SlidePicture.find(slide.picture, plans.folder).exported()
+                yield from take(shown, with_picture(prepared, picture)) or ()
             except (SlideError, ScriptError) as error:
                 raise SlideError(
                     f"nothing was saved, because of slide {number}: {error}"

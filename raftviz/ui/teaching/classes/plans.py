@@ -379,9 +379,9 @@ class ClassPlans(QObject):
         write_atomically(path, data)
         self._remember(path, data)
         if has_other_links and (show := self.show):
-            was_open = show.is_only_title
+            was_open = show.is_open
             self._take_saved(read_plan(data), show.number)
-            if was_open and not show.is_only_title:
+            if was_open and not show.is_open:
                 show.open(show.number)
         self._adopt()
         self._context.preferences.add_recent(str(path))

@@ -55,6 +55,8 @@ class SlideCache(QObject):
         self.pictures: dict[Content, SlidePicture] = {}
         self.faults: dict[Content, str] = {}
         """For each slide that cannot be shown, a sentence that says why."""
+        self.omissions: dict[Content, str] = {}
+        """For each poll that is shown without its picture, a sentence that says why."""
         self._prepared: dict[Content, PreparedSlide | None] = {}
         self._outlines: dict[Content, SlideOutlines] = {}
         self._story: tuple[Session, SlideOutline] | None = None
@@ -75,7 +77,8 @@ class SlideCache(QObject):
     def problem_of(self, slide: Slide) -> str:
         """Return why a slide cannot be shown, or what it omits, or an empty text."""
         warnings = (f"Line {warning.line}: {warning.message}." for warning in slide.warnings)
-        return self.faults.get(slide.content) or next(warnings, "")
+        key = slide.content
+        return self.faults.get(key) or self.omissions.get(key) or next(warnings, "")
 
     def renew(self, content: Content) -> None:
         """Prepare a slide again, because the teacher has changed its run."""
@@ -102,7 +105,8 @@ class SlideCache(QObject):
         """Prepare a slide in small steps, unless it is ready. Note an error in ``faults``."""
         if slide.picture:
             self._prepare_picture(slide)
-            return
+            if not slide.directives:
+                return
         key = slide.content
         known = self._prepared.get(key)
         if key in self._prepared and key not in self.faults and not (known and known.is_outdated):
@@ -148,16 +152,17 @@ class SlideCache(QObject):
         """Find the file of a slide's picture. If the file has changed, draw the preview again."""
         key = slide.content
         known = self.pictures.pop(key, None)
+        problems = self.omissions if slide.directives else self.faults
         try:
             picture = SlidePicture.find(slide.picture, self._folder())
             if picture != known:
                 self.previews[key] = picture_pixmap(picture, PREVIEW)
         except SlideError as error:
             self.previews.pop(key, None)
-            self.faults[key] = as_sentence(str(error))
+            problems[key] = as_sentence(str(error))
         else:
             self.pictures[key] = picture
-            self.faults.pop(key, None)
+            problems.pop(key, None)
 
     def _preparing_all(self) -> Generator[None, None, None]:
         for slide in self._slides:

@@ -142,6 +142,6 @@ class TextSlideDialog(_FormDialog):
 
 
 def is_plain(slide: Slide) -> bool:
-    """Return whether a slide has only a text, and perhaps a question."""
-    is_linked = slide.lesson or slide.activity or slide.picture
+    """Return whether a slide has only a text or a picture, and perhaps a question."""
+    is_linked = slide.lesson or slide.activity or (slide.picture and slide.points)
     return not is_linked and all(directive.name == "predict" for directive in slide.directives)

@@ -171,7 +171,7 @@ class SlideList(QToolBar):
             cache.previews.get(slide.content, self._blank),
         )
         about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
-        if slide.warnings and not fault:
+        if cache.problem_of(slide) and not fault:
             about += " · ⚠ incomplete"
         item.setText(f"{number} · {about}\n{slide.title[:70]}")
         item.setToolTip(cache.problem_of(slide) or slide.title)
@@ -192,7 +192,7 @@ class SlideList(QToolBar):
         for plan in sorted(plans, key=lambda plan: len(plan.slides) > 1):
             group = menu.addMenu(literal(plan.title)) if len(plan.slides) > 1 else menu
             for slide in plan.slides:
-                if slide.lesson or slide.directives:
+                if (slide.lesson or slide.directives) and not slide.picture:
                     group.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
         menu.addSeparator()
         own = menu.addMenu("Your own slide")

@@ -142,7 +142,7 @@ class SlideShow(QObject):
 
     def place(self) -> ShowPlace:
         """Return where the class stands."""
-        is_on_slide = (self.is_visible or self.is_only_title) and not self._filing.is_modified
+        is_on_slide = self.is_open and not self._filing.is_modified
         stop, started_s = self._index if is_on_slide else None, self._started_s
         return ShowPlace(self.number, stop, self.has_begun, started_s, self.cache.polls)
 
@@ -192,9 +192,14 @@ class SlideShow(QObject):
         return self.shown is None and self._opened == self.slide.content
 
     @property
+    def is_open(self) -> bool:
+        """Whether the window shows the current slide, with or without a run."""
+        return self.is_only_title or self.is_visible
+
+    @property
     def picture(self) -> SlidePicture | None:
         """The picture of the current slide, if this slide is open."""
-        return self.cache.pictures.get(self.slide.content) if self.is_only_title else None
+        return self.cache.pictures.get(self.slide.content) if self.is_open else None
 
     @property
     def is_visible(self) -> bool:
@@ -369,7 +374,7 @@ class SlideShow(QObject):
                 self._controller.show_status(
                     f"Slide {number + 1} names something that does not exist, and skips it. {unknown}"
                 )
-            elif slide.warnings and not self._context.window.isFullScreen():
+            elif self.cache.problem_of(slide) and not self._context.window.isFullScreen():
                 self._controller.show_status(self.cache.problem_of(slide))
             then()
 
@@ -590,7 +595,7 @@ class SlideShow(QObject):
 
     def _move(self, by: int) -> None:
         shown = self.shown
-        if not self.is_visible and not self.is_only_title:
+        if not self.is_open:
             self._reopen()
             return
         if shown is not None:

@@ -13,7 +13,7 @@ from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
 from PySide6.QtGui import QColor, QFont, QImage, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.classes.slide_pictures import ExportedPicture
+from raftviz.teaching.classes.prepared_slide import ExportedPicture
 from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.qt.svg_file import painted_text
@@ -59,7 +59,7 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         TextColumn([TextPart(page.title, "title")], theme),
         TextColumn(_parts(page), theme),
     )
-    if page.image:
+    if page.image and not texts.parts:
         _paint_image(painter, whole, page.image)
     elif not (page.sides or page.result or texts.parts):
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
@@ -71,6 +71,10 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
             above = QRectF(body.x(), body.y(), body.width(), high)
             _paint_image(painter, above, timeline_picture(page.result, theme))
             texts.paint(painter, body.adjusted(0, high + 8, 0, 0), 30)
+        elif page.image:
+            width = _BESIDE_TEXTS * body.width()
+            _paint_image(painter, QRectF(body.x(), body.y(), width, body.height()), page.image)
+            texts.paint(painter, body.adjusted(width + _GAP, 0, 0, 0), 33)
         elif not page.sides:
             texts.paint(painter, body.adjusted(0, 0, -80, -40), 38)
         elif len(page.sides) > 1:
@@ -216,7 +220,7 @@ class StopsExport:
                 pdf.begin_page()
                 paint = partial(_paint_page, size=size, page=page, theme=self.theme)
                 paint(pdf.painter)
-                if not (self.font_warning or page.image):
+                if not self.font_warning and (page.question or not page.image):
                     self.font_warning = missing_font_message(painted_text(size, paint))
                 self.progress += 1 / len(self.pages)
                 yield

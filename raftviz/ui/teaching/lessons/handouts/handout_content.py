@@ -23,7 +23,8 @@ from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
+from raftviz.teaching.classes.prepared_slide import ExportedPicture
+from raftviz.teaching.classes.slide_pictures import ExportedSlide
 from raftviz.teaching.lessons.model.blocks import (
     Block,
     PlayedAction,

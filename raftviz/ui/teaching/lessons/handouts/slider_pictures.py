@@ -6,7 +6,7 @@ from html import escape
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QFont, QImage, QPainter
 
-from raftviz.teaching.classes.slide_pictures import ExportedPicture
+from raftviz.teaching.classes.prepared_slide import ExportedPicture
 from raftviz.teaching.lessons.sharing.slider_texts import picture_name, result_text
 from raftviz.tools.experiments.studies import Positions, SliderStudy
 from raftviz.tools.experiments.sweep import StudyResult, run_study
