@@ -58,7 +58,7 @@ CLAIMS = {
     },
     "Messages get lost": {
         "lost": 'copies("book Ann") == 2 and not committed("book Ann")',
-        "again": 'committed("book Ann")',
+        "again": 'copies("book Ann") == 3 and committed("book Ann")',
     },
     "A committed booking survives": {
         "refused": "not can_win(S5) and refusals(S5) == 2",
@@ -138,7 +138,7 @@ def votes():
     moments = (
         live(slide.title).moment
         for slide in slides_of(*CLASSES)
-        if slide.directives and not slide.lesson
+        if slide.directives and not (slide.lesson or slide.picture)
     )
     return [moment for moment in moments if moment and moment.prediction]
 

@@ -31,7 +31,7 @@ each_class = pytest.mark.parametrize("plan", CLASSES)
 
 
 def is_poll(slide):
-    return read_choices(slide.stops).waits_for_request
+    return read_choices(slide.stops).waits_for_request or bool(slide.picture and slide.directives)
 
 
 def is_reserve(slide):
@@ -76,10 +76,9 @@ def names_in_exams():
 
 
 @each_class
-def test_a_class_has_at_most_14_slides_and_5_polls(plan):
-    """The third class has four subjects, and one more slide in its reserve."""
-    assert len(slides_of(plan)) <= 14 + (plan == "third-class")
-    assert sum(map(is_poll, slides_of(plan))) <= 5
+def test_a_class_has_at_most_14_live_slides_and_3_polls_before_its_reserve(plan):
+    assert sum(not slide.picture for slide in slides_of(plan)) <= 14
+    assert sum(map(is_poll, filterfalse(is_reserve, slides_of(plan)))) <= 3
 
 
 @each_class
@@ -89,13 +88,16 @@ def test_a_class_takes_at_most_40_presses_before_its_reserve(plan):
 
 
 @each_class
-def test_a_class_plans_at_most_45_minutes(plan):
-    assert sum(slide.minutes for slide in slides_of(plan)) <= 45
+def test_a_class_plans_40_to_50_minutes_as_the_guide_says(plan):
+    minutes = sum(slide.minutes for slide in slides_of(plan))
+    guide = (lesson_path().parent / "assets" / "guides" / "teaching.md").read_text("utf-8")
+    row = re.findall(r"(?m)^\| (?:first|second|third) \|.*\| (\d+) \| \d \|$", guide)
+    assert 40 <= minutes == int(row[CLASSES.index(plan)]) <= 50
 
 
-def test_a_poll_plans_3_or_4_minutes_and_another_slide_2_or_3():
+def test_a_poll_plans_5_or_6_minutes_and_another_slide_1_to_6():
     for slide in filterfalse(is_reserve, slides_of(*CLASSES)):
-        assert slide.minutes in ((3, 4) if is_poll(slide) else (2, 3)), slide.title
+        assert slide.minutes in ((5, 6) if is_poll(slide) else range(1, 7)), slide.title
 
 
 @each_class
@@ -116,18 +118,24 @@ def test_a_restart_keeps_only_what_the_slide_puts_on_disk():
     assert (kept, server.commit_index) == ((1, 1, 1), 0)
 
 
-def test_each_figure_has_a_slide_with_its_title():
+@pytest.mark.parametrize("file", ["raft-overview.pdf", "raft-proof.pdf"])
+def test_each_figure_has_a_slide_with_its_title(file):
     pages = {
-        SlidePicture.find(slide.picture, lesson_path()).page: slide.title
+        SlidePicture.find(slide.picture, lesson_path()).page: slide.shown_title
         for slide in slides_of(*CLASSES)
-        if slide.picture
+        if slide.picture.startswith(file)
     }
-    assert pages == dict(enumerate(page_titles(lesson_path("raft-overview.pdf")), 1))
+    assert pages == dict(enumerate(page_titles(lesson_path(file)), 1))
 
 
-def test_the_second_class_ends_with_the_rules_for_each_guarantee():
-    *_, last = filterfalse(is_reserve, slides_of("second-class"))
-    assert (last.title, [*REASONS]) == ("Which rules yield each guarantee", [*GUARANTEES])
+def test_the_second_class_ends_with_the_guarantees_and_then_the_proof_in_its_order():
+    links = [slide.picture for slide in filterfalse(is_reserve, slides_of("second-class"))]
+    proof = (f"raft-proof.pdf#page={page}" for page in range(2, 13))
+    assert links[-13:] == ["raft-overview.pdf#page=4", "raft-overview.pdf#page=5", *proof]
+
+
+def test_each_guarantee_has_its_rules():
+    assert [*REASONS] == [*GUARANTEES]
 
 
 @each_class
@@ -145,7 +153,7 @@ def test_a_stop_has_the_heartbeats_that_its_sentence_names():
 def test_the_handout_has_the_sentences_in_place_of_the_lesson():
     parts = [
         HandoutPart.of_slide(slide, prepared(slide))
-        for slide in map(titled, ("Why servers must agree", "The candidate asks again"))
+        for slide in map(titled, ("Why servers must agree", "Reserve: The candidate asks again"))
     ]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=True)))
     sheets, solutions = html.split("Solutions:")
@@ -157,7 +165,9 @@ def test_the_handout_has_the_sentences_in_place_of_the_lesson():
 
 @each_class
 def test_each_question_is_a_poll_with_at_most_four_choices(plan):
-    states = (stop.state for stop in stops_of(plan) if stop.state and stop.state.is_asking)
+    live = (slide for slide in slides_of(plan) if slide.stops or slide.directives)
+    stops = (stop for slide in live for stop in prepared(slide).stops)
+    states = (stop.state for stop in stops if stop.state and stop.state.is_asking)
     questions = [state.steps[state.number].question for state in states]
     assert len(questions) == sum(map(is_poll, slides_of(plan)))
     assert all(2 <= len(lettered_choices(question, 5)) <= 4 for question in questions)
@@ -165,7 +175,8 @@ def test_each_question_is_a_poll_with_at_most_four_choices(plan):
 
 def test_each_wrong_decision_causes_harm_or_delay():
     kinds = []
-    for slide in map(prepared, filter(is_poll, slides_of(*CLASSES[:2]))):
+    polls = (slide for slide in slides_of(*CLASSES[:2]) if is_poll(slide) and not slide.picture)
+    for slide in map(prepared, polls):
         slide.restore(slide.stops[-1])
         (answer,) = slide.run.current.answers.values()
         decision, checker = answer.decision, slide.session.checker

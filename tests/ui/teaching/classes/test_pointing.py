@@ -36,7 +36,7 @@ def show(person: Person, request: pytest.FixtureRequest):
 
 @pytest.fixture
 def voting(person: Person):
-    show = present_slide(person, "The candidate asks again")
+    show = present_slide(person, "Reserve: The candidate asks again")
     while not show.detours.is_voting():
         show.forward()
     QApplication.processEvents()

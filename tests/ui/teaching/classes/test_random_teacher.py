@@ -24,7 +24,7 @@ SLIDES = [
     (plan, number)
     for plan in CLASSES
     for number, slide in enumerate(slides_of(plan))
-    if slide.lesson or slide.directives
+    if (slide.lesson or slide.directives) and not slide.picture
 ]
 
 

@@ -43,7 +43,7 @@ def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_ed
         plans.save_as(tmp_path / "copy.plan.md")
     plans.show.cache.stop()
     assert plans.folder != shipped_folder()
-    assert len([*picture_files(plans.show.slides, plans.folder)]) == 6
+    assert len([*picture_files(plans.show.slides, plans.folder)]) == 18
 
 
 @pytest.mark.long

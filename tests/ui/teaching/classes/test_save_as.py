@@ -119,7 +119,7 @@ def test_a_copy_of_a_class_has_its_own_figures(
     if way == "undo":
         ready_class.history.undo()
     assert ready_class.path.parent == tmp_path
-    assert figures_of(ready_class.path) == {lesson_path(FIGURES).read_bytes()}
+    assert figures_of(ready_class.path) == figures_of(lesson_path("second-class.plan.md"))
     assert (tmp_path / FIGURES).read_bytes() == other
 
 
@@ -129,7 +129,7 @@ def test_the_open_slide_shows_the_copy_of_its_figure(
 ) -> None:
     show = ready_class.show
     slides = [*show.slides]
-    at = next(at for at, slide in enumerate(slides) if slide.picture)
+    at = next(at for at, slide in enumerate(slides) if FIGURES in slide.picture)
     show.open(at)
     qtbot.waitUntil(lambda: show.picture is not None)
     slides[at] = attrs.evolve(slides[at], title="Mine", source="")
