@@ -309,7 +309,8 @@ class PreparedSlide:
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
         passed = self.stops[:1] if self.choices.only_bookmarks else ()
-        return [self._shared_moment(title, passed, self.choices.sentences)]
+        shared = self._shared_moment(title, passed, self.choices.sentences)
+        return [self.image.added_to(shared) if self.image else shared]
 
     def printed_run(self, title: str) -> SharedRun:
         """Return a moment for a handout, whose one picture follows the teacher's sentences and played steps."""
@@ -341,7 +342,6 @@ class PreparedSlide:
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction, names))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
-        shared = self.image.added_to(shared) if self.image else shared
         return attrs.evolve(
             shared, has_cluster=self.has_cluster, diagrams=tuple(self._diagram_cues(end))
         )

@@ -72,6 +72,8 @@ class SlideText:
     """Whether the text needs more room than the picture."""
     has_small_cards: bool = False
     """Whether the usual column would make the cards too small for a hall."""
+    has_image: bool = False
+    """Whether the teacher's own picture takes the place of a cluster."""
     hides_picture: bool = False
     """Whether the text needs the whole screen, for code or for all moves of a case."""
     step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)

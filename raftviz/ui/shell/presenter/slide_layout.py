@@ -109,6 +109,8 @@ class SlideLayout(QObject):
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
             title = "  ·  ".join(filter(None, (show.slide.shown_title, step_title)))
+            if show.picture:  # As on a slide without a poll, the picture has its own title.
+                title, text = "", attrs.evolve(text, has_image=True)
             window.headline.setText(show.detours.title or show.wrong_answer.headline or title)
             has_band = not text.is_beside and show.wrong_answer.player.endings is None
             self._arrange(text, has_band=has_band)

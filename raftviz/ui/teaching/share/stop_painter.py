@@ -59,7 +59,11 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         TextColumn([TextPart(page.title, "title")], theme),
         TextColumn(_parts(page), theme),
     )
-    if page.image and not texts.parts:
+    if page.image and texts.parts:
+        width = _BESIDE_TEXTS * area.width()
+        _paint_image(painter, QRectF(area.x(), area.y(), width, area.height()), page.image)
+        texts.paint(painter, area.adjusted(width + _GAP, 0, 0, 0), 33)
+    elif page.image:
         _paint_image(painter, whole, page.image)
     elif not (page.sides or page.result or texts.parts):
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
@@ -71,10 +75,6 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
             above = QRectF(body.x(), body.y(), body.width(), high)
             _paint_image(painter, above, timeline_picture(page.result, theme))
             texts.paint(painter, body.adjusted(0, high + 8, 0, 0), 30)
-        elif page.image:
-            width = _BESIDE_TEXTS * body.width()
-            _paint_image(painter, QRectF(body.x(), body.y(), width, body.height()), page.image)
-            texts.paint(painter, body.adjusted(width + _GAP, 0, 0, 0), 33)
         elif not page.sides:
             texts.paint(painter, body.adjusted(0, 0, -80, -40), 38)
         elif len(page.sides) > 1:

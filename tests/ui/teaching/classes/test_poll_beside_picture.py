@@ -1,5 +1,6 @@
 """A poll stands beside the picture of its slide: in the window, in the editor and in exports."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -80,6 +81,11 @@ def test_the_class_sees_both(person: Person, show: SlideShow, presses: int, text
     assert not person.window.presenter.title_card.isVisible()
 
 
+def test_no_headline_repeats_the_title_of_the_picture(person: Person, show: SlideShow) -> None:
+    press(person, "present")
+    assert person.window.headline.text() == ""
+
+
 def test_the_picture_leaves_with_its_slide(person: Person, show: SlideShow) -> None:
     press(person, "present", "next-part")
     assert stage_color(person) == COLORS[2]
@@ -142,3 +148,4 @@ def test_a_handout_has_both(plan: Path, tmp_path: Path) -> None:
     assert raftviz("lessons", "handout", str(plan), str(tmp_path / "a.html")).exit_code == 0
     before, after = (tmp_path / "a.html").read_text("utf-8").split("Which log is newer?")
     assert (before.count("<img"), after.count("<img")) == (1, 1)
+    assert re.search(r'<img src="[^"]+" width="\d{3}"', before), "the picture must fit the page"

@@ -321,7 +321,8 @@ class StepPage(StepArea):
         audience, page = self._lessons.audience, self.widget()
         if self._is_slide_outdated and isinstance(page, SlideColumn) and audience.slide_text:
             self._is_slide_outdated = False
-            is_alone = not self._has_cluster or audience.slide_text.hides_picture
+            has_picture = self._has_cluster or audience.slide_text.has_image
+            is_alone = not has_picture or audience.slide_text.hides_picture
             largest = largest_scale(audience.slide_text, is_alone=is_alone) * audience.slide_zoom
             page.arrange(self.size(), self._slide_sizes(audience.slide_text, largest))
             # A scroll bar would make a narrow column wrap more, and so keep itself necessary.

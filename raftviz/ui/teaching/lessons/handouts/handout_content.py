@@ -83,6 +83,8 @@ class HandoutPart:
     note: str = ""
     level: Details = USUAL_DETAILS
     """The level of detail to which a lesson adds its own details."""
+    image: ExportedPicture | None = None
+    """The picture of a poll that has no cluster."""
 
     @classmethod
     def of_slide(cls, slide: Slide, prepared: ExportedSlide) -> "HandoutPart":
@@ -90,7 +92,8 @@ class HandoutPart:
         if isinstance(prepared, ExportedPicture):
             return cls(slide.shown_title, prepared, slide.note)
         if prepared is not None and prepared.moment is not None:
-            return cls(slide.shown_title, prepared.printed_run(slide.shown_title), slide.note)
+            run = prepared.printed_run(slide.shown_title)
+            return cls(slide.shown_title, run, slide.note, image=prepared.image)
         if prepared is not None and prepared.run is not None:
             return cls(slide.shown_title, (prepared.retold_lesson(), prepared.steps), slide.note)
         return cls(slide.shown_title, None, slide.note)
@@ -181,7 +184,7 @@ class _Composer:
             self._add_to_sheets(slide_picture_html(part.content, part.title))
             yield
         elif isinstance(part.content, SharedRun):
-            yield from self._add_run(part.content)
+            yield from self._add_run(part.content, part.image)
         else:
             yield from self._add_lesson(*part.content, part.level)
         self.solutions.add(text_html(part.note))
@@ -280,8 +283,10 @@ class _Composer:
             for question in self._later_questions:
                 self.sheets.add(question)
 
-    def _add_run(self, run: SharedRun) -> Generator[None, None, None]:
-        sheet, has_asked = "", False
+    def _add_run(
+        self, run: SharedRun, image: ExportedPicture | None
+    ) -> Generator[None, None, None]:
+        sheet, has_asked = slide_picture_html(image, run.title) if image else "", False
         asked = [at for at, passage in enumerate(run.passages) if isinstance(passage, Prediction)]
         for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
