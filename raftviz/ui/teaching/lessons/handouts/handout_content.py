@@ -179,8 +179,9 @@ class _Composer:
             self.sheets.add(question + empty_lines(_PAPER_LINES))
             self.solutions.add(question + text_html(part.note))
             return
-        if isinstance(part.content, ExportedPicture):
+        if part.image or isinstance(part.content, ExportedPicture):
             self.sheets.heading = ""  # The page has its own title.
+        if isinstance(part.content, ExportedPicture):
             self._add_to_sheets(slide_picture_html(part.content, part.title))
             yield
         elif isinstance(part.content, SharedRun):
