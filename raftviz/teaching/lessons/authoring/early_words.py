@@ -12,7 +12,7 @@ from raftviz.core.explain.decisions.decision_text import verdict_text
 from raftviz.core.reference.glossary import GlossaryEntry, entry_of, words_in
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library import catalog
-from raftviz.teaching.lessons.markup.markdown import references, without_markup
+from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.blocks import Block, Hint, PlayedAction, Prose, Task
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -85,11 +85,7 @@ def _later_words(lesson: Lesson) -> dict[GlossaryEntry, int]:
 
 
 def _introduced_words(lesson: Lesson) -> Iterator[GlossaryEntry]:
-    targets = [target for _, target in lesson.links]
-    for step in lesson.steps:
-        for question in step.predictions:
-            targets += (target for _, target, _ in references(question.because))
-    links = (target.partition(":") for target in targets)
+    links = (target.partition(":") for _, target in lesson.links)
     words = *lesson.goals, *(word for kind, _, word in links if kind == "word")
     return (entry for entry in map(entry_of, words) if entry and entry.word not in _EVERYDAY_WORDS)
 

@@ -388,16 +388,20 @@ class _LessonReader:
         if not isinstance(block, Task | PlayedAction | Question):
             return block
         self._check_marks(f"{in_window(directive.rest)}\n{directive.text}", directive.line)
-        self._add_pointers(directive, block)
+        self._add_links(directive, block)
         return attrs.evolve(
             block, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
         )
 
-    def _add_pointers(self, directive: Directive, block: Block) -> None:
-        """Store the pointers in the sentence and the explanations of a directive."""
+    def _add_links(self, directive: Directive, block: Block) -> None:
+        """Store the pointers in a directive, and all links in the explanation of a correct answer."""
         text = f"{directive.rest}\n{directive.text}"
         for link, line in pointers_in(text, directive.line):
             self.links.setdefault(("link", link), line)
+        for kind, target, _ in references(block.because if isinstance(block, Question) else ""):
+            if kind == "link":
+                line = directive.line + text.count("\n", 0, max(0, text.find(target)))
+                self.links.setdefault((kind, target), line)
         if mistake := pointer_mistake(text):
             self.add_mistake(mistake, directive.line)
         for option in block.options if isinstance(block, Question) else ():

@@ -41,6 +41,21 @@ def test_a_bug_is_hidden_until_the_student_sees_its_correction() -> None:
     assert hidden(run) == set()
 
 
+def test_a_link_in_an_explanation_reveals_its_bug_with_the_answer() -> None:
+    question = QUESTION.replace("check:", f"because: See [the bug](variant:{BUG}).\ncheck:")
+    run = start_lesson(f"# One\n\nLook.\n{question}", WITH_BUG)
+    assert hidden(run) == {BUG}
+    run.solve(run.current.step)
+    assert hidden(run) == set()
+
+
+def test_a_link_that_only_a_wrong_answer_shows_reveals_no_bug() -> None:
+    question = QUESTION.replace("] No", f"] No `because: See [the bug](variant:{BUG}).`")
+    run = start_lesson(f"# One\n\nLook.\n{question}", WITH_BUG)
+    run.solve(run.current.step)
+    assert hidden(run) == {BUG}
+
+
 def test_a_correction_does_not_explain_a_bug_that_is_enabled_later() -> None:
     second = f"\n```{{do}}\nvariant-on {OTHER}\n```\n"
     run = start_lesson(f"# One\n\nLook.\n{FIX}\n# Two\n\nLook.\n{second}", WITH_BUG)
