@@ -60,7 +60,7 @@ def with_timer_remainders(timers: Iterable[TimerBar], start_us: int) -> Iterator
     """Yield the timers to draw, so that the voters' random timeouts can be compared.
 
     If a server votes at or after ``start_us``, its timer keeps the time that was left
-    (``spare_us``). The voter's later timers are omitted if they are reset within this time.
+    (``spare_us``). A later timer would cover this time, so it is omitted unless it expires or ends with a vote.
     A winner's timer loses the time that was left, because a leader has no election timer.
     """
     rest_ends_us: dict[int, int] = {}
@@ -68,7 +68,7 @@ def with_timer_remainders(timers: Iterable[TimerBar], start_us: int) -> Iterator
         if timer.has_voted and timer.end_us >= start_us:
             rest_ends_us[timer.lane] = timer.end_us + timer.spare_us
             yield timer
-        elif timer.has_expired or timer.end_us > rest_ends_us.get(timer.lane, -1):
+        elif timer.has_expired or timer.start_us >= rest_ends_us.get(timer.lane, -1):
             yield attrs.evolve(timer, spare_us=0)
 
 

@@ -232,8 +232,16 @@ def test_only_a_stale_read_is_a_red_dot(clock: int, dots: int) -> None:
     assert fills.count(LIGHT.broken.lower()) == dots
 
 
-@pytest.mark.parametrize(("end_us", "is_drawn"), [(110, False), (130, True)])
-def test_the_timer_after_a_vote_is_drawn_if_it_outlasts_the_rest(end_us, is_drawn) -> None:
-    voted, later = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True), TimerBar(1, 100, end_us, 9)
+@pytest.mark.parametrize(
+    ("later", "is_drawn"),
+    [
+        (TimerBar(1, 100, 110, 9), False),
+        (TimerBar(1, 100, 130, 9), False),
+        (TimerBar(1, 100, 130, 9, has_expired=True), True),
+        (TimerBar(1, 120, 130, 9), True),
+    ],
+)
+def test_only_an_expiring_timer_covers_the_time_left_at_a_vote(later, is_drawn) -> None:
+    voted = TimerBar(1, 0, 100, 5, spare_us=20, has_voted=True)
 
     assert (later in with_timer_remainders([voted, later], 0)) is is_drawn
