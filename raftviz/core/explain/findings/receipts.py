@@ -13,6 +13,7 @@ from raftviz.core.sim.clients.confirmations import (
     is_ticket,
     response_in,
     response_to,
+    servers_without,
 )
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment
@@ -162,10 +163,10 @@ def ticket_flaw(moment: Moment, ticket: Receipt) -> str:
 
 
 def _is_upheld(moment: Moment, entry: Entry) -> bool:
-    """Return whether a leader of the latest term has committed an entry."""
+    """Return whether a majority stores an entry, or a leader of the latest term has committed it."""
     servers = [host.server for host in moment.state.hosts.values()]
     term = max(server.current_term for server in servers)
-    return any(
+    return 2 * len(servers_without(moment, entry)) < len(servers) or any(
         isinstance(server.role, Leader)
         and server.current_term == term
         and server.commit_index >= entry.index

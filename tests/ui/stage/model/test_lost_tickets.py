@@ -171,3 +171,12 @@ def test_a_deleted_copy_is_not_told_as_a_lost_ticket_while_the_leader_has_the_bo
     session = airline("unconditional_truncate", moves)
     harm = visible_harm(session.moment, session.violations)
     assert harm.clause == "a server deletes Ann's confirmed booking"
+
+
+@pytest.mark.parametrize("later", ["", "; crash S3; restart S3"])
+def test_a_ticket_is_only_disputed_while_a_majority_stores_its_booking(later):
+    moves = f"elect S1 with S2 S3; {ANN}; copy S1 -> S2 S3; request book Bob to S1 from C2"
+    moves += "; elect S3 with S2; request book Dan to S3 from C3; copy S3 -> S2"
+    session = airline("commit_min_log_len", f"{moves}; copy S3 -> S1 up to 1{later}")
+    clients = stage_state(session.moment, session.violations).clients
+    assert [client.flaw for client in clients if client.is_broken] == ["disputed"]
