@@ -35,8 +35,8 @@ _VOTES = (
     clause(
         "A server {}.",
         "voted-for",
-        slot("clears its vote when a new term begins", {
-            "keeps its vote when a new term begins": "vote_never_reset",
+        slot("keeps its vote until a new term begins", {
+            "keeps its vote even in a new term": "vote_never_reset",
             "clears its vote whenever it follows a leader": "vote_reset_in_term",
         }),
     ),
