@@ -188,6 +188,12 @@ class Course:
         items = (self._item(found) for found in self._shipped if found.optional_after == name)
         return [item for item in items if not item.is_finished]
 
+    def skipped_after(self, name: str) -> list[CourseItem]:
+        """Return the optional lesson with the number after that of ``name``, unless it is finished."""
+        number = self._numbers.get(name, -1) + 1
+        items = (self._item(it) for it in self._shipped if self._numbers.get(it.name) == number)
+        return [item for item in items if item.best_after > number and not item.is_finished]
+
     def next_step(self, last_opened: str, *, is_leaving: bool = False) -> CourseItem | None:
         """Return what the student should do next, or None if nothing is left.
 

@@ -71,6 +71,7 @@ class HomeController(QObject):
         self._focus: QWidget | None = None
         """The widget that had the focus before the page was shown."""
         self.page: HomePage | None = None
+        self._lessons.practice_wanted.connect(partial(self.show_at, PRACTICE))
 
     @property
     def is_shown(self) -> bool:
@@ -90,7 +91,6 @@ class HomeController(QObject):
 
         practice = PracticeController(self._context)
         practice.finished.connect(self._show_summary)
-        self._lessons.practice_wanted.connect(partial(self.show_at, PRACTICE))
         return practice
 
     def set_theme(self, theme: Theme) -> None:

@@ -1,7 +1,7 @@
 """The course leads past its optional lesson, and offers it after a later lesson."""
 
 import pytest
-from PySide6.QtWidgets import QLabel
+from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -85,6 +85,29 @@ def test_the_challenges_of_its_chapter_lead_past_it():
 
 def test_a_finished_optional_lesson_is_not_offered():
     assert Course(finish(ProgressStore(), 5)).optional_after(OFFERING) == []
+
+
+@pytest.mark.parametrize(
+    ("finished", "name", "skipped"),
+    [((), BEFORE, [5]), ((5,), BEFORE, []), ((), OFFERING, []), ((), "leaderless", [])],
+)
+def test_it_is_skipped_only_after_the_lesson_before_it(finished, name, skipped):
+    course = Course(finish(ProgressStore(), *finished))
+    assert [item.number for item in course.skipped_after(name)] == skipped
+
+
+def test_the_lesson_before_it_says_that_it_is_skipped(person):
+    assert "skips lesson 5" in end_of(person, BEFORE)[1]
+
+
+def test_the_end_of_a_lesson_leads_to_the_practice_of_its_rules(person):
+    end_of(person, "a-leader-falls")
+    person.window.panels["lessons"].view.findChild(QAbstractButton, "practice").click()
+    assert person.window.home.page.sheet.id == "practice"
+
+
+def test_a_lesson_without_a_rule_to_practice_does_not_offer_practice(person):
+    assert "Practice" not in end_of(person, "why-agree")[1]
 
 
 def test_no_case_and_no_topic_of_practice_needs_an_optional_lesson():

@@ -1,4 +1,4 @@
-"""The closing screen of a lesson: its topics, and the steps in which the student answered wrongly."""
+"""The closing screen of a lesson: its topics, the steps in which the student answered wrongly, and practice."""
 
 from collections.abc import Callable
 from functools import partial
@@ -10,8 +10,10 @@ from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.outline import main_path
+from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
@@ -19,6 +21,9 @@ from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 SKIPPED = "You have reached the end of this lesson. To finish it, do {steps}, too."
+OPTIONAL = (
+    "The course skips lesson {number} for now. It is optional, and best after lesson {later}."
+)
 
 
 def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
@@ -65,6 +70,19 @@ class RecapCard(StepCard):
             )
             again.setObjectName("find-another-bug")
             self.add(again)
+        if lessons.is_in_course:
+            self._add_ways_on(lesson.name, lessons, prose)
+
+    def _add_ways_on(
+        self, name: str, lessons: LessonController, prose: Callable[[str], QLabel]
+    ) -> None:
+        """Offer practice if it has a rule of this lesson, and say if the next lesson is skipped."""
+        if any(name in topic.place.lessons for topic in TOPICS.values()):
+            self.add(prose("*Practice* has short rounds in which you apply these rules."))
+            button = small_button("practice", "Open Practice", lessons.practice_wanted.emit, "")
+            self.add(row_layout(None, button, None, margins=0))
+        for item in Course(lessons.progress.store).skipped_after(name):
+            self.add(prose(OPTIONAL.format(number=item.number, later=item.best_after)))
 
     def _add_mistake(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
         """Name a step to repeat. Its question and answer are true only beside its own cluster."""

@@ -61,7 +61,7 @@ class LessonController(QObject):
     changed = Signal()
     """Emitted when the window must update the lesson or the list of lessons."""
     practice_wanted = Signal()
-    """Emitted when the student leaves a round or a puzzle for the map of practice."""
+    """Emitted when the student leaves a lesson, a round or a puzzle for the map of practice."""
     plan_wanted = Signal(str)
     """Emitted when the user opens a class plan. The argument is the name of its file."""
 
@@ -133,7 +133,8 @@ class LessonController(QObject):
         return self.run is not None and self.run.lesson.name == UNSTORED
 
     @property
-    def _is_in_course(self) -> bool:
+    def is_in_course(self) -> bool:
+        """Whether the open lesson comes with raftviz, and is no homework."""
         return (
             self.path is not None and self.path.parent == lesson_path() and not self.homework_item
         )
@@ -143,14 +144,14 @@ class LessonController(QObject):
         """The text of the link for ``go_up``."""
         if self._is_practice:
             return "‹ Practice"
-        return "‹ Course" if self._is_in_course else "‹ Home"
+        return "‹ Course" if self.is_in_course else "‹ Home"
 
     def go_up(self) -> None:
         """Show the page on which the student chooses another lesson, or another topic to practice."""
         if self._is_practice:
             self.practice_wanted.emit()
         else:
-            self._context.actions["welcome" if self._is_in_course else "home-page"].trigger()
+            self._context.actions["welcome" if self.is_in_course else "home-page"].trigger()
 
     @property
     def is_homework(self) -> bool:
