@@ -13,6 +13,7 @@ from PySide6.QtGui import (
     QFont,
     QFontDatabase,
     QGuiApplication,
+    QImage,
     QPageSize,
     QPainter,
     QPainterPath,
@@ -23,7 +24,7 @@ from PySide6.QtGui import (
 from raftviz.ui.base.qt.svg_file import svg_bytes
 from raftviz.ui.base.theme.theme import LIGHT
 from tests.guides.figure_canvas import FONT, HEIGHT, INK, MARGIN, MUTED, WIDTH, Canvas
-from tests.guides.proof_figures import FIGURES, Figure
+from tests.guides.proof_figures import CARD_SIZE, FIGURES, Figure, draw_summary_card
 
 LESSONS = Path(__file__).parents[2] / "lessons"
 
@@ -338,6 +339,16 @@ def svg_of(figure: Figure) -> bytes:
     return svg_bytes(size, lambda painter: figure.draw(Canvas(painter)), figure.title)
 
 
+def write_summary_card(path: Path) -> None:
+    """Write the card as PNG, because a lesson with an SVG file starts a process whenever it opens."""
+    image = QImage(*CARD_SIZE, QImage.Format.Format_ARGB32)
+    image.fill(Qt.GlobalColor.transparent)
+    with QPainter(image) as painter:
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        draw_summary_card(Canvas(painter))
+    image.save(str(path))
+
+
 if __name__ == "__main__":
     application = QGuiApplication(["class_figures", "-platform", "offscreen"])
     if not QFontDatabase.hasFamily(FONT):
@@ -346,3 +357,4 @@ if __name__ == "__main__":
     write_proof(LESSONS / "raft-proof.pdf")
     for proof_figure in FIGURES:
         (LESSONS / "proof" / f"{proof_figure.name}.svg").write_bytes(svg_of(proof_figure))
+    write_summary_card(LESSONS / "proof" / "summary-card.png")

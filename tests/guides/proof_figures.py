@@ -47,16 +47,24 @@ CANDIDATES = (
 )
 """For each candidate, its log, whether it may get the vote, and why."""
 
+CLAIM = "*If entry ★ is committed in its own\nterm T, every later leader has ★.*"
 SUMMARY = (
-    ("1", "Suppose not. Let U be the *first* term after T whose leader lacks ★."),
-    ("2", "One majority stored ★, and one elected this leader. They share a *voter*."),
-    ("3", "The voter *stored ★ before it voted*, because afterwards it rejects term T."),
-    ("4", "The voter *kept ★*, because all leaders in between had ★."),
-    ("", "By the voting rule, the log of the leader of U was at least as up-to-date:"),
-    ("5", "With an *equal last term*, it was not shorter, and contained the voter's log."),
-    ("6", "With a *higher last term*, it ended with an entry of a leader in between."),
+    ("1", "Suppose not. Let U be the *first* term\nafter T whose leader lacks ★."),
+    ("2", "One majority stored ★, and one elected\nthis leader. They share a *voter*."),
+    ("3", "The voter *stored ★ before it voted*,\nbecause afterwards it rejects term T."),
+    ("4", "The voter *kept ★*, because all leaders\nin between had ★."),
+    ("", "By the voting rule, the log of the leader\nof U was at least as up-to-date:"),
+    ("5", "With an *equal last term*, it was not\nshorter, and contained the voter's log."),
+    ("6", "With a *higher last term*, it ended with\nan entry of a leader in between."),
 )
-"""The lines of the last figure, each with the number of its step."""
+"""The lines of the last figure, each with the number of its step. Only the narrow card breaks them."""
+
+CONTRADICTION = "*In both cases, the leader of U has ★\nby Log Matching. Contradiction.*"
+EARLIER_ENTRIES = (
+    "*Earlier entries are safe, too.* By Log Matching,",
+    "every log with ★ also has all entries before ★.",
+)
+CARD_SIZE = 760, 1060
 
 
 @attrs.frozen
@@ -169,34 +177,25 @@ def draw_majorities(canvas: Canvas) -> None:
     canvas.text(1112, 392, "leader of U", 30)
 
 
-def draw_time(canvas: Canvas, left: float, y: float) -> None:
-    canvas.arrow((left, y), (1208, y))
-    canvas.text(1208, y + 36, "time", color=MUTED, align=RIGHT)
-
-
 def draw_order(canvas: Canvas) -> None:
+    store, vote = "*stores ★ in term T*", ("*votes in term U*", "its term rises to U")
     orders = (
-        (112, True, "possible", ("*stores ★*", "its term is T"), ("*votes*", "its term is U")),
-        (
-            324,
-            False,
-            "impossible",
-            ("*votes*", "its term is U"),
-            ("*stores ★*", "no: it rejects term T"),
-        ),
+        (112, True, "possible", (store, "accepts the leader of T"), vote),
+        (324, False, "impossible", vote, (store, "rejects the leader of T")),
     )
     for top, possible, verdict, *events in orders:
         y = top + 98
         canvas.box(QRectF(MARGIN, top, INNER_WIDTH, 196), CARD if possible else LIGHT.broken_soft)
         canvas.verdict(96, y, good=possible)
         canvas.text(130, y, f"*{verdict}*", 32, GREEN if possible else RED, LEFT)
-        draw_time(canvas, 350, y)
-        for x, (event, term) in zip((530, 920), events, strict=True):
-            color = INK if possible or x == 530 else RED
+        canvas.arrow((350, y), (1208, y))
+        canvas.text(1208, y + 36, "time", color=MUTED, align=RIGHT)
+        for x, (event, effect) in zip((530, 930), events, strict=True):
+            color = RED if event == store and not possible else INK
             canvas.disc(x, y, 14, color)
             canvas.text(x, y - 50, event, 34, color)
-            canvas.text(x, y + 50, term, 30, color)
-    canvas.line([(836, 374), (1004, 374)], RED)
+            canvas.text(x, y + 50, effect, 30, color)
+    canvas.line([(770, 374), (1090, 374)], RED, 3)
 
 
 def draw_keeping(canvas: Canvas) -> None:
@@ -205,10 +204,10 @@ def draw_keeping(canvas: Canvas) -> None:
     canvas.line([(MARGIN, y), (120, y)], MUTED, 5)
     canvas.arrow((1102, y), (WIDTH - MARGIN, y))
     canvas.text(WIDTH - MARGIN, y - 38, "time", color=MUTED, align=RIGHT)
-    canvas.text(610, y, "*the voter has ★ all this time*", 32, LIGHT.on_ticket)
+    canvas.text(610, y, "*the voter has ★ on disk all this time*", 32, LIGHT.on_ticket)
     senders = (
         (156, T, "leader of T\nhas ★", "*stores ★*"),
-        (383, 3, "an older\nleader", "rejects its\nstale term"),
+        (383, 3, "an older\nleader", "rejects the\nstale term"),
         (610, 5, "leader of 5\nhas ★", "no conflict\nup to ★"),
         (837, 6, "leader of 6\nhas ★", "no conflict\nup to ★"),
     )
@@ -254,11 +253,11 @@ def draw_equal_terms(canvas: Canvas) -> None:
     canvas.text(
         MARGIN,
         118,
-        "The leader of U got this vote. Compared with the voter's, its last term is:",
+        "Compare the last term of the leader of U with the last term of the voter:",
         30,
         align=LEFT,
     )
-    for column, case in enumerate(("lower: no vote", "*equal: this step*", "higher: step 6")):
+    for column, case in enumerate(("lower: gets no vote", "*equal: this step*", "higher: step 6")):
         box, is_shown = QRectF(MARGIN + 400 * column, 152, 384, 54), column == 1
         canvas.box(box, BLUE if is_shown else CARD, radius=27)
         canvas.text(box.center().x(), 179, case, 30, LIGHT.on_accent if is_shown else MUTED)
@@ -273,11 +272,11 @@ def draw_equal_terms(canvas: Canvas) -> None:
 
 def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -> None:
     """Draw T ≤ the voter's last term < the last term of the leader of U < U, with the reasons."""
-    columns = (118, 466, 814, 1162)
+    columns = (104, 448, 832, 1176)
     canvas.text(columns[0], 178, f"*T = {terms[0]}*", 38)
     canvas.text(columns[3], 178, f"*U = {terms[3]}*", 38)
     for at, owner in ((1, "the voter"), (2, "the leader of U")):
-        canvas.text(columns[at], 118, f"last term of {owner}", 28)
+        canvas.text(columns[at], 118, f"last term of {owner}", 27)
         canvas.entry(around(columns[at], 178, 104, 58), terms[at])
     relations: Sequence[tuple[Relation, str, bool]] = (
         ("≤", first_reason, terms[0] <= terms[1]),
@@ -303,20 +302,20 @@ def draw_higher_term(canvas: Canvas) -> None:
 
 
 def draw_question(canvas: Canvas) -> None:
-    stored, voted = QRectF(MARGIN, 98, 786, 288), QRectF(186, 202, 666, 374)
+    stored, voted = QRectF(MARGIN, 98, 774, 288), QRectF(186, 202, 666, 374)
     canvas.box(stored, GOLD, radius=24)
     canvas.box(voted, LIGHT.accent_soft, radius=24)
     canvas.box(stored.intersected(voted), blend(GOLD, LIGHT.accent_soft, 0.5), radius=24)
     canvas.box(stored, edge=GOLD_EDGE, radius=24)
     canvas.box(voted, edge=BLUE, radius=24)
-    canvas.text(117, 224, "*store\n★*", 32, LIGHT.on_ticket)
-    canvas.text(820, 432, "*vote for S5*", 32, BLUE, RIGHT)
+    canvas.text(117, 180, "*these\nthree\nstore\n★*", 32, LIGHT.on_ticket)
+    canvas.text(820, 432, "*these four vote for S5*", 32, BLUE, RIGHT)
     for row, log in enumerate(FIGURE_8["(c)"]):
         y = 156 + 92 * row
         canvas.server(240, y, f"S{row + 1}", 31, {0: 4, 4: 5}.get(row, 0))
         for column, term in enumerate(log):
             canvas.entry(around(344 + 116 * column, y, 104, 62), term, starred=term == 2)
-    canvas.text(644, 156, "leader of T", 30, align=LEFT)
+    canvas.text(642, 156, "leader of T", 30, align=LEFT)
     canvas.text(528, 340, "*the voter*", 30, align=LEFT)
     canvas.text(528, 524, "leader of U", 30, align=LEFT)
 
@@ -331,22 +330,35 @@ def draw_answer(canvas: Canvas) -> None:
 
 def draw_summary(canvas: Canvas) -> None:
     canvas.box(QRectF(MARGIN, 96, INNER_WIDTH, 62), GOLD)
-    claim = "*If entry ★ is committed in its own term T, every later leader has ★.*"
-    canvas.text(72, 127, claim, 32, align=LEFT)
+    canvas.text(72, 127, CLAIM.replace("\n", " "), 32, align=LEFT)
     for row, (number, step) in enumerate(SUMMARY):
         y = 194 + 50 * row
         if number:
             canvas.disc(72, y, 21, BLUE)
             canvas.text(72, y, f"*{number}*", color=LIGHT.on_accent)
-        canvas.text(110, y, step, 30, align=LEFT)
-    ending = "*In both cases, the leader of U has ★ by Log Matching. Contradiction.*"
-    canvas.text(110, 544, ending, 30, RED, LEFT)
+        canvas.text(110, y, step.replace("\n", " "), 30, align=LEFT)
+    canvas.text(110, 544, CONTRADICTION.replace("\n", " "), 30, RED, LEFT)
     canvas.box(QRectF(MARGIN, 584, INNER_WIDTH, 112), CARD)
     for column, term in enumerate((1, 2, 4)):
         box = around(120 + 104 * column, 640, 94, 58)
         canvas.entry(box, term, starred=term == T, solid=True)
-    earlier = "*Earlier entries are safe, too.* By Log Matching,\nevery log with ★ also has all entries before ★."
-    canvas.text(408, 619, earlier, 32, align=LEFT)
+    canvas.text(408, 619, "\n".join(EARLIER_ENTRIES), 32, align=LEFT)
+
+
+def draw_summary_card(canvas: Canvas) -> None:
+    """Draw the last figure for the narrow column of a lesson, which has its own numbers for the steps."""
+    width, height = CARD_SIZE
+    canvas.box(QRectF(0, 0, width, height), CARD, radius=24)
+    canvas.box(QRectF(16, 16, width - 32, 112), GOLD)
+    canvas.text(width / 2, 50, CLAIM, 34)
+    canvas.line([(48, 172), (48, 860)], LIGHT.link)
+    for row, (_, step) in enumerate(SUMMARY):
+        canvas.disc(48, 172 + 98 * row, 10, BLUE)
+        canvas.text(80, 172 + 98 * row, step, 32, align=LEFT)
+    canvas.disc(48, 858, 10, RED)
+    canvas.text(80, 858, CONTRADICTION, 32, RED, LEFT)
+    canvas.box(QRectF(16, 944, width - 32, 100), LIGHT.surface)
+    canvas.text(width / 2, 974, "\n".join(EARLIER_ENTRIES), 30)
 
 
 FIGURES = (
@@ -366,7 +378,7 @@ FIGURES = (
         (
             "The leader of term T commits ★, an entry of its own term.",
             "*Then the leader of every later term has ★ in its log.*",
-            "The proof needs the commit rule, the voting rule and Log Matching.",
+            "We use Log Matching: two logs that share an entry are equal up to it.",
         ),
     ),
     Figure(
@@ -435,7 +447,7 @@ FIGURES = (
         (
             "So a leader between T and U created the last entry of the leader of U.",
             "That leader had ★ (step 1), and appended the entry after ★.",
-            "*So the leader of U has ★ in this case, too. No such term U exists.*",
+            "*So the leader of U has ★ in this case, too. The assumption is false.*",
         ),
     ),
     Figure(
@@ -453,8 +465,8 @@ FIGURES = (
         "Step 6 needs an entry of the leader's own term",
         draw_answer,
         (
-            "The last entry of S5 is newer than ★, but comes from a term before T.",
-            "Step 1 says nothing about that term's leader, and it did lack ★.",
+            "The last entry of S5 has a higher term than ★, but a lower term than T.",
+            "Step 1 says nothing about leaders before T, and that of term 3 lacked ★.",
             "*This is why a leader counts copies only for an entry of its own term.*",
         ),
     ),

@@ -3,9 +3,11 @@
 import pypdfium2
 import pytest
 
+from raftviz.raft.log import Log
+from raftviz.raft.rules import log_is_up_to_date
 from raftviz.teaching.classes.slide_pictures import page_titles
 from tests.guides.class_figures import LESSONS
-from tests.guides.proof_figures import FIGURES
+from tests.guides.proof_figures import CANDIDATES, FIGURE_8, FIGURES, VOTER_LOG
 
 PROOF = LESSONS / "raft-proof.pdf"
 
@@ -28,6 +30,18 @@ def test_a_page_has_the_sentences_of_its_figure(page):
 
 
 def test_each_figure_has_an_svg_file_with_its_title():
-    files = {path.stem: path.read_text("utf-8") for path in (LESSONS / "proof").iterdir()}
+    files = {path.stem: path.read_text("utf-8") for path in (LESSONS / "proof").glob("*.svg")}
     assert files.keys() == {figure.name for figure in FIGURES}
     assert all(f"<title>{figure.title}</title>" in files[figure.name] for figure in FIGURES)
+
+
+@pytest.mark.parametrize(("log", "gets_vote"), [candidate[:2] for candidate in CANDIDATES])
+def test_a_tick_marks_the_candidates_for_which_raft_votes(log, gets_vote):
+    assert log_is_up_to_date(Log.of_terms(*VOTER_LOG), len(log), log[-1]) == gets_vote
+
+
+@pytest.mark.parametrize(("part", "voters"), [("(c)", [2, 3, 4, 5]), ("(e)", [4, 5])])
+def test_s5_can_win_in_c_but_not_in_e(part, voters):
+    logs = [Log.of_terms(*terms) for terms in FIGURE_8[part]]
+    last = logs[-1].last_index, logs[-1].last_term
+    assert [number for number, log in enumerate(logs, 1) if log_is_up_to_date(log, *last)] == voters

@@ -167,4 +167,4 @@ class _Renderer(RendererHTML):
         source, text = str(tokens[idx].attrGet("src") or ""), escape(tokens[idx].content)
         if source not in self._pictures:
             return f"<i>[{text or escape(source)}]</i>"
-        return f'<img src="{self._pictures[source]}" alt="{text}">'
+        return f'<img src="{self._pictures[source]}" alt="{text}" style="max-width: 100%">'
