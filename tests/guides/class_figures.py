@@ -341,10 +341,12 @@ def svg_of(figure: Figure) -> bytes:
 
 def write_summary_card(path: Path) -> None:
     """Write the card as PNG, because a lesson with an SVG file starts a process whenever it opens."""
-    image = QImage(*CARD_SIZE, QImage.Format.Format_ARGB32)
+    scale = 0.75  # At this size, a page of a handout has room for the card and the step's text.
+    image = QImage(QSize(*CARD_SIZE) * scale, QImage.Format.Format_ARGB32)
     image.fill(Qt.GlobalColor.transparent)
     with QPainter(image) as painter:
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.scale(scale, scale)
         draw_summary_card(Canvas(painter))
     image.save(str(path))
 
