@@ -240,3 +240,14 @@ def test_the_oracle_rejects_a_cut_of_a_link_that_was_already_blocked():
     roll_call = roll_calls.heartbeat_roll_call(past, 1, 2)
     line = attrs.evolve(roll_call.lines[0], blamed=(last_action(past, "cut"),))
     assert RecordOracle(past.moment).roll_call_faults(attrs.evolve(roll_call, lines=(line,)))
+
+
+def test_a_crash_behind_a_partition_is_not_blamed_for_a_timeout():
+    assert list(page_faults("pre-vote", 344077)) == []
+
+
+@pytest.mark.parametrize(
+    ("kind", "seed"), [("members", 343468), ("members", 343540), ("whiteboard", 343605)]
+)
+def test_the_oracle_accepts_ignored_responses_and_a_drop_after_a_hold(kind, seed):
+    assert [*page_faults(kind, seed), *roll_call_faults(kind, seed)] == []

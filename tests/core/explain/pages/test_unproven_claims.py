@@ -8,7 +8,6 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
 from raftviz.core.explain.tutor.text import tutor_text
-from tests.core.explain.pages.test_against_records import page_faults, roll_call_faults
 from tests.core.session.sample_runs import played
 
 FOLDER = Path(__file__).parent / "runs"
@@ -63,14 +62,3 @@ def test_a_page_says_only_what_is_proven(name, question, proven, unproven):
 )
 def test_the_text_for_a_tutor_is_unambiguous(name, fact):
     assert fact in tutor_text(session_of(name))
-
-
-def test_a_crash_behind_a_partition_is_not_blamed_for_a_timeout():
-    assert list(page_faults("pre-vote", 344077)) == []
-
-
-@pytest.mark.parametrize(
-    ("kind", "seed"), [("members", 343468), ("members", 343540), ("whiteboard", 343605)]
-)
-def test_the_oracle_accepts_ignored_responses_and_a_drop_after_a_hold(kind, seed):
-    assert [*page_faults(kind, seed), *roll_call_faults(kind, seed)] == []
