@@ -33,15 +33,18 @@ def texts_of_current_stops(link: str) -> Iterator[str]:
 def text_of_replaced_step(link: str, installed: LessonIds) -> str:
     """Return the archived text of a linked lesson if an update has replaced the linked step.
 
-    The text is that of the release 0ecc9d418. If the step was not replaced, return "".
+    The text is the latest one that has the step. If the step was not replaced, return "".
     """
     name, _, step = link.partition("#")
     if not step or step in installed.steps:
         return ""
-    _, text = linked_lesson("twelfth", name, step) or ("", "")
-    former = lesson_summary(Path(name), text).ids if text else LessonIds(name)
-    at = former.step_index(step)
-    return "" if at is None or former.steps[at] in installed.steps else text
+    for edition in ("thirteenth", "twelfth"):
+        _, text = linked_lesson(edition, name, step) or ("", "")
+        former = lesson_summary(Path(name), text).ids if text else LessonIds(name)
+        at = former.step_index(step)
+        if at is not None and former.steps[at] not in installed.steps:
+            return text
+    return ""
 
 
 def text_of_stops(link: str, heading: str, stops: Collection[str]) -> str:
