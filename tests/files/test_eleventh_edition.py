@@ -40,8 +40,11 @@ ANSWERED_BY_LESSON = {
 }
 """The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
-REMOVED_STEPS = {"harmless", "only-one-side-may-continue"}
+REMOVED_STEPS = {"harmless", "only-one-side-may-continue", "what-each-side-believes"}
 """A place in such a step has no moves to keep. The step that inherits its id begins instead."""
+
+REBUILT_STEPS = {"the-cut-heals"}
+"""These steps begin with other actions today, so a stored place begins its step again."""
 
 REMOVED_QUESTIONS = {"the-vote-from-the-majority"}
 """The questions whose steps no longer exist, so that a stored place resumes without their answers."""
@@ -155,7 +158,7 @@ class TestProgress:
     def test_a_place_keeps_its_moves(self, work, student, lesson):
         resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
         expected = stored("places")[student][lesson]
-        if expected["step"] in REMOVED_STEPS:
+        if expected["step"] in REMOVED_STEPS | REBUILT_STEPS:
             assert resumed is None
             return
         by_lesson = ANSWERED_BY_LESSON.get(lesson, {})

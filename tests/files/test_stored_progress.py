@@ -28,6 +28,17 @@ from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
+REBUILT_STEPS = {"the-cut-heals"}
+"""These steps begin with other actions today, so a stored place begins its step again."""
+
+_DELETED = "click-every-entry-that-will-be-deleted-if-any"
+
+ANSWERED_BY_LESSON = {
+    "decide-appendentries-s1-s4": {"commit-after-the-partition": [1, True]},
+    _DELETED: {_DELETED: [3, True]},
+}
+"""The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
+
 
 with_editions = pytest.mark.parametrize("edition", EDITIONS)
 with_progress = pytest.mark.parametrize(
@@ -126,4 +137,10 @@ def test_a_step_with_another_cluster_keeps_no_moves(work, student):
 def test_a_place_keeps_its_moves_as_long_as_its_step_exists(edition, work, student, lesson):
     text, expected = installed(lesson), stored(edition, "places")[student][lesson]
     resumed = stored_meaning.resumed_work(progress(work, student), text)
-    assert resumed == (expected if expected["step"] in text.parse().ids.steps else None)
+    if expected["step"] not in {*text.parse().ids.steps} - REBUILT_STEPS:
+        assert resumed is None
+        return
+    answers = {}
+    for question, answer in expected["answers"].items():
+        answers |= ANSWERED_BY_LESSON.get(question, {question: answer})
+    assert resumed == expected | {"answers": answers}

@@ -29,3 +29,10 @@ def test_rejecting_the_own_leader_prevents_a_commit():
 def test_ignoring_the_late_acknowledgement_shows_no_leader_of_a_later_term():
     yours, _ = endings("acknowledged-before-the-split", 2)
     assert {host.server.current_term for host in yours.hosts.values()} == {2}
+
+
+def test_committing_an_unconfirmed_entry_gives_the_seat_of_bob_to_cy():
+    yours, rafts = endings("news-of-a-commit", 2)
+    wrong = yours.hosts[2].server
+    assert (wrong.last_applied, wrong.log.term_at(2)) == (2, 1)
+    assert rafts.hosts[2].server.last_applied == 1
