@@ -289,3 +289,10 @@ def test_the_tally_of_a_deciding_leader_has_the_copies_that_the_rows_show() -> N
     (tally,) = state.tallies
     rows = [row for row in logs_table(state).rows if row.body.log.last_index >= tally.entry_index]
     assert sorted(tally.rows[0].names) == sorted(row.head.name for row in rows)
+
+
+def test_a_tally_says_that_it_includes_the_arriving_copy() -> None:
+    session, decision = deciding("leader-commit")
+    (tally,) = still_frame(session.moment).state.tallies
+    assert f"S{decision.flight.source}" in tally.rows[0].names
+    assert tally.title == f"#{tally.entry_index} with this copy"

@@ -29,8 +29,6 @@ MOST_NAMED = 7
 
 LABELS = {Counted.VOTES: "votes", Counted.PRE_VOTES: "pre-votes", Counted.READ: "still leader?"}
 
-SO_FAR = "so far"
-
 _CONFIRMED = "confirmed"
 """The label of a read before “so far”, which cannot follow a question."""
 
@@ -59,11 +57,17 @@ class Tally(NamedTuple):
     hides_need: bool = False
     entry_index: int = 0
     counts_repeats: bool = False
+    includes_arriving: bool = False
+
+    @property
+    def qualifier(self) -> str:
+        """The words that tell whether the tally includes the response about which a student decides."""
+        return "with this copy" if self.includes_arriving else "so far"
 
     @property
     def title(self) -> str:
         """The label as it is shown. Without “so far”, a tally that hides its need would look full."""
-        return f"{self.label} {SO_FAR}" if self.hides_need else self.label
+        return f"{self.label} {self.qualifier}" if self.hides_need else self.label
 
     @property
     def needs_names(self) -> bool:
@@ -207,7 +211,7 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     arriving = _arriving_copies(moment, count)
     index = count.number if count.what is Counted.COPIES else 0
     label = _CONFIRMED if hides_need and count.what is Counted.READ else label_of(count)
-    tally = Tally(host.id, label, (), hides_need, index, not count.is_plain)
+    tally = Tally(host.id, label, (), hides_need, index, not count.is_plain, bool(arriving))
     rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
         senders = [at for at, nth in (*own, *others) if nth <= group.counted.count(at)]

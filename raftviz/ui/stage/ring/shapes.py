@@ -25,7 +25,6 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.bug_badge import draw_rules_mark
-from raftviz.ui.stage.model.tallies import SO_FAR
 from raftviz.ui.stage.ring import glyphs, link_glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.client_glyph import draw_client
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
@@ -97,7 +96,8 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
             draw_tail = partial(glyphs.tally_tail, tail, sign.color)
             yield _in_place(tail.box.grown(7, 7), ("tail", tail, sign.color), draw_tail)
         yield _placed(sign.box.grown(2, 2), key, partial(glyphs.tally, sign))
-        labels = [sign.tally.label, SO_FAR] if form.label_lines > 1 else [row.label for row in rows]
+        stacked = [sign.tally.label, sign.tally.qualifier]
+        labels = stacked if form.label_lines > 1 else [row.label for row in rows]
         for at, label in enumerate(labels if form.label_width else ()):
             box = Box.around(x, y, form.label_width / 2 + 2, form.font).moved(*form.label_at(at))
             draw = partial(glyphs.tally_label, label, form.font)

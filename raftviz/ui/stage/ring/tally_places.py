@@ -13,7 +13,7 @@ from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.quorum import majority
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Point
-from raftviz.ui.stage.model.tallies import LABELS, SO_FAR, Tally, TallyRow
+from raftviz.ui.stage.model.tallies import LABELS, Tally, TallyRow
 from raftviz.ui.stage.ring.layout_types import RingLayout, without_clients
 from raftviz.ui.stage.ring.tally_forms import TallyForm, tally_forms
 
@@ -67,7 +67,9 @@ def _with_label(plan: RingLayout, tally: Tally, form: TallyForm) -> Iterator[Tal
     """Yield the places of a form with its label beside or above the slots, the nearest first."""
     forms = {form, form._replace(is_stacked=form.rows == 1)}
     if tally.hides_need and form.rows == 1:  # In a narrow ring, “so far” needs its own line.
-        wide = max(text_width(line, form.font, bold=True) for line in (tally.label, SO_FAR))
+        wide = max(
+            text_width(line, form.font, bold=True) for line in (tally.label, tally.qualifier)
+        )
         forms.add(form._replace(label_width=round(wide), is_stacked=True, label_lines=2))
     for away in _DISTANCES:
         yield from _beside_disc(plan, tally.server, away * form.font, *sorted(forms))

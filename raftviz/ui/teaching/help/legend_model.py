@@ -42,7 +42,8 @@ role:candidate | Candidate | A hexagon: the server asks for votes. The tally bes
 tally | Tally | A server waits for a majority: for votes, for copies of an entry such as #7, or to know that
     it is still the leader. The tally has one slot for each server that is needed, and a slot fills when the
     response arrives. In joint consensus, one row counts among the old members, and one among the new.
-    A question hides the empty slots, and the tally then says “so far”.
+    A question hides the empty slots, and the tally then says “so far”. If it already counts the
+    arriving response, it says “with this copy”.
 role:leader | Leader | A solid disc with a golden crown.
 role:pre-candidate | Pre-candidate | A hexagon with a thin outline: before the server becomes a candidate,
     it asks whether it could win an election. The other servers have not voted yet.
