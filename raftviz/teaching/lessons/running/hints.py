@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions.types import Action
 from raftviz.raft.addresses import Naming
-from raftviz.teaching.lessons.model.blocks import Task, WritingTask
+from raftviz.teaching.lessons.model.blocks import Hint, Task, WritingTask
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
@@ -31,9 +31,18 @@ def needs_hints(step: StepProgress) -> bool:
 
 
 def written_hints(step: StepProgress) -> list[OfferedHint]:
-    """Return the author's hints."""
-    hints = enumerate(step.step.hints, 1)
-    return [OfferedHint(level, "Hint", hint.text, is_markdown=True) for level, hint in hints]
+    """Return the author's hints, without those whose task or question is finished."""
+    blocks = step.step.blocks
+    work = [at for at, block in enumerate(blocks) if isinstance(block, Task | Question)]
+    hints = {at: block for at, block in enumerate(blocks) if isinstance(block, Hint)}
+    open_work = next((at for at in work if at >= step.block_index and at not in step.done_tasks), 0)
+    # If a step begins with a hint, its hints may belong to the tasks below them.
+    are_below_work = bool(work and hints) and work[0] < min(hints)
+    return [
+        OfferedHint(level, "Hint", hint.text, is_markdown=True)
+        for level, (at, hint) in enumerate(hints.items(), 1)
+        if at > open_work or not are_below_work
+    ]
 
 
 def repair_hints(repairs: Sequence[Action], naming: Naming) -> list[OfferedHint]:
@@ -50,7 +59,7 @@ def whiteboard_hints(
     """Return the author's hints. An idea for the student's own position and the next move follow."""
     hints = written_hints(step)
     if next_move and (has_acted or not hints):
-        hints.append(OfferedHint(len(hints) + 1, "Hint", next_move.idea))
+        hints.append(OfferedHint(len(step.step.hints) + 1, "Hint", next_move.idea))
     if next_move and names_move:
         hints.append(OfferedHint(len(step.step.hints) + 2, "Next move", next_move.title))
     return hints

@@ -438,6 +438,22 @@ class TestHints:
             None,
         ]
 
+    @pytest.mark.parametrize(
+        ("order", "offered"),
+        [("{task}{first}{other}{second}", ["B"]), ("{first}{task}{second}{other}", ["A", "B"])],
+    )
+    def test_a_hint_ends_with_the_task_above_it(self, order: str, offered: list[str]) -> None:
+        blocks = order.format(
+            task="```{until} Crash S2.\ncrashed(S2)\n```\n\n",
+            other="```{until} Crash S3.\ncrashed(S3)\n```\n\n",
+            first="```{hint}\nA\n```\n\n",
+            second="```{hint}\nB\n```\n\n",
+        )
+        run = start_lesson(f"\n# Two tasks\n\n{blocks}```{{solution}}\ncrash S2\ncrash S3\n```\n")
+        run.session.dispatch(Crash(2))
+        run.observe()
+        assert [hint.text for hint in written_hints(run.current)] == offered
+
 
 class TestShowMe:
     def test_a_task_is_completed_only_when_playback_reaches_the_action_of_the_solution(
