@@ -22,7 +22,7 @@ from raftviz.core.recordings.writer import recorded_branches, recording_lines
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.actions.types import VariantAction
-from raftviz.core.sim.events import Acted, Noted
+from raftviz.core.sim.events import ActionPerformed, Noted
 from raftviz.core.sim.history import History, Record, Recording
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.links.network import NOTHING, Network
@@ -155,7 +155,7 @@ class _Excerpt(HistoryTail):
         return network if is_named else network.with_variants(self._named)
 
     def _copy_of(self, record: Record) -> Record:
-        act = record.event.act if isinstance(record.event, Acted) else None
+        act = record.event.act if isinstance(record.event, ActionPerformed) else None
         if isinstance(act, VariantAction) and act.variant in self._hidden:
             host = self._parts[1]
             note = Noted(1, "The lesson enabled or disabled a bug.")

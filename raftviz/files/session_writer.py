@@ -29,7 +29,7 @@ from raftviz.core.session.branch_tree import branch_tree_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import free_name
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, BranchLabel, History, Record
 from raftviz.core.sim.lineage import lineage_of
 from raftviz.core.sim.next_event_time import NextEventTime
@@ -281,7 +281,7 @@ class SessionWriter:
         known = self._acts.get(id(record))
         if known is not None:
             return known
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         act = record.event.act
         if isinstance(act, acts.MessageAction):
             act = attrs.evolve(act, choice=attrs.evolve(act.choice, id=None))

@@ -17,7 +17,7 @@ from threading import Thread
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S
 from raftviz.core.sim.world import World, new_history
@@ -181,7 +181,7 @@ class BackgroundCluster:
 
     def _change_network(self, act: acts.Action) -> None:
         record = perform(self._model, act)
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         if record.event.note:
             raise ValueError(f"The action had no effect: {record.event.note}.")
         # In the recording, a link must be cut after its last message, and repaired before the next one.

@@ -26,7 +26,7 @@ from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.disks.disk_writer import DiskWriter
 from raftviz.core.sim.event_queue import EventQueue
-from raftviz.core.sim.events import Acted, Delivered, Event, Noted, Woke
+from raftviz.core.sim.events import ActionPerformed, Delivered, Event, Noted, Woke
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, History, Part, Record, Recording, State
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.host import CRASHED, PAUSED, UP, Disk, Host, host_after_crash
@@ -324,7 +324,7 @@ class LiveWorld(World):
             self.time_us,
             len(self.branch),
         )
-        self.record(Acted(Restart(server)), -1, server, after, because)
+        self.record(ActionPerformed(Restart(server)), -1, server, after, because)
 
     def _note_process(self, server: int, first: int, process: int) -> None:
         """Note the number of a new process, and the number of the first message that it sends."""
@@ -343,7 +343,9 @@ class LiveWorld(World):
         """End a pause. Unlike a simulated server, a real one notices only by its clock that it was paused."""
         host = self.hosts[server]
         after = replace(host, status=UP)
-        self.record(Acted(Resume(server)), -1, server, after, server_reason(faults.RESUME, host))
+        self.record(
+            ActionPerformed(Resume(server)), -1, server, after, server_reason(faults.RESUME, host)
+        )
 
     def _crashes(self, server: int) -> None:
         host = self.hosts[server]
@@ -354,7 +356,7 @@ class LiveWorld(World):
             lost = unsaved_state_text(unsaved, host.disk.durable)
             because = (Explanation(faults.CRASH_DURING_WRITE, {"me": server, "lost": lost}),)
         after = host_after_crash(host, self.settings.options.blank)
-        self.record(Acted(Crash(server)), -1, server, after, because)
+        self.record(ActionPerformed(Crash(server)), -1, server, after, because)
         self._lose_messages_to(server)
 
     # Deliver and lose messages
@@ -489,7 +491,7 @@ class LiveWorld(World):
         act = act_from_text(words, self.settings.servers)
         if server:
             self._timer_us = timer_us - self._begins_us
-            self.deliver_input(Acted(act), -1, self.hosts[server], input_of(act))
+            self.deliver_input(ActionPerformed(act), -1, self.hosts[server], input_of(act))
         elif isinstance(act, Resume) and self.hosts[int(act.target)].status is PAUSED:
             self._resumes(int(act.target))
         else:

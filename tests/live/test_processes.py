@@ -13,7 +13,7 @@ import attrs
 import pytest
 
 from raftviz.core.sim.actions.types import Crash, Restart
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms
 from raftviz.live.admin import NotResponding, ask
 from raftviz.live.client import BlockingClient
@@ -148,6 +148,8 @@ def test_no_acknowledged_write_is_lost_when_the_leader_is_killed(tmp_path: Path)
     assert checker.violations == []
     assert wrong_disks(folder, world) == []
     acts = [
-        record.event.act for record in world.branch.records() if isinstance(record.event, Acted)
+        record.event.act
+        for record in world.branch.records()
+        if isinstance(record.event, ActionPerformed)
     ]
     assert [type(act) for act in acts] == [Crash, Restart, Crash]

@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.targets import is_of_kind, selector_of
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.units import NEVER, duration_text, ms
 from raftviz.core.sim.world import World, new_history
@@ -63,7 +63,7 @@ class RoundBuilder:
         """Perform an action if it has an effect, and let no time pass."""
         if not act.why_not(self.world):
             event = perform(self.world, act).event
-            assert isinstance(event, Acted)
+            assert isinstance(event, ActionPerformed)
             self.statements.append(act_to_text(without_message_id(event.act)))
 
     def run(self, until: Callable[[World], object] = _is_quiet) -> None:

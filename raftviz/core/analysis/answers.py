@@ -24,7 +24,7 @@ from raftviz.core.analysis.reigns import Possibility
 from raftviz.core.analysis.stated_size import size_conflict
 from raftviz.core.sim.actions.moves import Appoint
 from raftviz.core.sim.actions.variants import EnableVariant
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import PAUSED, servers_with_lost_data
 from raftviz.core.sim.units import NEVER
@@ -374,7 +374,7 @@ def _has_changed_rules(moment: Moment) -> bool:
     from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import
 
     events = (record.event for record in moment.branch.acts(0, moment.count))
-    done = (event.act for event in events if isinstance(event, Acted))
+    done = (event.act for event in events if isinstance(event, ActionPerformed))
     changes = {
         *moment.history.settings.variants,
         *(act.variant for act in done if isinstance(act, EnableVariant)),
@@ -433,7 +433,7 @@ def _has_possible_start(moment: Moment) -> Generator[None, None, bool]:
     appointments = [
         number + 1
         for number, event in events.items()
-        if isinstance(event, Acted) and isinstance(event.act, Appoint) and not event.note
+        if isinstance(event, ActionPerformed) and isinstance(event.act, Appoint) and not event.note
     ]
     count = max(appointments, default=0)
     start = Moment(history, branch, count, branch[count - 1].time_us if count else 0)

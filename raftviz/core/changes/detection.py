@@ -9,7 +9,7 @@ from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.actions.types import RestoreBackup, Wipe
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Part, Record
 from raftviz.core.sim.host import CRASHED, Host
@@ -175,7 +175,10 @@ def _interruption(record: Record, before: Host, after: Host) -> Kind | None:
             return Kind.UNKNOWN_STATUS
         start = Kind.RESTART if before.status is CRASHED else Kind.RESUME
         return _STATUSES.get(after.status_word, start)
-    is_replaced = type(record.event) is Acted and type(record.event.act) in (Wipe, RestoreBackup)
+    is_replaced = type(record.event) is ActionPerformed and type(record.event.act) in (
+        Wipe,
+        RestoreBackup,
+    )
     return Kind.DISK_REPLACED if is_replaced else None
 
 

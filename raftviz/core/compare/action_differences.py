@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action, ServerAction, TransferLeadership
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 
 
 def action_differences(comparison: Comparison, side: Side) -> dict[int, bool]:
@@ -31,7 +31,7 @@ def _actions(comparison: Comparison, side: Side) -> dict[Action, dict[int, list[
     found: dict[Action, dict[int, list[int]]] = defaultdict(dict)
     for number in sorted(branch.act_numbers(comparison.shared, len(branch))):
         record = branch[number]
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         act = without_message_id(record.event.act)
         # A role, such as “leader”, can mean another server in each branch.
         if isinstance(act, ServerAction) and not isinstance(act, TransferLeadership):

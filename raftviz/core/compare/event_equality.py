@@ -13,7 +13,7 @@ from operator import attrgetter
 from typing import Any
 
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted, Delivered, Event, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Event, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import PendingApply, Write
 from raftviz.core.sim.links.network import Flight
@@ -45,8 +45,10 @@ def is_counterpart(a: Record, b: Record) -> bool:
         if not isinstance(y, Delivered | Lost):
             return False
         return are_counterpart_flights(x.flight, y.flight)
-    if isinstance(x, Acted):
-        return isinstance(y, Acted) and without_message_id(x.act) == without_message_id(y.act)
+    if isinstance(x, ActionPerformed):
+        return isinstance(y, ActionPerformed) and without_message_id(x.act) == without_message_id(
+            y.act
+        )
     return type(x) is type(y) and a.part == b.part
 
 
@@ -65,7 +67,7 @@ def _same_event(x: Event, y: Event) -> bool:
         return x.waits is y.waits and _same_flight(x.flight, y.flight)
     if type(x) is Lost and type(y) is Lost:
         return x.why == y.why and _same_flight(x.flight, y.flight)
-    if type(x) is Acted and type(y) is Acted:
+    if type(x) is ActionPerformed and type(y) is ActionPerformed:
         return x.note == y.note and without_message_id(x.act) == without_message_id(y.act)
     return x == y
 

@@ -26,7 +26,7 @@ from raftviz.core.properties.suspects import (
     local_read_suspects,
     suspect_actions,
 )
-from raftviz.core.sim.events import Acted, Noted
+from raftviz.core.sim.events import ActionPerformed, Noted
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.sentences import paragraph
@@ -100,7 +100,9 @@ class Blame:
         """If the run begins with given logs that correct servers cannot have, return them as a suspect."""
         if not self._history.settings.start or self._history.is_recording:
             return None
-        setup = takewhile(lambda record: isinstance(record.event, Acted | Noted), branch.records())
+        setup = takewhile(
+            lambda record: isinstance(record.event, ActionPerformed | Noted), branch.records()
+        )
         appointed = frozenset(
             record.part
             for record in setup

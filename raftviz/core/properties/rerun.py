@@ -10,7 +10,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.properties.suspects import Suspect
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.world import VARIANT_ERRORS, World, new_history
 
@@ -84,7 +84,11 @@ class Rerun:
         """Repeat the actions among the first ``count`` events, and simulate up to the time of the last event."""
         for number in sorted(self._branch.act_numbers(self._read, count)):
             event = self._branch[number].event
-            if isinstance(event, Acted) and not event.note and number not in self._omitted:
+            if (
+                isinstance(event, ActionPerformed)
+                and not event.note
+                and number not in self._omitted
+            ):
                 self._run_before(number)
                 perform(self._world, without_message_id(event.act))
         self._run_before(count - 1)
@@ -100,7 +104,9 @@ class Rerun:
         world.time_us = max(world.time_us, time_us)
         simultaneous = branch.records(branch.count_at(time_us - 1), number)
         done = world.branch.records(world.branch.count_at(time_us - 1))
-        wanted, had = (sum(type(r.event) is not Acted for r in rs) for rs in (simultaneous, done))
+        wanted, had = (
+            sum(type(r.event) is not ActionPerformed for r in rs) for rs in (simultaneous, done)
+        )
         world.run_events(time_us, max(0, wanted - had))
 
     def _later_violations(self, duration_us: int) -> list[Violation]:

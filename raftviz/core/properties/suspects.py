@@ -10,7 +10,7 @@ from raftviz.core.properties.leases import CLOCKS
 from raftviz.core.properties.properties import LINEARIZABILITY, BrokenAssumption, Property
 from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.settings import Settings
@@ -54,7 +54,9 @@ def suspect_actions(branch: Branch, first: int, count: int) -> Actions:
     return {
         number: event.act
         for number, event in events
-        if isinstance(event, Acted) and not event.note and isinstance(event.act, _SUSPECT_KINDS)
+        if isinstance(event, ActionPerformed)
+        and not event.note
+        and isinstance(event.act, _SUSPECT_KINDS)
     }
 
 

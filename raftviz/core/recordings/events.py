@@ -27,7 +27,7 @@ from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import (
-    Acted,
+    ActionPerformed,
     Applied,
     Delivered,
     Event,
@@ -51,7 +51,7 @@ _KINDS: dict[str, tuple[type[Event], tuple[str, ...]]] = {
     "write": (Wrote, ("failed",)),
     "apply": (Applied, ()),
     "wake": (Woke, ()),
-    "act": (Acted, ("act", "in_vain", "message")),
+    "act": (ActionPerformed, ("act", "in_vain", "message")),
     "note": (Noted, ("text", "violates")),
 }
 """The kinds of events in a recording, with the type of the event and the fields that only this kind has."""
@@ -90,7 +90,7 @@ class EventReader:
             )
         track.advance_to(time_us)
         event, part = self._event(track, told)
-        if isinstance(event, Acted) and event.act.creates_server and part > 0:
+        if isinstance(event, ActionPerformed) and event.act.creates_server and part > 0:
             self._create_server(track, part)
         self._check_exists(track, part, "part")
         after = self._after(track, event, part, told)
@@ -157,7 +157,7 @@ class EventReader:
             raise InvalidValue(f"for a lost message, “part” must be “{NETWORK_NAME}”", "part")
         return Lost(flight, why), NETWORK
 
-    def _act(self, told: Told) -> Acted:
+    def _act(self, told: Told) -> ActionPerformed:
         words = need(told, "act", valid.text)
         try:
             act = act_from_text(words, self._servers)
@@ -168,14 +168,14 @@ class EventReader:
             valid.known_keys(message, frozenset({"id"}))
             choice = attrs.evolve(act.choice, id=get(message, "id", valid.integer, None))
             act = attrs.evolve(act, choice=choice)
-        return Acted(act, get(told, "in_vain", valid.sentence, ""))
+        return ActionPerformed(act, get(told, "in_vain", valid.sentence, ""))
 
     def _after(self, track: BranchBeingRead, event: Event, part: Address, told: Told) -> Part:
         """Read the new state of the server, the client or the network to which the event belongs."""
         state = told.get("state", {})
         before = track.parts.get(part) or unknown_client(part)
         waits = isinstance(event, Delivered) and event.waits
-        if isinstance(before, Host) and not (waits or isinstance(event, Acted | Noted)):
+        if isinstance(before, Host) and not (waits or isinstance(event, ActionPerformed | Noted)):
             before = with_known_status(
                 before
             )  # only a running server has events of the other kinds
@@ -236,7 +236,7 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
             return {"message": encode_ended_message(flight, context), "why": why}
         case Wrote(failed=True):
             return {"failed": True}
-        case Acted(act=act, note=note):
+        case ActionPerformed(act=act, note=note):
             said: Told = {"act": act_to_text(act)}
             if isinstance(act, MessageAction) and act.choice.id is not None:
                 said["message"] = {"id": act.choice.id}

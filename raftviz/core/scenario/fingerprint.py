@@ -13,12 +13,23 @@ from hashlib import blake2b, sha256
 import attrs
 
 from raftviz.core.scenario.trace_text import server_text, trace_lines
-from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.core.sim.events import (
+    ActionPerformed,
+    Applied,
+    Delivered,
+    Lost,
+    Noted,
+    TimedOut,
+    Woke,
+    Wrote,
+)
 from raftviz.core.sim.history import Branch, History, Record
 
 _KINDS: dict[type, int] = {
     kind: number
-    for number, kind in enumerate((Delivered, Lost, TimedOut, Wrote, Woke, Acted, Noted, Applied))
+    for number, kind in enumerate(
+        (Delivered, Lost, TimedOut, Wrote, Woke, ActionPerformed, Noted, Applied)
+    )
 }
 
 _AT_A_TIME = 250

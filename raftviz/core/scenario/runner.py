@@ -11,7 +11,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import ActionError, NoEffect
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.units import duration_text, instant_text
@@ -248,7 +248,7 @@ class ScenarioRunner:
                 self.warnings.append(
                     syntax_tree.ScenarioWarning(placed.line, warning, is_mistake=False)
                 )
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         if record.event.note:
             self.notes.append(IneffectiveAction(placed.line, record.event.note))
 

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from raftviz.core.session.due_timeouts import OWN_MOVES, leader_terms
 from raftviz.core.session.leadership import working_leader
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.world import World
@@ -49,7 +49,7 @@ def _latest_retries(moment: Moment, client: int) -> Iterator[tuple[int, int]]:
     branch = moment.branch
     for number in branch.act_numbers(0, moment.count):
         event = branch[number].event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         if _disturbs(act := event.act):
             return
         if isinstance(act, acts.Wake) and act.client == client and isinstance(act.target, int):

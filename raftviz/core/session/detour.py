@@ -21,7 +21,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Release, Timeout, Whiteboard
 from raftviz.core.sim.clients.client_names import ClientPlan
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.recorded_position import continuing_history
@@ -120,7 +120,7 @@ class Detour(Session):
         events = (self.branch[number].event for number in range(self.first_count, self.count))
         return self._has_gone_on or any(
             isinstance(event.act, ExchangeMove | Timeout)
-            if isinstance(event, Acted)
+            if isinstance(event, ActionPerformed)
             else not isinstance(event, Lost)
             for event in events
         )

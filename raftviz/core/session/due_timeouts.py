@@ -7,7 +7,7 @@ from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import connected_members, election_attempts, reachable
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.extensions.leader_protection import leader_may_work
@@ -100,7 +100,7 @@ def heartbeats_to_deadline(moment: Moment) -> tuple[acts.Action, ...]:
 def awaits_deadline(moment: Moment) -> bool:
     """Return whether the last move was one of the ``heartbeats_to_deadline``, but not the last one."""
     last = moment.last
-    if not (last and moment.network.is_whiteboard and isinstance(last.event, Acted)):
+    if not (last and moment.network.is_whiteboard and isinstance(last.event, ActionPerformed)):
         return False
     is_beat = isinstance(last.event.act, acts.Timeout) and not last.event.note
     return is_beat and _has_deadline(moment.state.hosts[last.part].server)

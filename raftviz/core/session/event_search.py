@@ -19,7 +19,7 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.time_display import DAY_US, SINCE_START, TimeDisplay
@@ -113,7 +113,7 @@ def _between(record: Record, server: int, other: int) -> bool:
 
 def _is_of_flight(record: Record, flight_id: int) -> bool:
     event = record.event
-    if isinstance(event, Acted) and isinstance(event.act, acts.MessageAction):
+    if isinstance(event, ActionPerformed) and isinstance(event.act, acts.MessageAction):
         return event.act.choice.id == flight_id
     return record.ended == flight_id or any(f.id == flight_id for f in record.flights)
 
@@ -127,7 +127,9 @@ EVENT_FILTERS: tuple[EventFilter, ...] = (
         "violation",
         lambda session, _: lambda number, _record: session.is_violation(number),
     ),
-    EventFilter("act", "action", _of_record(lambda record: isinstance(record.event, Acted))),
+    EventFilter(
+        "act", "action", _of_record(lambda record: isinstance(record.event, ActionPerformed))
+    ),
     EventFilter("selected", "event of the selected object", _concerns),
 )
 """The kinds of events that have commands for the next and the previous event."""

@@ -31,7 +31,7 @@ from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import reachable, whole_copy
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Delivered, TimedOut, Woke
+from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut, Woke
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import HeldFlight
@@ -136,7 +136,7 @@ def _was_attempted(repetition: str, moment: Moment) -> bool:
     """Return whether such an attempt has been shown often enough since the last action."""
     missing = SHOWN_ELECTIONS if repetition == ELECTIONS_REPEAT else 1
     for record in moment.branch.records_before(moment.count):
-        if isinstance(record.event, Acted):
+        if isinstance(record.event, ActionPerformed):
             break
         is_attempt = repetition != MESSAGES_REPEAT or any(
             matters(sent, moment) for sent in record.flights

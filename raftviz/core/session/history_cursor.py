@@ -30,7 +30,7 @@ from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at, wave_reach
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.whiteboard import REST_US
@@ -324,7 +324,7 @@ class HistoryCursor(BranchSimulator):
 
     def _passes_write(self, count: int) -> bool:
         moment = moment_after(self.moment, count)
-        if self.tells_waves and moment.last and isinstance(moment.last.event, Acted):
+        if self.tells_waves and moment.last and isinstance(moment.last.event, ActionPerformed):
             return False  # An action is a wave of its own.
         return is_write_next(moment) and not self.is_violation(count - 1)
 

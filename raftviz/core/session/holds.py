@@ -9,7 +9,7 @@ import attrs
 
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.extensions.reasons import GRANT_PRE_VOTE, START_AFTER_PRE_VOTES
@@ -95,7 +95,11 @@ class Importance:
         if record.has(START_AFTER_PRE_VOTES):
             return record.part in self._candidates
         had_leader = isinstance(record.before, Host) and record.before.server.leader_id
-        if self._is_first(MilestoneKind.CAMPAIGN) or had_leader or isinstance(record.event, Acted):
+        if (
+            self._is_first(MilestoneKind.CAMPAIGN)
+            or had_leader
+            or isinstance(record.event, ActionPerformed)
+        ):
             self._candidates[record.part] = milestone.number
             return True
         self._candidates.pop(record.part, None)

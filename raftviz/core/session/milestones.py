@@ -15,7 +15,7 @@ from raftviz.core.changes.detection import changes_of
 from raftviz.core.session.own_commands import own_request, request_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of
@@ -187,7 +187,7 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
             is_split = split_votes(history, branch, number + 1)
             if is_split and not split_votes(history, branch, number):
                 return Milestone(number, MilestoneKind.TIE, Weight.RESULT)
-    if found is None and type(event) is Acted and _is_told(history, record, event):
+    if found is None and type(event) is ActionPerformed and _is_told(history, record, event):
         return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
     return found
 
@@ -219,7 +219,7 @@ def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
     ]
 
 
-def _is_told(history: History, record: Record, event: Acted) -> bool:
+def _is_told(history: History, record: Record, event: ActionPerformed) -> bool:
     act = event.act
     if isinstance(act, acts.VariantAction):
         return act.is_named and not (event.note or history.hidden_variants or history.is_bug_hunt)
@@ -244,7 +244,7 @@ def _of_loss(branch: Branch, number: int, event: Lost) -> Milestone | None:
 
 def _of_client(branch: Branch, number: int, changes: dict[ChangeKind, Change]) -> Milestone | None:
     record, is_new = branch[number], ChangeKind.REQUEST in changes
-    if is_new and type(record.event) is not Acted:
+    if is_new and type(record.event) is not ActionPerformed:
         return None
     request = own_request(branch, number + is_new, record.part)
     if request is None:

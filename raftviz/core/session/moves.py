@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action, Whiteboard
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Moment, Record, State
 from raftviz.core.sim.whiteboard import is_at_rest
 
@@ -35,7 +35,7 @@ def moves_until(moment: Moment) -> Iterator[PlayedMove]:
     branch, end = moment.branch, moment.count
     for number in branch.act_numbers(0, end) if moment.network.is_whiteboard else ():
         event = branch[number].event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         if event.note:
             continue
         after = attrs.evolve(moment, count=end, time_us=branch.time_at(end))
@@ -50,7 +50,7 @@ def actions_until(moment: Moment) -> list[tuple[int, Action]]:
     return [
         (record.time_us, without_message_id(record.event.act))
         for record in reversed([*moment.branch.acts(0, moment.count)])
-        if isinstance(record.event, Acted)
+        if isinstance(record.event, ActionPerformed)
     ]
 
 
@@ -76,4 +76,4 @@ def is_within_move(moment: Moment) -> bool:
     if moment.count == len(moment.branch):
         return not is_at_rest(moment.state)
     event = moment.branch[moment.count].event
-    return not isinstance(event, Acted) or bool(event.note)
+    return not isinstance(event, ActionPerformed) or bool(event.note)

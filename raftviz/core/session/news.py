@@ -17,7 +17,7 @@ from raftviz.core.session.notability import is_notable
 from raftviz.core.session.steps import before_write, is_step
 from raftviz.core.sim.actions.types import Drop, Wake
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Delivered, Lost, Noted, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Noted, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -49,7 +49,7 @@ def is_news(moment: Moment) -> bool:
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard:
         return is_step(moment)
-    if isinstance(last.event, Acted):
+    if isinstance(last.event, ActionPerformed):
         # The next event of the same instant shows the effect of these actions.
         is_followed = moment.count < len(branch) and branch[moment.count].time_us == last.time_us
         return not (last.event.note or (is_followed and isinstance(last.event.act, Drop | Wake)))
@@ -162,7 +162,7 @@ def has_news(moment: Moment) -> bool:
     last = moment.branch[moment.count - 1]
     event = last.event
     is_hidden = not moment.secrecy.shows("other_servers") and last.part > 1
-    if is_hidden or isinstance(event, Acted):
+    if is_hidden or isinstance(event, ActionPerformed):
         return False
     return any(matters(flight, moment) for flight in last.flights) or _has_effect(last, moment)
 

@@ -7,7 +7,7 @@ from enum import IntEnum
 
 from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, ChangeKind
 from raftviz.core.changes.detection import kinds_of
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Record
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES, START_AFTER_PRE_VOTES, TAKE_OVER
 from raftviz.raft.reasons import LEADER_COMMITS, SEND_HEARTBEAT, START_ELECTION, WIN_ELECTION
@@ -53,7 +53,7 @@ _OF_ROLE_OR_COMMIT = {
 
 def notability(record: Record) -> Notability:
     """Return how notable an event is. Violations of properties are not checked here."""
-    if isinstance(record.event, Acted):
+    if isinstance(record.event, ActionPerformed):
         return Notability.ACTION
     kinds = kinds_of(record)
     if kinds & INTERRUPTIONS:

@@ -5,7 +5,7 @@ so until its client has the response.
 """
 
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
@@ -29,7 +29,7 @@ def own_request(branch: Branch, count: int, client: Address, serial: int = 0) ->
         if before.operation is None or before.operation.command != operation.command:
             if before.waiting:  # The client had to open a session first.
                 return own_request(branch, number, client)
-            return number if isinstance(record.event, Acted) else None
+            return number if isinstance(record.event, ActionPerformed) else None
         number = branch.last_change(client, number)
     return None
 

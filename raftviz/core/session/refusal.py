@@ -4,7 +4,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.world import World
 
 
@@ -30,7 +30,7 @@ def refusal_of(session: Session, act: acts.Action, after: tuple[acts.Action, ...
         record = perform(world, act)
     except ActionError as error:
         return str(error)
-    assert isinstance(record.event, Acted)
+    assert isinstance(record.event, ActionPerformed)
     if record.because and moment.staging.is_lesson and not after:
         return ""  # A task can ask for the event in which a leader rejects a change.
     return record.event.note_words(moment.naming)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.sim.actions.types import Drop
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.links.reach import OF_CANDIDATE, OF_LEADER
@@ -58,7 +58,7 @@ def _losses(branch: Branch, count: int) -> Iterator[tuple[int, Flight]]:
     """Yield the messages that actions have dropped, with the numbers of these events."""
     for first in branch.act_numbers(max(0, count - _SEARCHED_EVENTS), count):
         event = branch[first].event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         if isinstance(event.act, Drop):
             end = first + 2
         elif event.act.reach and event.act.reach.mishap:

@@ -6,7 +6,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import end_of_move, is_within_move
 from raftviz.core.session.notability import is_notable
 from raftviz.core.sim.actions.types import Whiteboard
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -68,7 +68,7 @@ def is_step(moment: Moment) -> bool:
     last = moment.last
     if last is None or end_of_move(moment.branch, moment.count) == moment.count:
         return True
-    if isinstance(last.event, Acted):
+    if isinstance(last.event, ActionPerformed):
         return not isinstance(last.event.act, Whiteboard)
     return isinstance(last.event, Delivered | Lost)
 

@@ -26,7 +26,7 @@ from raftviz.core.session.news import (
     notes_refusal,
 )
 from raftviz.core.session.retries import request_of, shows_retry
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.reasons import ALREADY_DURABLE
 
@@ -67,7 +67,7 @@ def is_wave_news(moment: Moment) -> bool:
     last = moment.last
     if last is None or notes_refusal(last):
         return False
-    if isinstance(last.event, Acted):
+    if isinstance(last.event, ActionPerformed):
         return is_news(moment)
     is_slow_write = isinstance(last.event, Wrote) and not ends_short_write(last, moment)
     return is_slow_write or has_news(moment) or (moment.staging.is_slide and shows_retry(moment))
@@ -174,7 +174,9 @@ def _source(number: int, record: Record, moment: Moment) -> _Source:
 
 def _is_by_user(record: Record) -> bool:
     event = record.event
-    return isinstance(event, Acted) or (isinstance(event, Lost) and event.why == "dropped")
+    return isinstance(event, ActionPerformed) or (
+        isinstance(event, Lost) and event.why == "dropped"
+    )
 
 
 def wave_reach(moment: Moment) -> int:

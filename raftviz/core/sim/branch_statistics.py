@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import in_ms
@@ -93,7 +93,7 @@ class BranchStatistics:
 
     def _read(self, record: Record) -> None:
         event, before, after = record.event, record.before, record.after
-        if isinstance(event, Acted) and not event.note:
+        if isinstance(event, ActionPerformed) and not event.note:
             self.acts.setdefault(type(event.act), []).append(record.time_us)
         if isinstance(event, Delivered) and event.flight.source > 0 and event.flight.target > 0:
             self.connected_servers |= {int(event.flight.source), int(event.flight.target)}

@@ -60,7 +60,7 @@ class Woke:
 
 
 @attrs.frozen
-class Acted:
+class ActionPerformed:
     """A user, a lesson or a script performed an action.
 
     If the action had no effect, ``note`` says why.
@@ -88,4 +88,4 @@ class Noted:
     violates: str = ""
 
 
-Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | Acted | Noted
+Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | ActionPerformed | Noted

@@ -26,7 +26,7 @@ from raftviz.core.sim.clients.client_names import (
     passengers_of,
 )
 from raftviz.core.sim.commit_history import CommitHistory, Committed
-from raftviz.core.sim.events import Acted, Delivered, Event, Lost, TimedOut
+from raftviz.core.sim.events import ActionPerformed, Delivered, Event, Lost, TimedOut
 from raftviz.core.sim.host import Host, empty_host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.run_proof import RunProof
@@ -86,7 +86,9 @@ class Record(msgspec.Struct, frozen=True, gc=False):
     @property
     def creates_server(self) -> bool:
         """Whether the server ``part`` did not exist before this event."""
-        return type(self.event) is Acted and self.event.act.creates_server and self.part > 0
+        return (
+            type(self.event) is ActionPerformed and self.event.act.creates_server and self.part > 0
+        )
 
     @property
     def keeps_server(self) -> bool:
@@ -224,7 +226,7 @@ class Branch:
         for record in records:
             times.append(record.time_us)
             by_part[record.part].append(local)
-            if type(record.event) is Acted:
+            if type(record.event) is ActionPerformed:
                 self._note_act(record, local)
             before, after = record.before, record.after
             if after is not before and isinstance(after, Host) and isinstance(before, Host):
@@ -576,7 +578,7 @@ class History:
             clients = (
                 (record.after, bool(getattr(record.event.act, "client", None)))
                 for record in reversed([*branch.acts(0, len(branch))])
-                if isinstance(record.after, Client) and isinstance(record.event, Acted)
+                if isinstance(record.after, Client) and isinstance(record.event, ActionPerformed)
             )
             branch.passengers = passengers_of(self.start.clients.values(), clients)
         return branch.passengers

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from raftviz.core.sim.actions.types import ChangeMembers, SetLearners
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Network
@@ -114,7 +114,7 @@ def _extensions(history: History, branch: Branch, count: int) -> Iterator[Extens
 def _changes_voters(record: Record, voters: tuple[int, ...]) -> bool:
     """Return whether an action can lead to other voters. A voter that becomes a learner loses its vote."""
     event = record.event
-    if not isinstance(event, Acted) or event.note:
+    if not isinstance(event, ActionPerformed) or event.note:
         return False
     if isinstance(event.act, SetLearners):
         # A role, such as “leader”, can stand for a voter.

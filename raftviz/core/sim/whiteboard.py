@@ -16,7 +16,7 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Part, State
 from raftviz.core.sim.host import Host, begins_with_part
 from raftviz.core.sim.links.network import Flight, Network
@@ -54,7 +54,7 @@ class RunningMove:
         """Return the last move among ``count`` events. Other actions in its middle do not end it."""
         for number in branch.act_numbers(0, count):
             event = branch[number].event
-            assert isinstance(event, Acted)
+            assert isinstance(event, ActionPerformed)
             if event.note:
                 continue
             if event.act.reach or is_at_rest(history.state_at(branch, number)):

@@ -27,7 +27,7 @@ from raftviz.core.sim.clients.open_requests import Responder, with_request
 from raftviz.core.sim.disks.disk_writer import DiskWriter, note_durable
 from raftviz.core.sim.event_queue import EventQueue, QueuedEvent
 from raftviz.core.sim.events import (
-    Acted,
+    ActionPerformed,
     Applied,
     Delivered,
     Event,
@@ -499,8 +499,10 @@ class World(ClientSimulator):
             transition = step(self.cluster_of(host.server.id), host.server, happened)
         except VARIANT_ERRORS as error:
             return self.panic(event, cause, host, error)
-        if isinstance(event, Acted) and transition == Transition(host.server, transition.because):
-            event = Acted(event.act, note=str(transition.because[-1].statement.clause))
+        if isinstance(event, ActionPerformed) and transition == Transition(
+            host.server, transition.because
+        ):
+            event = ActionPerformed(event.act, note=str(transition.because[-1].statement.clause))
         return self.apply_transition(event, cause, host, transition)
 
     def panic(self, event: Event, cause: int, host: Host, error: Exception) -> Record:

@@ -11,7 +11,7 @@ from raftviz.core.session.news import told_news
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.decisions.decision import ACCEPT
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.whiteboard import REST_US
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
@@ -278,10 +278,10 @@ class _LessonWriter:
         self._parts.append([directive_text("do", [f"branch {name} from {name}"])])
         self._words = 0
 
-    def _actions(self, end: Cursor) -> Iterator[tuple[int, Acted]]:
+    def _actions(self, end: Cursor) -> Iterator[tuple[int, ActionPerformed]]:
         for number in sorted(self._branch.act_numbers(self._reached.count, end.count)):
             event = self._branch[number].event
-            assert isinstance(event, Acted)
+            assert isinstance(event, ActionPerformed)
             yield number, event
 
     def _move_titles(self, end: Cursor) -> Iterator[tuple[int, str]]:

@@ -7,7 +7,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.whiteboard import REST_US
 from raftviz.files.session_writer import SessionWriter, note_lines, outline_of
@@ -32,7 +32,7 @@ class MoveWriter:
     def action(self, number: int) -> str:
         """Return the statement for the action in an event."""
         branch, record = self._branch, self._branch[number]
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         text = act_to_text(without_message_id(record.event.act))
         is_due = self.rests(number) and record.time_us == branch.time_at(number) + REST_US
         if is_due or not (number or record.time_us):

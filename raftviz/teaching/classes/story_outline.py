@@ -12,7 +12,7 @@ from itertools import groupby
 from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.session.milestones import Milestone, MilestoneKind
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Branch, Record
 
 _RESULTS = (
@@ -31,7 +31,7 @@ def user_actions(branch: Branch, first: int, last: int) -> list[int]:
     return [
         number
         for number in sorted(branch.act_numbers(first, last))
-        if isinstance(event := branch[number].event, Acted) and not event.note
+        if isinstance(event := branch[number].event, ActionPerformed) and not event.note
     ]
 
 

@@ -27,7 +27,7 @@ from raftviz.core.sim.actions.types import (
     Wake,
     Whiteboard,
 )
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import Staging
@@ -58,7 +58,9 @@ def story_start(session: Session) -> Cursor:
     own = [number for number in numbers if not _is_prepared(session, number)]
     for number in own or numbers:
         event = branch[number].event
-        if isinstance(event, Acted) and not (event.note or isinstance(event.act, Whiteboard)):
+        if isinstance(event, ActionPerformed) and not (
+            event.note or isinstance(event.act, Whiteboard)
+        ):
             return Cursor(branch, number, branch.latest_us(number))
     return Cursor(branch, first, branch.time_at(first))
 

@@ -1,6 +1,6 @@
 """Judge a student's work on a puzzle."""
 
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.puzzles.move_count import count_moves
@@ -17,7 +17,9 @@ def used_moves(run: LessonRun) -> int:
     step = run.current
     end = step.position if step.is_done else run.reveals.present
     events = (record.event for record in end.branch.acts(step.student_start.count, end.count))
-    return count_moves(event.act for event in events if isinstance(event, Acted) and not event.note)
+    return count_moves(
+        event.act for event in events if isinstance(event, ActionPerformed) and not event.note
+    )
 
 
 def moves_note(puzzle: Puzzle, run: LessonRun) -> str:

@@ -33,7 +33,7 @@ from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.targets import held_flights, is_of_kind, selector_of
 from raftviz.core.sim.decisions.decision import READ, Case, OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.whiteboard import MESSAGE_US
@@ -144,7 +144,7 @@ class RoundSituation:
 
     def _do(self, act: acts.Action) -> None:
         event = play_move(self.world, act).event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         assert not event.note, event.note
         self.statements.append(act_to_text(without_message_id(event.act)))
 

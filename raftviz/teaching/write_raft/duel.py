@@ -10,7 +10,7 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.action_grammar import act_to_text
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import instant_text
@@ -159,7 +159,7 @@ def attempt_on(checker: Checker, branch: Branch, count: int) -> DuelAttempt:
     acts = [
         (record.time_us, record.event.act)
         for record in records
-        if isinstance(record.event, Acted) and not record.event.note
+        if isinstance(record.event, ActionPerformed) and not record.event.note
     ]
     return DuelAttempt(
         tuple(f"at {instant_text(time_us)} {act_to_text(act)}" for time_us, act in acts),

@@ -16,7 +16,7 @@ from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
 from raftviz.raft.messages import RequestVoteRequest, entries_of
@@ -43,7 +43,7 @@ class OtherPast:
         self._lose_requests(world)
         for number in range(self.origin.count, self.end.count):
             record = self.end.branch[number]
-            if isinstance(record.event, Acted):
+            if isinstance(record.event, ActionPerformed):
                 act = without_message_id(record.event.act)
                 # An answer comes before its message, which can be due at the same time.
                 last_us = record.time_us - isinstance(act, acts.Decide)

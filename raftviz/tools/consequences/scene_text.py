@@ -5,7 +5,7 @@ import attrs
 from raftviz.core.explain.moves.story_text import clock_words, move_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_beginner
 from raftviz.raft.addresses import name
@@ -30,7 +30,8 @@ def scene_text(
     opening = OPENINGS.get(type(act), "")
     events = (record.event for record in after.branch.records(before.count, after.count))
     answers = sum(
-        isinstance(event, Acted) and isinstance(event.act, acts.Decide) for event in events
+        isinstance(event, ActionPerformed) and isinstance(event.act, acts.Decide)
+        for event in events
     )
     match act:
         case acts.Decide():

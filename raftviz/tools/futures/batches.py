@@ -14,7 +14,7 @@ from raftviz.core.code_version import code_version, version_fault
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
@@ -70,7 +70,7 @@ def packed_past(start: FutureStart) -> bytes:
     ]
     for number in branch.act_numbers(0, moment.count):
         record = branch[number]
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         steps.append((number, record.time_us, record.event.act))
     steps.sort(key=lambda step: step[0])
     past = _Past(

@@ -7,7 +7,7 @@ cautious: after any action that they do not list, a future runs for its whole du
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.quorum import is_quorum
@@ -37,7 +37,9 @@ def longest_silence_us(moment: Moment) -> int | None:
     if not (is_plain and is_reliable and settings.options.reads in ("log", "index")):
         return None
     events = (record.event for record in moment.branch.acts(0, moment.count))
-    if any(isinstance(event, Acted) and type(event.act) not in _TOLERATED for event in events):
+    if any(
+        isinstance(event, ActionPerformed) and type(event.act) not in _TOLERATED for event in events
+    ):
         return None
     # The time includes the response, which CheckQuorum waits for.
     round_trip_us = 2 * max(quality.slowest_us for quality in qualities) + 4 * settings.disk_us[1]

@@ -9,7 +9,7 @@ from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import BranchLabel
 from raftviz.core.sim.units import whole_ms_text
 from raftviz.core.sim.world import World
@@ -66,11 +66,13 @@ def _recording_of(runner: PlanRunner, says: str) -> str:
     """Return a recording with two branches: one with the user's own rules, one with the correct rules."""
     history = runner.history
     history.root.label = BranchLabel(OWN, says)
-    actions = [record for record in history.root.records() if isinstance(record.event, Acted)]
+    actions = [
+        record for record in history.root.records() if isinstance(record.event, ActionPerformed)
+    ]
     own, history.own_rules = history.own_rules, {}
     world = World.at(history, count=0, new_branch=CORRECT)
     for record in actions:
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         # ``PlanRunner`` also performs each action after all other events at the same time.
         world.run_until(record.time_us)
         perform(world, without_message_id(record.event.act))

@@ -21,7 +21,7 @@ from raftviz.core.properties.properties import (
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
@@ -250,7 +250,7 @@ class PlanRunner:
         return tuple(
             PlannedAction(record.time_us, without_message_id(record.event.act))
             for record in self.world.branch.records(0, events)
-            if isinstance(record.event, Acted) and not record.event.note
+            if isinstance(record.event, ActionPerformed) and not record.event.note
         )
 
     @property

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.session import Session
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
@@ -89,7 +89,9 @@ class ViewUpdater(QObject):
         if not has_played_on or self._controller.selected or not self._controller.has_calm_frames:
             return False
         passed = session.branch.records(shown_count, session.count)
-        return self._is_calm() and not any(isinstance(record.event, Acted) for record in passed)
+        return self._is_calm() and not any(
+            isinstance(record.event, ActionPerformed) for record in passed
+        )
 
     def _cover_panels(self, session: Session) -> None:
         """Cover the panels that show more than a deciding server knows, or servers that a lesson hides."""

@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
 from raftviz.core.sim.actions.types import MessageAction
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
@@ -71,7 +71,7 @@ def content(record: Record) -> object:
     event = record.event
     if isinstance(event, Delivered | Lost):
         told: object = with_changes(event, flight=_bare(event.flight))
-    elif isinstance(event, Acted) and isinstance(event.act, MessageAction):
+    elif isinstance(event, ActionPerformed) and isinstance(event.act, MessageAction):
         told = attrs.evolve(
             event, act=attrs.evolve(event.act, choice=attrs.evolve(event.act.choice, id=None))
         )

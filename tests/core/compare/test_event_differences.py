@@ -8,7 +8,7 @@ from raftviz.core.compare.event_differences import ComparedBranch, Comparison, S
 from raftviz.core.compare.state_differences import (
     differing_entries,
 )
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
@@ -53,7 +53,7 @@ def test_a_branch_without_actions_has_no_differences() -> None:
     run(other, 100)
     run(world, 100)
     comparison.read(world.time_us)
-    assert isinstance((comparison.records(0)[1] or comparison.records(0)[0]).event, Acted)
+    assert isinstance((comparison.records(0)[1] or comparison.records(0)[0]).event, ActionPerformed)
     assert comparison[0].left > comparison.shared
 
 

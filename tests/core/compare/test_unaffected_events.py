@@ -118,7 +118,10 @@ def test_a_dropped_heartbeat_response_causes_only_two_differences(seed: int) -> 
     _, comparison = compare_with_actions(world, "drop message S3 -> *", later_ms=2_000)
     left = [comparison.records(index)[0] for index in range(len(comparison))]
     right = [comparison.records(index)[1] for index in range(len(comparison))]
-    assert [type(record.event).__name__ for record in right if record] == ["Acted", "Lost"]
+    assert [type(record.event).__name__ for record in right if record] == [
+        "ActionPerformed",
+        "Lost",
+    ]
     (arrival,) = [record for record in left if record]
     assert isinstance(arrival.event, Delivered)
     assert arrival.event.flight.source == 3

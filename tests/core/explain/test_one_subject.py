@@ -10,7 +10,7 @@ from raftviz.core.explain.pages.topics import TOPICS, own_answer
 from raftviz.core.explain.wordings.clauses import subject_name
 from raftviz.core.session.selection import PickedEvent, QuestionKind
 from raftviz.core.sim.actions.variants import EnableVariant
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.ui.panels.history.model import HistoryModel
 from tests.core.explain.answer_texts import cited_events
 from tests.core.session.stepped_runs import random_steps
@@ -37,7 +37,7 @@ def strays(session, point, history):
     """Yield the parts of the window that are about something else than the headline."""
     number, record = point.explained.count - 1, point.explained.last
     first = point.phrase.items[0]
-    if not (point.headline.violation or isinstance(record.event, Acted | Lost)):
+    if not (point.headline.violation or isinstance(record.event, ActionPerformed | Lost)):
         name = subject_name(first) or first
         actors = name.servers | name.clients
         if record.part not in actors:  # The caption shows the check of this record.

@@ -13,7 +13,7 @@ from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.types import MessageSelector
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
@@ -47,7 +47,7 @@ def clicked(flight: Flight, kind: str = "AppendEntries") -> MessageSelector:
 
 def act_of(record: Record) -> acts.Action:
     """Return the recorded action of an event."""
-    assert isinstance(record.event, Acted)
+    assert isinstance(record.event, ActionPerformed)
     return record.event.act
 
 

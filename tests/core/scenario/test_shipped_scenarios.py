@@ -18,7 +18,7 @@ from raftviz.core.sim.actions.types import (
     SetOption,
 )
 from raftviz.core.sim.clients.confirmations import response_in
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.host import Host
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
@@ -249,7 +249,7 @@ def test_the_compared_branches_differ_in_only_one_action(name: str) -> None:
         return [
             (record.time_us, record.event.act)
             for record in branch.acts(0, len(branch))
-            if isinstance(record.event, Acted)
+            if isinstance(record.event, ActionPerformed)
             and not isinstance(record.event.act, SetOption | DisableVariant)
         ]
 

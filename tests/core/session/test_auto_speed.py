@@ -20,7 +20,7 @@ from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.settings import Settings
@@ -202,7 +202,7 @@ def test_the_actions_of_a_scenario_are_shown_slowly() -> None:
     crash = next(
         record
         for record in branch.records()
-        if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Crash)
+        if isinstance(record.event, ActionPerformed) and isinstance(record.event.act, acts.Crash)
     )
     viewer.session.seek(crash.time_us - ms(60))
     viewer.shown_s = [0.0] * viewer.session.count

@@ -30,7 +30,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
@@ -126,7 +126,7 @@ class TestKinds:
     def test_the_search_finds_an_action(self) -> None:
         session = recorded()
         to_kind(session, "act")
-        assert isinstance(session.branch[session.count - 1].event, Acted)
+        assert isinstance(session.branch[session.count - 1].event, ActionPerformed)
 
     def test_the_search_finds_violations_in_both_directions(self) -> None:
         from raftviz.core.properties.properties import ELECTION_SAFETY, Violation

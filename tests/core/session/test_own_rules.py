@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.session import branch_simulator
 from raftviz.core.session.auto_speed import EventLookahead
 from raftviz.core.session.session import Session
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -86,7 +86,7 @@ def test_a_rule_that_causes_an_error_in_the_algorithm_stops_the_server() -> None
     session.advance_to(ms(1000))
     reasons = {because.reason for record in session.branch.records() for because in record.because}
     assert PANIC in reasons
-    assert not any(isinstance(record.event, Acted) for record in session.branch.records())
+    assert not any(isinstance(record.event, ActionPerformed) for record in session.branch.records())
 
 
 def test_a_session_that_uses_code_of_the_user_cannot_be_saved() -> None:

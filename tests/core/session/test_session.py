@@ -14,7 +14,7 @@ from raftviz.core.session.notability import is_notable
 from raftviz.core.session.playback import LONGEST_TICK_S, SPEEDS, Playback, speed_text
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.action import ActionError
-from raftviz.core.sim.events import Acted, TimedOut
+from raftviz.core.sim.events import ActionPerformed, TimedOut
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.settings import Settings
@@ -555,7 +555,7 @@ def test_a_server_is_shown_as_running_before_its_crash() -> None:
     session = simulated()
     before = session.time_us
     record = do(session, "crash S1")
-    assert isinstance(record.event, Acted)
+    assert isinstance(record.event, ActionPerformed)
     play(session, 200)
     session.seek(before - 1)
     host = session.moment.state.hosts[1]

@@ -7,7 +7,7 @@ from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import is_news
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.events import Acted, Delivered, TimedOut
+from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.staging import Staging
 from raftviz.raft import reasons as why
 from tests.core.session.stepped_runs import led, presses, random_steps
@@ -38,7 +38,7 @@ class TestRandomRuns:
             session.step_whole(back=True)
         # An action without an effect is no stop.
         different = (session.branch[count - 1].event for count in visited ^ {*stops})
-        assert all(isinstance(event, Acted) and event.note for event in different)
+        assert all(isinstance(event, ActionPerformed) and event.note for event in different)
 
     def test_each_message_that_changes_a_server_is_in_flight_at_a_stop(self, seed):
         seen = set()

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.types import Deliver, Drop, MessageSelector
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, RequestVoteRequest
@@ -44,7 +44,7 @@ def test_dropping_a_message_adds_an_action_and_a_loss_to_the_history() -> None:
     world = asking()
     count = len(world.branch)
     act = do(world, "drop RequestVote S1 -> S2")
-    assert isinstance(act.event, Acted)
+    assert isinstance(act.event, ActionPerformed)
     assert len(world.branch) == count + 2
 
 

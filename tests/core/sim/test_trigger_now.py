@@ -3,7 +3,7 @@
 from raftviz.core.sim.actions.clients import NO_REQUEST
 from raftviz.core.sim.actions.disks import NO_SPACE, NO_WRITE
 from raftviz.core.sim.actions.servers import NO_BATCH
-from raftviz.core.sim.events import Acted, Woke, Wrote
+from raftviz.core.sim.events import ActionPerformed, Woke, Wrote
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
@@ -75,7 +75,7 @@ def test_finishing_a_write_adds_an_action_and_a_write_to_the_history() -> None:
     world = writing()
     count = len(world.branch)
     act = do(world, "finish-write S1")
-    assert isinstance(act.event, Acted)
+    assert isinstance(act.event, ActionPerformed)
     assert world.branch[count + 1].event == Wrote(1)
     assert len(world.branch) == count + 2
 
@@ -157,7 +157,7 @@ def test_waking_a_client_with_regular_requests_sends_its_next_request() -> None:
 def test_waking_a_client_adds_an_action_and_an_event_to_the_history() -> None:
     world = a_world(3, requests_us=ms(100))
     act = do(world, "wake C1")
-    assert isinstance(act.event, Acted)
+    assert isinstance(act.event, ActionPerformed)
     assert [record.event for record in world.branch.records()][1:] == [Woke(-1)]
 
 

@@ -11,7 +11,7 @@ from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -62,7 +62,7 @@ def do(world: World, *lines: str) -> Record:
 
 def note_of(record: Record) -> str:
     """Return why an action had no effect, or an empty string if it had one."""
-    assert isinstance(record.event, Acted)
+    assert isinstance(record.event, ActionPerformed)
     return record.event.note
 
 
@@ -137,7 +137,7 @@ def replay_actions(branch: Branch, history: History) -> History:
     for number, record in enumerate(branch.records()):
         if number < len(world.branch):
             continue  # caused by the previous action
-        if isinstance(record.event, Acted):
+        if isinstance(record.event, ActionPerformed):
             world.run_until_before(record.time_us)
             assert len(world.branch) == number
             text = act_to_text(record.event.act)

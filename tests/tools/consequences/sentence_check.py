@@ -9,7 +9,7 @@ import sys
 from itertools import zip_longest
 
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.messages import (
     AppendEntriesResponse,
@@ -213,7 +213,7 @@ def has_clock(run):
 
 @says("The clock runs for .*, and you decide the same way <words>")
 def decides_again(run, times):
-    answers = [record.event for record in run.records if isinstance(record.event, Acted)]
+    answers = [record.event for record in run.records if isinstance(record.event, ActionPerformed)]
     count = sum(isinstance(event.act, acts.Decide) and not event.note for event in answers)
     return times == "again" and count >= 1
 
@@ -251,7 +251,7 @@ def reaches(run, sender, receivers):
 
 @says(".* from <server> is lost on its way to <servers>")
 def are_lost(run, sender, receivers):
-    events = (record.event for record in run.records if isinstance(record.event, Acted))
+    events = (record.event for record in run.records if isinstance(record.event, ActionPerformed))
     lost = (
         event.act.choice for event in events if isinstance(event.act, acts.Drop) and not event.note
     )

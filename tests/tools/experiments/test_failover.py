@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.files.session_file import SessionLoader
 from raftviz.system.worker_pools import InlinePool
 from raftviz.tools.experiments.failover import (
@@ -95,7 +95,7 @@ def test_the_session_of_a_trial_has_the_same_crash_and_election_times() -> None:
 
     assert session.time_us == trial.crash_us
     assert last is not None
-    assert last.event == Acted(acts.Crash(1))
+    assert last.event == ActionPerformed(acts.Crash(1))
 
     def leaders() -> set[int]:
         hosts = session.moment.state.hosts

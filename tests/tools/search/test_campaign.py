@@ -10,7 +10,7 @@ from click.testing import CliRunner
 from raftviz.cli import commands as cli
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.rules import RULES
@@ -52,7 +52,9 @@ def test_different_seeds_give_different_clusters_options_and_faults() -> None:
     assert {s.options.pipeline > 1 for s in settings} == {True, False}
     assert {s.options.batch > 1 for s in settings} == {True, False}
     kinds = [
-        frozenset(type(r.event.act) for r in run.branch.records() if isinstance(r.event, Acted))
+        frozenset(
+            type(r.event.act) for r in run.branch.records() if isinstance(r.event, ActionPerformed)
+        )
         for run in (run_seed(seed, 600).world for seed in range(8))
     ]
     assert len(set(kinds)) > 4
@@ -60,7 +62,7 @@ def test_different_seeds_give_different_clusters_options_and_faults() -> None:
 
 def test_each_simulation_ends_with_a_server_restart_under_constant_load() -> None:
     world = run_seed(10, 300).world
-    done = [r.event.act for r in world.branch.records() if isinstance(r.event, Acted)]
+    done = [r.event.act for r in world.branch.records() if isinstance(r.event, ActionPerformed)]
     load, stop = acts.SetRequests(ms(20)), acts.SetRequests(0)
     while_loaded = done[done.index(load) : len(done) - done[::-1].index(stop)]
     assert [type(act) for act in while_loaded] == [

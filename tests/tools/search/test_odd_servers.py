@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.properties import leases
 from raftviz.core.properties.assumptions import STABLE_STORAGE
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.core.sim.settings import Settings
 from raftviz.tools.search.random import campaign, odd_servers, run_generator
@@ -44,7 +44,9 @@ def test_campaigns_use_all_actions_except_bugs():
             used |= {type(act) for act in make(RandomSource(KeyedRandom(1), number), world)}
     sessions = (random_session(seed, choose=any_move) for seed in range(8))
     records = [record for session in sessions for record in session.branch.records()]
-    used |= {type(record.event.act) for record in records if isinstance(record.event, Acted)}
+    used |= {
+        type(record.event.act) for record in records if isinstance(record.event, ActionPerformed)
+    }
     assert {*acts.ACTIONS} - used == {
         acts.EnableVariant,
         acts.DisableVariant,

@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.scenario.fingerprint import trace_hash
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch
 from raftviz.raft.rules import RULES
 from raftviz.tools.search.random.campaign import MAX_RANDOM_SERVERS, random_settings
@@ -21,9 +21,9 @@ def random_runs() -> list[RandomRun]:
     return [run_random(seed, ACTION_COUNT) for seed in SEEDS]
 
 
-def action_events(branch: Branch) -> list[Acted]:
+def action_events(branch: Branch) -> list[ActionPerformed]:
     """Return the events of all actions on a branch."""
-    return [r.event for r in branch.records() if isinstance(r.event, Acted)]
+    return [r.event for r in branch.records() if isinstance(r.event, ActionPerformed)]
 
 
 @pytest.mark.long

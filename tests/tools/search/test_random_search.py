@@ -11,7 +11,7 @@ from raftviz.core.properties.liveness import check_liveness
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.sim.actions.types import DisableVariant
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.settings import Settings
 from raftviz.files.session_file import SessionLoader
 from raftviz.raft.variants import VARIANTS
@@ -67,7 +67,7 @@ def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(vari
     player, checker = replayed(finding)
     assert not player.failures
     root = player.history.root
-    made = [record for record in root.records() if isinstance(record.event, Acted)]
+    made = [record for record in root.records() if isinstance(record.event, ActionPerformed)]
     assert len(made) == finding.acts
     assert player.history.settings.servers == finding.servers
     if finding.property == "liveness":
@@ -92,7 +92,7 @@ def test_the_second_branch_repeats_the_actions_without_the_variant_and_without_v
         violation for violation in checker.violations if violation.branch == without_variant.number
     ]
     acts, same = (
-        [r.event.act for r in branch.records() if isinstance(r.event, Acted)]
+        [r.event.act for r in branch.records() if isinstance(r.event, ActionPerformed)]
         for branch in (with_variant, without_variant)
     )
     assert same[0] == DisableVariant(variant)

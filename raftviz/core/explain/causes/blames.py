@@ -9,7 +9,7 @@ from itertools import islice
 
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Link, Network
@@ -24,7 +24,7 @@ Blame = tuple[int, ...]
 def action_of(record: Record) -> acts.Action | None:
     """Return the action of an event, if it had an effect."""
     event = record.event
-    return event.act if isinstance(event, Acted) and not event.note else None
+    return event.act if isinstance(event, ActionPerformed) and not event.note else None
 
 
 def blame_for(past: RunPast, loss: int) -> Blame:

@@ -19,7 +19,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.algorithm_inputs import input_of
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.disks.disk_writer import separate_part, write_at_once
-from raftviz.core.sim.events import Acted, Applied, Delivered, TimedOut, Woke, Wrote
+from raftviz.core.sim.events import ActionPerformed, Applied, Delivered, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
@@ -159,7 +159,7 @@ def replay_decision(moment: Moment) -> DecisionReplay | None:
         return None
     if not before.unknown.isdisjoint(_NEEDED_IN_ROLE.get(type(before.server.role), _NEEDED)):
         return None
-    if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Restart):
+    if isinstance(record.event, ActionPerformed) and isinstance(record.event.act, acts.Restart):
         return _replay_restart(moment, record, before)
     replays = (
         _replay(moment, record, server_input)
@@ -184,13 +184,13 @@ def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterat
         case Wrote(failed=False):
             written = before.disk.writes[0].persistent if before.disk.writes else after.disk.durable
             yield inputs.Persisted(written.current_term, written.log.last_index)
-        case Woke() | Acted(act=acts.SendBatch()):
+        case Woke() | ActionPerformed(act=acts.SendBatch()):
             yield inputs.BatchDue()
-        case Applied() | Acted(act=acts.FinishApply()) if before.applies:
+        case Applied() | ActionPerformed(act=acts.FinishApply()) if before.applies:
             yield inputs.ApplyDue(before.applies[0].index)
-        case Acted(act=acts.Timeout() | acts.Compact() | acts.ExchangeMove() as own):
+        case ActionPerformed(act=acts.Timeout() | acts.Compact() | acts.ExchangeMove() as own):
             yield input_of(own)
-        case Acted(
+        case ActionPerformed(
             act=acts.ChangeMembers() | acts.SetLearners() | acts.TransferLeadership() as act
         ) if record.because:
             yield _request_to_leader(moment, act)
@@ -278,7 +278,9 @@ def compare_with_raft(moment: Moment) -> RaftComparison | None:
     # Both sides lack the safety check that each bug disables, because it is no rule of Raft.
     correct: dict[str, Any] = {rule: getattr(RULES, rule) for rule in changed}
     own, raft = rules_with(bugs), attrs.evolve(rules_with(bugs), **correct)
-    if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Crash | acts.Restart):
+    if isinstance(record.event, ActionPerformed) and isinstance(
+        record.event.act, acts.Crash | acts.Restart
+    ):
         # The simulator removes what a wrong rule does not recover as soon as the server crashes.
         is_damaged = record.has(faults.REFUSE_START, faults.START_EMPTY)
         found = None if is_damaged else before.disk.durable

@@ -14,7 +14,7 @@ from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.actions.servers import unsaved_state_text
 from raftviz.core.sim.actions.types import Wipe
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.fault_reasons import RESTART, WIPE
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
@@ -59,7 +59,9 @@ def band_sentence(milestone: Milestone, moment: Moment) -> Text:
     match milestone.kind:
         case MilestoneKind.ACTION if record.has(RESTART):
             return _restart(milestone.number, moment)
-        case MilestoneKind.ACTION if isinstance(event, Acted) and isinstance(event.act, Wipe):
+        case MilestoneKind.ACTION if isinstance(event, ActionPerformed) and isinstance(
+            event.act, Wipe
+        ):
             wiped = say(
                 words_for(WIPE).cases["without_terms"], me=moment.naming.mention(record.part)
             )

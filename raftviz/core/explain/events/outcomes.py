@@ -48,7 +48,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.actions.types import Cut, Restore
 from raftviz.core.sim.all_reasons import ALL_REASONS
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.fault_reasons import PARTITION
 from raftviz.core.sim.history import Moment, Record, hosts_at
 from raftviz.core.sim.host import Host
@@ -209,7 +209,11 @@ def _sent_requests(record: Record, naming: Naming) -> Headline | None:
 def _link_change(record: Record, naming: Naming) -> Text:
     """If an action has cut or restored a link, report this. “Cut the link” would read like an instruction."""
     event = record.event
-    if not isinstance(event, Acted) or event.note or not isinstance(event.act, Cut | Restore):
+    if (
+        not isinstance(event, ActionPerformed)
+        or event.note
+        or not isinstance(event.act, Cut | Restore)
+    ):
         return ""
     act = event.act
     link = naming_targets(link_words(act.source, act.target, act.both, naming), act)

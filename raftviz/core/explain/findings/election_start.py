@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Request
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader, Server
@@ -71,7 +71,9 @@ def election_start(moment: Moment, win: int) -> Cursor:
 def _can_decide(record: Record) -> bool:
     """Return whether an action can decide an election. A client's request only waits for the result."""
     event = record.event
-    return isinstance(event, Acted) and not event.note and not isinstance(event.act, Request)
+    return (
+        isinstance(event, ActionPerformed) and not event.note and not isinstance(event.act, Request)
+    )
 
 
 def _first_count(moment: Moment, server: int, holds: Callable[[Server], bool]) -> int:

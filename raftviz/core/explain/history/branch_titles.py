@@ -4,7 +4,7 @@ import re
 
 from raftviz.core.session.undo import free_name
 from raftviz.core.sim.actions.action import NoEffect
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History
 from raftviz.raft.sentences import as_phrase
 from raftviz.system.text_rules import LONGEST_NAME
@@ -38,7 +38,7 @@ def action_words(history: History, branch: Branch, number: int) -> str:
     from raftviz.core.scenario.action_grammar import shown_statement  # noqa: PLC0415
 
     event = branch[number].event
-    if not isinstance(event, Acted):
+    if not isinstance(event, ActionPerformed):
         return ""
     try:
         title = as_phrase(played_title(history, branch, number, len(branch)))
@@ -51,7 +51,7 @@ def _statement(history: History, branch: Branch, number: int) -> str:
     from raftviz.core.scenario.action_grammar import act_to_text  # noqa: PLC0415
 
     event = branch[number].event
-    assert isinstance(event, Acted)
+    assert isinstance(event, ActionPerformed)
     return act_to_text(event.act.resolved(history.state_at(branch, number)))
 
 

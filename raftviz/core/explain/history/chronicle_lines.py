@@ -17,7 +17,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.waves import Wave, wave_at, wave_reach
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
@@ -216,6 +216,6 @@ def milestone_line(
         return line
     if milestone.kind is not MilestoneKind.ACTION:
         return event_headline(moment_after(moment, milestone.number + 1)).phrase
-    if isinstance(event, Acted) and not (isinstance(after, Host) or record.has(DECIDED)):
+    if isinstance(event, ActionPerformed) and not (isinstance(after, Host) or record.has(DECIDED)):
         return act_sentence(event, record.part, naming=naming)
     return headline(record, naming).phrase

@@ -24,7 +24,7 @@ from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.decisions.decision import COMMIT, DELETE, EXECUTE, KEEP, SAVE
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import duration_words
@@ -103,7 +103,7 @@ class _StoryTeller:
         self._before, self._after, self._is_decisive = before, after, is_decisive
         self._records = [*enumerate(after.branch.records(before.count, after.count), before.count)]
         first = self._records[0][1].event if self._records else None
-        self._act = first.act if isinstance(first, Acted) else None
+        self._act = first.act if isinstance(first, ActionPerformed) else None
         self._decision = self._act.decision if isinstance(self._act, acts.Decide) else ""
         self._is_summary = bool(voice.you) and isinstance(self._act, acts.Whiteboard | None)
         """Whether the move is a time span, of whose elections only the candidates and the winners count."""
@@ -181,7 +181,9 @@ class _StoryTeller:
                 EventClause(group, "the network separates {me} from all other servers")
             )
         elif isinstance(act, acts.Partition | acts.Duplicate | acts.Delay):
-            yield finished(say("we {act}", act=event_words(Acted(act), 0, naming=before.naming)))
+            yield finished(
+                say("we {act}", act=event_words(ActionPerformed(act), 0, naming=before.naming))
+            )
         elif not isinstance(act, acts.ChangeMembers):
             yield finished(move_title(act, before.state, before.naming))
 

@@ -13,7 +13,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.actions.targets import leader_of, resolve
 from raftviz.core.sim.clients.client_names import is_named_after
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Moment, State
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -40,11 +40,13 @@ _OF_REQUEST = (Mishap.HOLD_REQUEST, Mishap.LOSE_REQUEST)
 def played_title(history: History, branch: Branch, number: int, known: int) -> Text:
     """Return the move in the event ``number``, as far as ``known`` events show what it did."""
     event = branch[number].event
-    assert isinstance(event, Acted)
+    assert isinstance(event, ActionPerformed)
     move, played = event.act, None
     if isinstance(move, acts.ExchangeMove) and not event.note:
         later = range(number + 1, known)
-        count = next((count for count in later if isinstance(branch[count].event, Acted)), known)
+        count = next(
+            (count for count in later if isinstance(branch[count].event, ActionPerformed)), known
+        )
         end = Moment(history, branch, count, branch.time_at(count))
         if rests(end) and move.reach.mishap not in _OF_REQUEST:
             played = PlayedMove(number, move, end)
@@ -91,7 +93,7 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
         return say(_OF_SERVER[type(move)], server=naming.mention(resolve(before, move.target)))
     if isinstance(move, _OF_MESSAGE):
         return _message_title(move.flight(before), naming, is_lost=loses_message(move, before))
-    return capitalized(event_words(Acted(move), 0, naming=naming))
+    return capitalized(event_words(ActionPerformed(move), 0, naming=naming))
 
 
 def _receiver(request: acts.Request, before: State, naming: Naming) -> Text:

@@ -8,7 +8,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
-from raftviz.core.sim.events import Acted, Delivered, TimedOut
+from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.moment_counts import event_counts, hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted
@@ -172,7 +172,7 @@ def about_event(past: RunPast, number: int) -> PickedQuestion | None:
     elif record.has(why.FOLLOWER_COMMITS) and new.log.last_index == old.log.last_index:
         kind = QuestionKind.UNKNOWN_COMMIT
         entries = new.log.slice_with_compacted(old.commit_index + 1, new.commit_index)[::-1]
-    elif isinstance(record.event, TimedOut | Acted) and record.has(
+    elif isinstance(record.event, TimedOut | ActionPerformed) and record.has(
         why.SEND_HEARTBEAT, why.RESEND_ENTRIES
     ):
         kind = QuestionKind.LACKS_ENTRY

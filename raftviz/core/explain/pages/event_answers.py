@@ -22,7 +22,7 @@ from raftviz.core.explain.wordings.event_text import event_sentence, flight_word
 from raftviz.core.reason_words.table import reason_phrase, reason_title, say_about, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.waves import only_saves, wave_at
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.fault_reasons import APPOINTED, PARTITION
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -78,7 +78,7 @@ def event_answer(past: RunPast, number: int) -> WhyAnswer:
         fact = split_reason(headline.items[0])[0]
         question = say("{fact} Why?", fact=fact)
         texts = [text for text in texts if str(text) != str(fact)]
-    if isinstance(record.event, Acted) and (
+    if isinstance(record.event, ActionPerformed) and (
         not texts or change.kind in (*INTERRUPTIONS, Kind.REQUEST)
     ):
         texts.insert(0, say(BY_ACTION))

@@ -18,7 +18,7 @@ from raftviz.core.explain.pages.fault_effects import (
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.timeout_answers import attempts
 from raftviz.core.explain.wordings.count_text import concludes
-from raftviz.core.sim.events import Acted, Delivered, TimedOut
+from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import event_counts
 from raftviz.core.sim.quorum_counts import Counted
@@ -214,7 +214,7 @@ def _next_win(fault: PastFault, silence: _Silence) -> int:
         me = past.record(won).part if won >= 0 else 0
         if me and ((later, me) == (term, silence.host.id) or won < limit):
             starts = (past.record(at).event for at in attempts(past.as_of(won), me))
-            return -1 if any(isinstance(start, Acted) for start in starts) else won
+            return -1 if any(isinstance(start, ActionPerformed) for start in starts) else won
     return -1
 
 

@@ -15,7 +15,7 @@ from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, sum
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.actions.cluster import ChangeMembers
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.events import Acted, TimedOut
+from raftviz.core.sim.events import ActionPerformed, TimedOut
 from raftviz.core.sim.units import NEVER, duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -94,7 +94,7 @@ def timeout_cause(past: RunPast, event: int) -> tuple[RollSummary, RollCall | No
     me = record.part
     if asked := record.find(extensions.TAKE_OVER):
         return RollSummary(split_reason(reason_title(asked))[1], (event,)), None
-    if isinstance(record.event, Acted):
+    if isinstance(record.event, ActionPerformed):
         who = "you" if past.moment.is_by_user(event) else "an action"
         return tell(past, "{who} made its election <timer> expire", event, who=who), None
     if not isinstance(then.host(me).server.role, Follower):

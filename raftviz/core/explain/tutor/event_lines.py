@@ -16,7 +16,7 @@ from raftviz.core.explain.wordings.event_text import event_sentence, lost_words,
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.clients.client import DONE, Client
-from raftviz.core.sim.events import Acted, Delivered, Lost, Noted, TimedOut, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Noted, TimedOut, Wrote
 from raftviz.core.sim.history import Moment, Record, hosts_at
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import duration_words, ms
@@ -160,10 +160,12 @@ def _note(moment: Moment, number: int) -> _Note | None:
         )
     changes = changes_of(record, number)
     kinds = {change.kind for change in changes}
-    if not (changes or isinstance(event, Acted | Noted)) or _is_fast_write(moment, record, kinds):
+    if not (changes or isinstance(event, ActionPerformed | Noted)) or _is_fast_write(
+        moment, record, kinds
+    ):
         return None
     clauses: list[EventClause] = []
-    if isinstance(event, Acted):
+    if isinstance(event, ActionPerformed):
         clauses.append(finished(act_sentence(event, record.part, naming=naming)))
     if isinstance(record.after, Host):
         after = moment_after(moment, number + 1)
@@ -177,7 +179,7 @@ def _note(moment: Moment, number: int) -> _Note | None:
         clauses += _silence(moment, number)
     if not clauses and (isinstance(event, Noted) or (isinstance(event, Delivered) and event.waits)):
         clauses.append(finished(event_sentence(record, naming)))
-    is_turn = isinstance(event, Acted) or not kinds.isdisjoint(_TURNS)
+    is_turn = isinstance(event, ActionPerformed) or not kinds.isdisjoint(_TURNS)
     return _Note(number, tuple(clauses), is_turn) if clauses else None
 
 
@@ -212,7 +214,11 @@ def _clause(change: Change, moment: Moment) -> EventClause | None:
         return None
     if because and because.reason in _IGNORING:
         return _ignored_vote(change, moment)
-    if change.kind in INTERRUPTIONS and isinstance(change.record.event, Acted) and not because:
+    if (
+        change.kind in INTERRUPTIONS
+        and isinstance(change.record.event, ActionPerformed)
+        and not because
+    ):
         return None
     if change.kind is ChangeKind.WIN and change.counted:
         voters = moment.naming.mentions(change.counted)

@@ -9,7 +9,7 @@ import attrs
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms_words
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
@@ -17,7 +17,9 @@ from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, sa
 ACTION_LABEL = as_phrase("Action: ")
 
 
-def event_words(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
+def event_words(
+    event: ActionPerformed, part: Address, message: Text = "", *, naming: Naming
+) -> Phrase:
     """Return the description of an action. If the action had no effect, the description says why.
 
     ``part`` is the id of the server or client that the action changed. The description contains the
@@ -45,7 +47,9 @@ def naming_targets(words: str, act: acts.Action) -> Phrase:
     return needing("other_servers", named) if named.servers - {1} else named
 
 
-def act_sentence(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
+def act_sentence(
+    event: ActionPerformed, part: Address, message: Text = "", *, naming: Naming
+) -> Phrase:
     """Return an action as a sentence for a list of events."""
     if isinstance(act := event.act, acts.SetRequests) and act.every_us and not event.note:
         # The commands get no captions during playback, so this sentence stays, and must not read as an order.

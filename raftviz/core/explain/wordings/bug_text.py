@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from raftviz.core.sim.actions.variants import VariantAction
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.extensions.reasons import ANSWER_READS, LEARNER_TOO_SLOW
@@ -43,7 +43,7 @@ def reasons_with_values(record: Record) -> tuple[Explanation, ...]:
     These values are the description of a changed rule, the slow learners, or the followers that asked for a read index.
     """
     values: dict[str, object]
-    if isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction):
+    if isinstance(record.event, ActionPerformed) and isinstance(record.event.act, VariantAction):
         listed = _catalogue_words(record.event.act.variant)
         values = {"why": listed[0]} if listed else {}
     elif canceled := record.find(LEARNER_TOO_SLOW):

@@ -7,7 +7,16 @@ from raftviz.core.explain.wordings.action_text import act_sentence, event_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.core.sim.events import (
+    ActionPerformed,
+    Applied,
+    Delivered,
+    Lost,
+    Noted,
+    TimedOut,
+    Woke,
+    Wrote,
+)
 from raftviz.core.sim.fault_reasons import LOST
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
@@ -174,14 +183,14 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
             return about(
                 address, "{me}: {text}.", text=text or "the recording contains a new state"
             )
-        case Acted():
+        case ActionPerformed():
             return act_sentence(event, record.part, naming=naming)
     raise TypeError(event)
 
 
 def event_clause(record: Record, naming: Naming) -> Phrase:
     """Return what happened, after a label."""
-    if isinstance(record.event, Acted):
+    if isinstance(record.event, ActionPerformed):
         return event_words(record.event, record.part, naming=naming)
     return event_sentence(record, naming).clause
 

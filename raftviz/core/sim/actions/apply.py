@@ -5,7 +5,7 @@ server. The history also contains these actions, with a note that says why they 
 """
 
 from raftviz.core.sim.actions.action import Action, NoEffect
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK, Record
 from raftviz.core.sim.links.reach import NO_REACH
 from raftviz.core.sim.world import World
@@ -23,7 +23,9 @@ def perform(world: World, act: Action) -> Record:
         act = act.resolved(world)
         act.perform(world)
     except NoEffect as reason:
-        world.record(Acted(act, str(reason), reason.refusal), -1, NETWORK, world.network, ())
+        world.record(
+            ActionPerformed(act, str(reason), reason.refusal), -1, NETWORK, world.network, ()
+        )
     return world.branch[number]
 
 

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.actions.action import Action, SeedNumber
 from raftviz.core.sim.actions.servers import ServerAction
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
@@ -34,7 +34,7 @@ class Reseed(Action):
         An event changes only one part of the cluster. So each timer gets its own action in the history.
         """
         after = attrs.evolve(world.network, reseed=self.number)
-        world.record(Acted(Reseed(self.number)), -1, NETWORK, after, ())
+        world.record(ActionPerformed(Reseed(self.number)), -1, NETWORK, after, ())
         if self.fresh_timers:
             for host in tuple(world.hosts.values()):
                 if host.is_up and type(host.server.role) is not Leader:
@@ -59,4 +59,4 @@ class RedrawTimer(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         after = replace(host, timer_us=world.timeouts.redraw(host, world.time_us))
-        world.record(Acted(self), -1, host.id, after, ())
+        world.record(ActionPerformed(self), -1, host.id, after, ())

@@ -11,7 +11,7 @@ from raftviz.core.sim.actions.moves import check_running
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Woke
+from raftviz.core.sim.events import ActionPerformed, Woke
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
@@ -78,7 +78,7 @@ class Request(Action):
         after, because = client.send_request(
             asker, self.command, server, world.time_us, world.current_settings, waits=self.waits
         )
-        world.apply_client_change(Acted(self), -1, asker, after, because)
+        world.apply_client_change(ActionPerformed(self), -1, asker, after, because)
 
 
 def with_own_client(act: Action, at: Moment | World) -> Action:
@@ -156,13 +156,13 @@ class Wake(Action):
         operation = sleeper.operation
         if operation and self.only_waits:
             waiting = replace(sleeper, wake_us=NEVER, operation=replace(operation, waits=True))
-            world.record(Acted(self), -1, sleeper.id, waiting, ())
+            world.record(ActionPerformed(self), -1, sleeper.id, waiting, ())
             return
         if operation and (self.target or operation.waits or sleeper.wake_us <= sleeper.next_us):
             awake = replace(sleeper, wake_us=now, operation=replace(operation, waits=self.waits))
         else:
             awake = replace(sleeper, next_us=now)
-        world.record(Acted(self), -1, sleeper.id, awake, ())
+        world.record(ActionPerformed(self), -1, sleeper.id, awake, ())
         if self.target is None:
             world.wake_client(sleeper.id)
         else:
@@ -206,4 +206,4 @@ class SetRequests(Action):
             every_us=self.every_us,
             next_us=world.time_us + self.every_us if self.every_us else NEVER,
         )
-        world.record(Acted(self), -1, after.id, after, ())
+        world.record(ActionPerformed(self), -1, after.id, after, ())

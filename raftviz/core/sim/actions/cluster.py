@@ -17,7 +17,7 @@ from raftviz.core.sim.actions.moves import timed_option_obstacle
 from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.settings import FOR, chosen_server, for_server, network_with
 from raftviz.core.sim.actions.targets import leader_of, resolve
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.world import World
@@ -69,7 +69,7 @@ class CreateServer(Action):
     def perform(self, world: World) -> None:
         """Create the server."""
         self.check(world)
-        world.create_server(Acted(self))
+        world.create_server(ActionPerformed(self))
 
 
 @attrs.frozen
@@ -94,7 +94,7 @@ class ChangeMembers(Action):
         """Ask the leader."""
         voters = tuple(resolve(world, voter) for voter in self.voters)
         leader = asked_leader(world, self.server)
-        world.deliver_input(Acted(self), -1, leader, inputs.ChangeVoters(voters))
+        world.deliver_input(ActionPerformed(self), -1, leader, inputs.ChangeVoters(voters))
 
 
 @attrs.frozen
@@ -119,7 +119,7 @@ class SetLearners(Action):
         """Ask the leader."""
         learners = tuple(resolve(world, learner) for learner in self.learners)
         leader = asked_leader(world, self.server)
-        world.deliver_input(Acted(self), -1, leader, inputs.ChangeLearners(learners))
+        world.deliver_input(ActionPerformed(self), -1, leader, inputs.ChangeLearners(learners))
 
 
 @attrs.frozen
@@ -145,7 +145,7 @@ class TransferLeadership(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         leader = asked_leader(world, self.server)
-        world.deliver_input(Acted(self), -1, leader, inputs.StartTransfer(host.id))
+        world.deliver_input(ActionPerformed(self), -1, leader, inputs.StartTransfer(host.id))
 
 
 CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
@@ -196,4 +196,4 @@ class SetOption(Action):
         if after is None:
             raise NoEffect(f"the option “{self.name}” already has this value")
         because = Explanation(faults.SET_OPTION, {"option": self.name, **for_server(server)})
-        world.record(Acted(self), -1, NETWORK, after, (because,))
+        world.record(ActionPerformed(self), -1, NETWORK, after, (because,))

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.targets import KIND_WORDS, selector_of
 from raftviz.core.sim.decisions.decision import DELETE, OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.decisions.overruling import deliver_with_answer, mistake
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
@@ -39,7 +39,7 @@ class Decide(MessageAction):
         if wrong and not network.is_overruled:
             network = attrs.evolve(network, is_overruled=True)
         world.schedule_flight(flight)
-        world.record(Acted(self), -1, NETWORK, network, wrong)
+        world.record(ActionPerformed(self), -1, NETWORK, network, wrong)
         del world.flights[flight.id]
         deliver_with_answer(world, decision, self.answer)
 

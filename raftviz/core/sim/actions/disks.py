@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions.servers import ServerAction, resume_writes
 from raftviz.core.sim.disks import disk_image as platter
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import Disk, Host, Status, host_after_crash
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
@@ -37,7 +37,7 @@ class Compact(ServerAction):
         return f"{name(host.id)} has no applied entries in its log, so it cannot take a snapshot"
 
     def _change(self, world: World, host: Host) -> None:
-        world.deliver_input(Acted(self), -1, host, CompactLog())
+        world.deliver_input(ActionPerformed(self), -1, host, CompactLog())
 
 
 @attrs.frozen
@@ -93,7 +93,7 @@ class Backup(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         durable = host.disk.durable
         because = explain(faults.BACKUP, host.id, **_summary(durable))
-        world.record(Acted(self), -1, host.id, host.with_disk(backup=durable), because)
+        world.record(ActionPerformed(self), -1, host.id, host.with_disk(backup=durable), because)
 
 
 @attrs.frozen
@@ -123,7 +123,7 @@ class _ReplaceData(ServerAction):
         )
         after = host_after_crash(replace(host, disk=disk), world.settings.options.blank)
         because = explain(self.reason, host.id, exception=is_same, **_summary(data))
-        world.record(Acted(self), -1, host.id, after, because)
+        world.record(ActionPerformed(self), -1, host.id, after, because)
         world.update_rules()
 
 
@@ -225,7 +225,7 @@ class FinishWrite(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         oldest, *later = host.disk.writes
         after = host.with_disk(writes=(replace(oldest, done_us=world.time_us), *later))
-        world.record(Acted(self), -1, host.id, after, ())
+        world.record(ActionPerformed(self), -1, host.id, after, ())
         world.finish_write(host.id)
 
 

@@ -9,7 +9,7 @@ from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.targets import KIND_WORDS, is_of_kind, resolve, selector_of
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.routes import CUT_PLACE
@@ -100,7 +100,7 @@ class MessageAction(Action):
 
     def _record(self, world: World, *because: Explanation) -> None:
         """Append the record of this action. It contains all messages that the action has changed."""
-        world.record(Acted(self), -1, NETWORK, world.network, because)
+        world.record(ActionPerformed(self), -1, NETWORK, world.network, because)
 
 
 def _is_client(end: Target) -> bool:

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import Acted, Noted
+from raftviz.core.sim.events import ActionPerformed, Noted
 from raftviz.core.sim.fault_reasons import APPOINTED, CLOCK_RUNS
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -84,7 +84,7 @@ class Whiteboard(Action):
             world.schedule_flight(flight.hold(now) if self.is_on else flight.release(now))
         network = attrs.evolve(world.network, is_whiteboard=self.is_on)
         because = () if self.is_on else (Explanation(CLOCK_RUNS, {}),)
-        world.record(Acted(self), -1, NETWORK, network, because)
+        world.record(ActionPerformed(self), -1, NETWORK, network, because)
         world.find_move()
         # On the whiteboard, ``record`` removes the timers that are set here.
         text = "its timer stopped" if self.is_on else "its timer began again"
@@ -129,7 +129,8 @@ class Appoint(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         has_begun = any(
-            not isinstance(record.event, Acted | Noted) for record in world.branch.records()
+            not isinstance(record.event, ActionPerformed | Noted)
+            for record in world.branch.records()
         )
         if has_begun or not world.network.is_whiteboard:
             raise NoEffect(
@@ -138,7 +139,9 @@ class Appoint(ServerAction):
         cluster = world.cluster_of(host.id)
         cluster = attrs.evolve(cluster, options=attrs.evolve(cluster.options, no_op=False))
         because = explain(APPOINTED, host.id, term=host.server.current_term)
-        world.apply_transition(Acted(self), -1, host, become_leader(cluster, host.server, because))
+        world.apply_transition(
+            ActionPerformed(self), -1, host, become_leader(cluster, host.server, because)
+        )
 
 
 @attrs.frozen
@@ -218,7 +221,9 @@ class ExchangeMove(Action):
 
     def _begin(self, world: World) -> None:
         world.begin_move(self.reach)
-        world.deliver_input(Acted(self), -1, world.hosts[self.reach.sender], self.server_input)
+        world.deliver_input(
+            ActionPerformed(self), -1, world.hosts[self.reach.sender], self.server_input
+        )
 
 
 def check_running(host: Host) -> None:

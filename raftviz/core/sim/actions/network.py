@@ -10,7 +10,7 @@ from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.settings import FOR
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.links.routes import CUT_PLACE
@@ -43,7 +43,7 @@ class NetworkAction(Action):
                 changed = _flight_after_change(flight, world.time_us, cut=cut)
                 if changed is not flight:
                     world.schedule_flight(changed)
-        world.record(Acted(self), -1, NETWORK, network, self._because())
+        world.record(ActionPerformed(self), -1, NETWORK, network, self._because())
 
     def _because(self) -> tuple[Explanation, ...]:
         return ()

@@ -9,7 +9,7 @@ from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.disks import disk_image as platter
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import Host, Status, Write, host_after_crash
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
@@ -67,7 +67,7 @@ class ServerAction(Action):
 
     def _record(self, world: World, after: Host, reason: Reason) -> None:
         """Append the record of this action, with the new state of the server."""
-        world.record(Acted(self), -1, after.id, after, server_reason(reason, after))
+        world.record(ActionPerformed(self), -1, after.id, after, server_reason(reason, after))
 
 
 @attrs.frozen
@@ -86,7 +86,9 @@ class Crash(ServerAction):
         if lost := unsaved_state_text(host.server.persistent, disk.durable):
             was_writing = bool(disk.writes) and disk.writes[-1].persistent == host.server.persistent
             values |= {"lost": lost, "was_writing": int(was_writing), **EXCEPTION}
-        world.record(Acted(self), -1, host.id, after, (Explanation(faults.CRASH, values),))
+        world.record(
+            ActionPerformed(self), -1, host.id, after, (Explanation(faults.CRASH, values),)
+        )
 
 
 @attrs.frozen
@@ -116,7 +118,7 @@ class Restart(ServerAction):
                 # vote yet.
                 heard_us=world.time_us if uses_leases else None,
             )
-        world.record(Acted(self), -1, host.id, after, because)
+        world.record(ActionPerformed(self), -1, host.id, after, because)
 
 
 @attrs.frozen
@@ -142,7 +144,7 @@ class Timeout(ServerAction):
                 f"{name(host.id)} cannot start an election yet, because the leader's lease may "
                 "still be valid"
             )
-        world.deliver_input(Acted(self), -1, host, TimerFired(early=True))
+        world.deliver_input(ActionPerformed(self), -1, host, TimerFired(early=True))
 
 
 @attrs.frozen
@@ -201,7 +203,7 @@ class SendBatch(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         rested = replace(host, batch_us=NEVER)
-        world.deliver_input(Acted(self), -1, rested, BatchDue())
+        world.deliver_input(ActionPerformed(self), -1, rested, BatchDue())
 
 
 @attrs.frozen
@@ -216,7 +218,7 @@ class FinishApply(ServerAction):
         return "" if host.applies else f"no entries wait for the state machine of {name(host.id)}"
 
     def _change(self, world: World, host: Host) -> None:
-        world.finish_apply(host.id, Acted(self))
+        world.finish_apply(host.id, ActionPerformed(self))
 
 
 def unsaved_state_text(known: Persistent, durable: Persistent) -> str:

@@ -9,7 +9,7 @@ from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import Acted, Noted
+from raftviz.core.sim.events import ActionPerformed, Noted
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import TIMING, Network, SettingValue
@@ -96,7 +96,7 @@ class TimingAction(Action):
             because.append(Explanation(faults.BAD_TIMING, {"why": warning.removesuffix(".")}))
         number = len(world.branch)
         leases = [(host, _lease_timers(world, host)) for host in world.hosts.values()]
-        world.record(Acted(self), -1, NETWORK, after, tuple(because))
+        world.record(ActionPerformed(self), -1, NETWORK, after, tuple(because))
         for host, timers in leases:
             if timers != _lease_timers(world, host):
                 _end_lease(world, host, number)

@@ -14,7 +14,7 @@ from raftviz.core.sim.actions.action import (
     VariantName,
 )
 from raftviz.core.sim.actions.settings import FOR, chosen_server, for_server
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.world import World
@@ -59,7 +59,7 @@ class VariantAction(Action):
             **for_server(chosen_server(self, world)),
         }
         because = (Explanation(self.reason, values),) if self.is_named else ()
-        world.record(Acted(self), -1, NETWORK, self._network_after(world), because)
+        world.record(ActionPerformed(self), -1, NETWORK, self._network_after(world), because)
 
     def _network_after(self, scene: ActionContext) -> Network:
         before, server = scene.network, chosen_server(self, scene)

@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.units import instant_text
 from raftviz.core.sim.world import World
@@ -58,7 +58,7 @@ class RecordedActions:
         for number in found:
             lines += self._waiting(time_us, count, number)
             record = self.session.branch[number]
-            assert isinstance(record.event, Acted)
+            assert isinstance(record.event, ActionPerformed)
             lines.append(act_to_text(without_message_id(record.event.act)))
             time_us, count = record.time_us, number + 1
         if to_the_end and self.session.time_us > time_us:
@@ -77,7 +77,7 @@ class RecordedActions:
         return [
             number
             for number in reversed([*branch.act_numbers(start.count, session.count)])
-            if isinstance(event := branch[number].event, Acted)
+            if isinstance(event := branch[number].event, ActionPerformed)
             and not event.note
             and not is_in(number, branch, excluded)
         ]
@@ -129,7 +129,9 @@ action.
 
 def _is_simulated(branch: Branch, number: int) -> bool:
     """Return whether this event happened without an action of the user."""
-    if isinstance(branch[number].event, Acted):
+    if isinstance(branch[number].event, ActionPerformed):
         return False
     before = branch[number - 1].event if number else None
-    return not (isinstance(before, Acted) and not before.note and isinstance(before.act, _TWICE))
+    return not (
+        isinstance(before, ActionPerformed) and not before.note and isinstance(before.act, _TWICE)
+    )

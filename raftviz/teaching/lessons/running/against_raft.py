@@ -19,7 +19,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Decide, VariantAction, Wake
 from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import NETWORK, Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import ms_text
@@ -54,9 +54,9 @@ class RepeatedMove:
         )
 
     @property
-    def _action(self) -> Acted | None:
+    def _action(self) -> ActionPerformed | None:
         events = (record.event for record in self.records[1])
-        return next((event for event in events if isinstance(event, Acted)), None)
+        return next((event for event in events if isinstance(event, ActionPerformed)), None)
 
     @property
     def obstacle(self) -> str:
@@ -139,10 +139,10 @@ def same_stops_with_raft(
     for moment, event in places:
         _run_as_far_as(world, moment, delay_us)
         delay_us = world.time_us - moment.time_us
-        if not isinstance(event, Acted):
+        if not isinstance(event, ActionPerformed):
             repeated.append(Cursor(world.branch, len(world.branch), world.time_us))
         elif event.note or isinstance(event.act, VariantAction):
-            omitted = Acted(event.act, event.note or "the servers follow Raft's rules")
+            omitted = ActionPerformed(event.act, event.note or "the servers follow Raft's rules")
             world.record(omitted, -1, NETWORK, world.network, ())
         elif corrects_answers and isinstance(event.act, Decide):
             perform(world, without_message_id(_with_rafts_answer(event.act, moment)))
@@ -172,7 +172,7 @@ def _moment_pairs(world: World, end: Moment) -> Iterator[MomentPair]:
     branch, delay_us = end.branch, 0
     for number in reversed([*branch.act_numbers(0, end.count)]):
         event = branch[number].event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         if event.note or isinstance(event.act, VariantAction):
             continue
         before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
@@ -204,7 +204,7 @@ def _run_as_far_as(world: World, original: Moment, delay_us: int) -> None:
 def _events_at(branch: Branch, count: int, time_us: int) -> int:
     """Return how many of the first ``count`` events happened at this time. Do not count actions."""
     first = branch.count_at(time_us - 1)
-    return sum(not isinstance(branch[at].event, Acted) for at in range(first, count))
+    return sum(not isinstance(branch[at].event, ActionPerformed) for at in range(first, count))
 
 
 def _is_unaffected(move: RepeatedMove) -> bool:

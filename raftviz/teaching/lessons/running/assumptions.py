@@ -20,7 +20,7 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Record, State
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.addresses import name
@@ -344,7 +344,7 @@ def _texts(step: LessonStep) -> Iterator[str]:
 def _word(record: Record) -> str:
     """Return the kind of an action, such as ``crash``. If the action had no effect, return an empty text."""
     event = record.event
-    return event.act.word if isinstance(event, Acted) and not event.note else ""
+    return event.act.word if isinstance(event, ActionPerformed) and not event.note else ""
 
 
 def _named_facts(text: str, cluster: StepCircumstances) -> tuple[object, ...]:

@@ -10,7 +10,7 @@ from itertools import islice
 from raftviz.core.explain.decisions.decision_replay import RaftComparison, compare_with_raft
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import PlayedMove, moves_until
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.model.cases import CaseMove
 from raftviz.teaching.lessons.running.case_words import legal_words, message_lines, neutral_title
@@ -28,7 +28,7 @@ def why_no_moves(end: Moment, count: int) -> str:
         return "the moves of a case need the whiteboard; add “whiteboard on” to “start”"
     records = [*islice(end.branch.acts(0, end.count), count)]
     for number, record in enumerate(reversed(records), 1):
-        if isinstance(event := record.event, Acted) and event.note:
+        if isinstance(event := record.event, ActionPerformed) and event.note:
             return f"move {number} has no effect: {event.note_words(end.naming)}"
     return ""
 

@@ -14,7 +14,7 @@ from raftviz.core.session.moves import end_of_move, rests
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
-from raftviz.core.sim.events import Acted, Delivered, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Wrote
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.messages import RequestVoteRequest
@@ -99,7 +99,7 @@ def deciding_event(history: History, answer: Answer) -> int | None:
     if is_move or (is_due and settled == end):
         return end if is_move else _rejection_before(future, end)
     found = _milestones(history, future, max(future.fork, settled - 1))
-    effects = [count for count in found if not isinstance(future[count - 1].event, Acted)]
+    effects = [count for count in found if not isinstance(future[count - 1].event, ActionPerformed)]
     if not is_due and settled in effects:
         return settled
     if effects:

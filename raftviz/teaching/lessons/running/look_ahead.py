@@ -38,7 +38,7 @@ from raftviz.core.sim.actions.types import (
     Restart,
     Resume,
 )
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import Status
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model.blocks import AttemptResult
@@ -135,13 +135,15 @@ class LookAhead:
         """Remember the progress before the student's action at this position."""
         self._before[at.count] = at, step.copy()
 
-    def actions(self, since: Cursor, end: Cursor) -> dict[int, Acted]:
+    def actions(self, since: Cursor, end: Cursor) -> dict[int, ActionPerformed]:
         """Return the student's actions that had an effect after ``since``, by event number."""
         branch, by_lesson = end.branch, self._blocks.lesson_events
         numbers = sorted(branch.act_numbers(shared_events(since, branch), end.count))
         events = {at: branch[at].event for at in numbers if not is_in(at, branch, by_lesson)}
         return {
-            at: event for at, event in events.items() if isinstance(event, Acted) and not event.note
+            at: event
+            for at, event in events.items()
+            if isinstance(event, ActionPerformed) and not event.note
         }
 
     def move_starts(self, step: StepProgress, at: Cursor) -> list[int]:

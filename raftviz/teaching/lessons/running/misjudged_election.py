@@ -12,7 +12,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name, names
@@ -51,7 +51,7 @@ def _premises(answer: Answer) -> list[acts.Action]:
     """Return the lesson's actions between the question and its result, up to the lesson's own election."""
     future, found = answer.correct.future, list[acts.Action]()
     for record in reversed([*future.acts(future.fork, len(future))] if future else []):
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         if isinstance(record.event.act, acts.Elect | acts.Timeout):
             break
         found.append(record.event.act)

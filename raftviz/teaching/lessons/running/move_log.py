@@ -5,7 +5,7 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.teaching.lessons.model.evidence import LessonMove, MoveKind, TimedAction
 
 
@@ -28,7 +28,7 @@ class MoveLog:
         actions = tuple(
             TimedAction(number, record.time_us, act_to_text(without_message_id(record.event.act)))
             for number, record in records
-            if isinstance(record.event, Acted)
+            if isinstance(record.event, ActionPerformed)
         )
         move = LessonMove(kind, value, last, kept, actions, at.count, int(at.time_us))
         return MoveLog((*self.moves, move), end)

@@ -11,7 +11,7 @@ from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Action, VariantAction, Whiteboard
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.parsing.challenge_rules import MOVE_KINDS
 from raftviz.teaching.lessons.running.challenge import ActionCount, counted_events
@@ -49,7 +49,7 @@ def _needs_violation(goal: ast.expr | None) -> bool:
 
 def _repeated_actions(end: Cursor) -> list[Action]:
     events = (record.event for record in end.branch.acts(0, end.count))
-    made = (event.act for event in events if isinstance(event, Acted) and not event.note)
+    made = (event.act for event in events if isinstance(event, ActionPerformed) and not event.note)
     return [act for act in made if not isinstance(act, VariantAction)]
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.reference.rulebook import RULES, Rule, fired
 from raftviz.core.session.moves import rests
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
@@ -56,7 +56,11 @@ def _refusals(record: Record, server: Server) -> Iterator[str]:
     is_late = isinstance(role, Follower) and record.has(*_LATE)
     if "own-entry-first" in fired(record):
         yield "own-entry-first"
-    elif is_late or (isinstance(event, Acted) and event.note) or record.has(extension.HAS_NO_VOTE):
+    elif (
+        is_late
+        or (isinstance(event, ActionPerformed) and event.note)
+        or record.has(extension.HAS_NO_VOTE)
+    ):
         yield from filter(None, rules)
     else:
         yield from (rule for rule in rules if rule in _REFUSING)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 
@@ -93,4 +93,4 @@ class Demonstration:
             return False
         events = range(self._shown, at.count)
         self._shown = at.count
-        return any(isinstance(at.branch[number].event, Acted) for number in events)
+        return any(isinstance(at.branch[number].event, ActionPerformed) for number in events)

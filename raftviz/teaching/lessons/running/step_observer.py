@@ -9,7 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import Action
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
@@ -145,7 +145,7 @@ class StepObserver:
             event = branch[number].event
             is_solution = is_in(number, branch, self._blocks.solution_events)
             is_own = is_solution or not is_in(number, branch, self._blocks.lesson_events)
-            if isinstance(event, Acted) and not event.note and is_own:
+            if isinstance(event, ActionPerformed) and not event.note and is_own:
                 own[number] = event.act
                 by_lesson |= is_solution
         words = dict.fromkeys(word for act in own.values() for word in act.needed_permissions)

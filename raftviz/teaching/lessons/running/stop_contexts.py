@@ -2,7 +2,7 @@
 
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.events import Acted, Wrote
+from raftviz.core.sim.events import ActionPerformed, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import COUNT_COPY
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -21,7 +21,9 @@ def stop_context_of(step: StepProgress, moment: Moment) -> StopContext:
     if not done:
         return StopContext(since=since)
     event = max(done) - 1
-    is_named = isinstance(moment.branch[event].event, Acted) or _is_shown_write(event, moment)
+    is_named = isinstance(moment.branch[event].event, ActionPerformed) or _is_shown_write(
+        event, moment
+    )
     return StopContext(event, is_named, since)
 
 

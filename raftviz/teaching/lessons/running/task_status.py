@@ -2,7 +2,7 @@
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import BY_WORD
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms_text
 from raftviz.teaching.lessons.model.blocks import Task
 from raftviz.teaching.lessons.model.requirements import parts_of, requirement_of
@@ -20,6 +20,10 @@ def stopwatch_text(step: StepProgress, at: int, session: Session) -> str:
             continue
         for record in end.branch.acts(step.student_start.count, end.count):
             event, word = record.event, limit.arguments[0]
-            if isinstance(event, Acted) and type(event.act) is BY_WORD.get(word) and not event.note:
+            if (
+                isinstance(event, ActionPerformed)
+                and type(event.act) is BY_WORD.get(word)
+                and not event.note
+            ):
                 return f"Time since the {word}: {ms_text(end.time_us - record.time_us, 0)} ms"
     return ""

@@ -20,7 +20,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Action, Crash, Partition, VariantAction
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Record, State
 from raftviz.core.sim.units import NEVER, ms_text
 from raftviz.raft.sentences import capitalized
@@ -205,7 +205,7 @@ class _ChoiceTree:
                 return "Enable or disable a bug"
             case act:
                 words = event_words(
-                    Acted(act), branch[count].part, naming=self._history.naming_in(branch)
+                    ActionPerformed(act), branch[count].part, naming=self._history.naming_in(branch)
                 )
                 return str(capitalized(words))
 
@@ -227,7 +227,7 @@ def _action_at(branch: Branch, count: int, time_us: int) -> Action | None:
     if branch.latest_us(count) != time_us:
         return None
     event = branch[count].event
-    return event.act if isinstance(event, Acted) else None
+    return event.act if isinstance(event, ActionPerformed) else None
 
 
 def _divergence(stretch: Stretch, end: Cursor) -> tuple[int, int] | None:
@@ -242,7 +242,8 @@ def _divergence(stretch: Stretch, end: Cursor) -> tuple[int, int] | None:
         count += 1
     records = [cursor.branch[count] for cursor in ends if count < cursor.count]
     time_us = min(
-        (record.time_us for record in records if isinstance(record.event, Acted)), default=NEVER
+        (record.time_us for record in records if isinstance(record.event, ActionPerformed)),
+        default=NEVER,
     )
     return (count, time_us) if time_us <= min(cursor.time_us for cursor in ends) else None
 
@@ -250,4 +251,8 @@ def _divergence(stretch: Stretch, end: Cursor) -> tuple[int, int] | None:
 def _outline(record: Record) -> object:
     """Return what tells two events apart if all events before them are the same."""
     event = record.event
-    return record.time_us, record.part, event.act if isinstance(event, Acted) else type(event)
+    return (
+        record.time_us,
+        record.part,
+        event.act if isinstance(event, ActionPerformed) else type(event),
+    )

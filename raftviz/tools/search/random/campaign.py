@@ -30,7 +30,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.clients.client import SESSION_LOST
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import History, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
@@ -197,7 +197,7 @@ def expects_stale_reads(history: History) -> bool:
     modes: set[object] = {settings.options.reads}
     for branch in history.branches:
         events = (record.event for record in branch.acts(0, len(branch)))
-        chosen = (event.act for event in events if isinstance(event, Acted))
+        chosen = (event.act for event in events if isinstance(event, ActionPerformed))
         modes |= {act.value for act in chosen if isinstance(act, acts.SetOption)}
     return "local" in modes or ("lease" in modes and settings.drift > settings.options.clock_drift)
 

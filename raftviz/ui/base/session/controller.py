@@ -33,7 +33,7 @@ from raftviz.core.session.undo import Cursor, Edit, EditError
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.staging import ALL_PERMITTED
 from raftviz.raft.addresses import Naming
@@ -568,7 +568,7 @@ class SessionController(SessionSelector):
         if record is None:  # The servers of a real cluster perform the action soon.
             self.show_status("")
             return
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         if refusal := record.event.note_words(self.naming):
             self.show_status(f"The action had no effect: {refusal}.")
         elif self.session.branch is not branch and not isinstance(self.session, Detour):

@@ -21,7 +21,7 @@ from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.raft.sentences import joined
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX
@@ -362,7 +362,7 @@ def _move_note(cursor: HistoryCursor, times: list[int]) -> str:
         return branch.label.note or "Press → for the first move."
     number, move = next(branch.act_numbers(0, cursor.count)), f"Move {made} of {len(times)}"
     event = branch[number].event
-    if isinstance(event, Acted) and event.note:
+    if isinstance(event, ActionPerformed) and event.note:
         return f"{move} is impossible: {event.note}."
     return f"{move}: {action_words(cursor.history, branch, number)}."
 

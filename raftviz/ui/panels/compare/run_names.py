@@ -10,7 +10,7 @@ from raftviz.core.explain.history.branch_titles import AS_IT_WAS, action_words, 
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.sim.actions.variants import VariantAction
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import duration_words, ms_text
@@ -100,7 +100,9 @@ def _own_actions(comparison: Comparison, side: Side, moment: Moment) -> Iterator
     """
     for number, is_in_both in action_differences(comparison, side).items():
         record = moment.branch[number]
-        names_bug = isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction)
+        names_bug = isinstance(record.event, ActionPerformed) and isinstance(
+            record.event.act, VariantAction
+        )
         if number < moment.count and not (names_bug and hides_rules(moment)):
             words = action_words(moment.history, moment.branch, number)
             has_time = is_in_both and not moment.network.is_whiteboard

@@ -16,7 +16,7 @@ from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 
 
@@ -60,7 +60,7 @@ def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
     history, branch, count = moment.history, moment.branch, 0
     for number in sorted(branch.act_numbers(0, moment.known_count)):
         event, margin = branch[number].event, ""
-        if not isinstance(event, Acted) or event.note:
+        if not isinstance(event, ActionPerformed) or event.note:
             continue
         if isinstance(event.act, Whiteboard):
             text = "The clock stops" if event.act.is_on else "The clock runs"

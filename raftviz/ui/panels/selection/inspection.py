@@ -11,7 +11,7 @@ from raftviz.core.explain.wordings.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedField, Subject
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Detail
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_fields import PartField
@@ -133,7 +133,7 @@ def event_text(moment: Moment, number: int | None, label: str = "Last {}") -> Te
     if number is None or number < 0:
         return ""
     record = moment.branch[number]
-    noun = "action" if isinstance(record.event, Acted) else "event"
+    noun = "action" if isinstance(record.event, ActionPerformed) else "event"
     return say(
         "{label}: {what}.", label=label.format(noun), what=event_clause(record, moment.naming)
     )

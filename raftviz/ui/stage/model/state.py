@@ -25,7 +25,7 @@ from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
@@ -291,7 +291,7 @@ def _keeps_setting(before: StageState, moment: Moment, network: Network, harm: H
         moment.staging,
         harm,
     )
-    return is_same and network is before.setting.network and type(last.event) is not Acted
+    return is_same and network is before.setting.network and type(last.event) is not ActionPerformed
 
 
 def _setting(

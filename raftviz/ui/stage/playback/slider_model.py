@@ -10,7 +10,7 @@ from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions.types import Crash, Heal, Partition, Restart, Whiteboard
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.lineage import divergence, lineage_of
@@ -141,7 +141,7 @@ def move_ends(moment: Moment) -> list[int]:
         return ends
     for number in sorted(moment.branch.act_numbers(moment.count, moment.known_count)):
         event = moment.branch[number].event
-        assert isinstance(event, Acted)
+        assert isinstance(event, ActionPerformed)
         if isinstance(event.act, Whiteboard):
             return [*ends, number]
         if not event.note:
@@ -161,7 +161,7 @@ def begins_period(bookmark: Bookmark) -> bool:
     """Return whether a bookmark was set at a fault or its repair, and so names the time after it."""
     branch = bookmark.branch
     return any(
-        isinstance(record.event, Acted)
+        isinstance(record.event, ActionPerformed)
         and isinstance(record.event.act, Crash | Restart | Partition | Heal)
         for record in branch.acts(branch.count_at(bookmark.time_us - 1), bookmark.count)
     )

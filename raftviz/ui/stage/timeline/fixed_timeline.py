@@ -11,7 +11,7 @@ from PySide6.QtGui import QColor, QFontMetricsF, QPainter
 
 from raftviz.core.properties.stale_reads import RequestOutcome, reads_and_writes
 from raftviz.core.sim.actions.types import Timeout
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import has_lease
@@ -183,7 +183,7 @@ class FixedTimeline:
 def _told_action(index: TimelineIndex, mark: ActionMark) -> str:
     """Describe an action with a subject, because the reader has not taken it and need not take it."""
     event = index.branch[mark.event].event
-    if isinstance(event, Acted) and isinstance(event.act, Timeout) and not event.note:
+    if isinstance(event, ActionPerformed) and isinstance(event.act, Timeout) and not event.note:
         return f"{index.naming.name(mark.lane)} times out"
     words = str(mark_words(index, mark))
     return words and f"we {words}"

@@ -9,7 +9,7 @@ from raftviz.core.explain.wordings.event_text import flight_title, flight_words
 from raftviz.core.explain.wordings.unknown_values import value_or_unknown
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.sim.actions.types import MessageAction
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -188,7 +188,7 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
     """Describe an action and the message that it concerns."""
     record = index.branch[mark.event]
     event = record.event
-    if not isinstance(event, Acted):
+    if not isinstance(event, ActionPerformed):
         return ""
     act = event.act
     if isinstance(act, MessageAction) and act.choice.id is not None:

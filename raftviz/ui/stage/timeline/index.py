@@ -13,7 +13,7 @@ import numpy as np
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.session.int_columns import Columns, Ints
 from raftviz.core.sim.actions.types import Drop, MessageAction
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import SHUT_DOWN, Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
@@ -216,7 +216,7 @@ class TimelineIndex(BranchIndex):
             sides = groups_of(tuple(self.spans), self.history.network_at(self.branch, number + 1))
             if sides != self.splits[-1][2]:
                 self.splits.append((record.time_us, number, sides))
-        if type(record.event) is Acted:
+        if type(record.event) is ActionPerformed:
             self.marks.append(record.time_us, max(0, record.part), number)
 
     def _note_host(self, number: int, record: Record) -> None:
@@ -266,7 +266,9 @@ class TimelineIndex(BranchIndex):
         term = term_of(flight.message)
         part = round(_part(flight, since) * WHOLE_WAY) if flight.sent_us < since else 0
         leg = (flight.id, *ends, kind, term, since, due, flight.arrives_us, part, number)
-        changed = type(record.event) is Acted and isinstance(record.event.act, MessageAction)
+        changed = type(record.event) is ActionPerformed and isinstance(
+            record.event.act, MessageAction
+        )
         load = len(entries_of(flight.message))
         row = self._flying[flight.id] = self.legs.append(
             *leg, NEVER, MessageFate.FLYING, due, held, changed, load
@@ -278,7 +280,9 @@ class TimelineIndex(BranchIndex):
 
     def _end(self, flight_id: int, number: int, record: Record) -> None:
         event, fate = record.event, MessageFate.ARRIVED
-        if isinstance(event, Lost) or (isinstance(event, Acted) and isinstance(event.act, Drop)):
+        if isinstance(event, Lost) or (
+            isinstance(event, ActionPerformed) and isinstance(event.act, Drop)
+        ):
             untold = isinstance(event, Lost) and event.why == "untold"
             fate = MessageFate.UNTOLD if untold else MessageFate.LOST
         elif isinstance(event, Delivered) and event.waits:

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import Text, joined
@@ -70,7 +70,7 @@ def _crashes_in(index: TimelineIndex, picture: TimelinePicture) -> frozenset[int
     return frozenset(
         number
         for number, event in events.items()
-        if isinstance(event, Acted) and isinstance(event.act, Crash) and not event.note
+        if isinstance(event, ActionPerformed) and isinstance(event.act, Crash) and not event.note
     )
 
 

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from raftviz.core.session.int_columns import Ints
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
@@ -98,7 +98,7 @@ def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
         if ended < NEVER and _appends_command(index.branch[ended]):
             return True
         if kind == MessageCode.CLIENT_REQUEST:
-            return isinstance(index.branch[sent].event, Acted) or ended in changes
+            return isinstance(index.branch[sent].event, ActionPerformed) or ended in changes
         end = index.branch[ended].event if ended < NEVER else None
         if isinstance(end, Lost) and end.why == "crashed":
             return False

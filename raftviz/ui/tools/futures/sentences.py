@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.core.reference.option_texts import SWITCHES
 from raftviz.core.sim.actions.types import SetOption
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import ms_words
 from raftviz.tools.futures.outcome import FollowedFate
@@ -169,7 +169,7 @@ def _own_actions(first: Origin, second: Origin) -> list[list[tuple[int, object]]
         [
             (record.time_us, record.event.act)
             for record in moment.branch.acts(shared, moment.count)
-            if isinstance(record.event, Acted)
+            if isinstance(record.event, ActionPerformed)
         ]
         for moment in moments
     ]

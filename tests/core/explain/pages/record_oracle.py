@@ -4,7 +4,7 @@ import re
 
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted
@@ -31,11 +31,15 @@ class RecordOracle:
                 self.sent.setdefault(flight.cause, []).append(flight)
 
     def actions(self):
-        return [at for at, record in enumerate(self.records) if isinstance(record.event, Acted)]
+        return [
+            at
+            for at, record in enumerate(self.records)
+            if isinstance(record.event, ActionPerformed)
+        ]
 
     def act(self, number):
         event = self.records[number].event
-        return event.act if isinstance(event, Acted) and not event.note else None
+        return event.act if isinstance(event, ActionPerformed) and not event.note else None
 
     def network(self, number):
         """Return the network directly after an event."""
@@ -342,4 +346,4 @@ def _refuses(record, server):
 
 
 def _is_pause(record):
-    return isinstance(record.event, Acted) and isinstance(record.event.act, acts.Pause)
+    return isinstance(record.event, ActionPerformed) and isinstance(record.event.act, acts.Pause)

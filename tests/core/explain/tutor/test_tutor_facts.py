@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.explain.tutor.event_lines import event_lines
 from raftviz.core.explain.tutor.state_lines import state_lines
-from raftviz.core.sim.events import Acted, Lost, TimedOut
+from raftviz.core.sim.events import ActionPerformed, Lost, TimedOut
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Candidate, Leader, role_name
 from tests.core.explain.pages.faulty_runs import faulty_run
@@ -39,7 +39,9 @@ def text_faults(moment):
     links = {(it.source, it.target) for it in lost if min(it.source, it.target) > 0}
     if told_losses(lines) != (links, len(lost)):
         yield f"losses: {told_losses(lines)} instead of {links, len(lost)}"
-    if text.count("Action: ") != sum(isinstance(record.event, Acted) for record in records):
+    if text.count("Action: ") != sum(
+        isinstance(record.event, ActionPerformed) for record in records
+    ):
         yield "actions"
     yield from election_faults(moment, records, text)
     yield from state_faults(moment)
@@ -54,7 +56,11 @@ def election_faults(moment, records, text):
         if isinstance(new.role, Leader) and not isinstance(old.role, Leader):
             wins.add((new.id, new.current_term))
         is_new = (old.voted_for, old.current_term) != (new.voted_for, new.current_term)
-        if is_new and new.voted_for not in (0, new.id) and not isinstance(record.event, Acted):
+        if (
+            is_new
+            and new.voted_for not in (0, new.id)
+            and not isinstance(record.event, ActionPerformed)
+        ):
             votes.add((new.id, new.voted_for, new.current_term))
         is_timeout = isinstance(record.event, TimedOut) and isinstance(new.role, Candidate)
         if is_timeout and is_new and record.before.timer_cause >= 0:

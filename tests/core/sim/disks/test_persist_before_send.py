@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.sim.events import Acted, Wrote
+from raftviz.core.sim.events import ActionPerformed, Wrote
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import ms
 from raftviz.raft.messages import (
@@ -49,7 +49,9 @@ def covers(durable: Persistent, message: Message, source: int, target: int) -> b
 def test_in_random_runs_servers_store_their_state_before_they_send_it(seed: int) -> None:
     history = run_random(seed, 40).history
     for number, record, flight in sent_messages(history.root):
-        if flight.source < 0 or (isinstance(record.event, Acted) and record.part != flight.source):
+        if flight.source < 0 or (
+            isinstance(record.event, ActionPerformed) and record.part != flight.source
+        ):
             continue  # sent by a client, or copied by an action
         host = record.after
         assert isinstance(host, Host)

@@ -7,7 +7,7 @@ from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.scenario.trace_text import trace_lines
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Request, Restart, Timeout
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -35,7 +35,7 @@ def replay(session: Session, record: RecordedActions, lines: list[str]) -> None:
 
 def is_effective_action(record: Record) -> bool:
     """Return whether the event is an action that had an effect."""
-    return isinstance(record.event, Acted) and not record.event.note
+    return isinstance(record.event, ActionPerformed) and not record.event.note
 
 
 def without_ineffective_actions(lines: list[str]) -> list[str]:

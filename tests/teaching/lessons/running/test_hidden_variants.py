@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.properties.properties import LEADER_COMPLETENESS
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -102,7 +102,7 @@ def test_the_event_that_enables_a_bug_does_not_name_it() -> None:
     run = start_lesson(f"# One\n\nLook.\n\n```{{do}}\nvariant-on {BUG}\n```\n")
     record = run.session.moment.last
     assert record is not None
-    assert isinstance(record.event, Acted)
+    assert isinstance(record.event, ActionPerformed)
     assert BUG not in str(event_sentence(record, STANDARD_NAMING))
     assert not record.because
 

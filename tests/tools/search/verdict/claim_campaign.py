@@ -21,7 +21,7 @@ from raftviz.core.reference.catalogue import CHANGES
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import next_command
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
@@ -119,7 +119,7 @@ def does_harm(run: PlanRunner) -> bool:
 def is_excepted(change: str, run: PlanRunner) -> bool:
     """Return whether a run uses an extension with which the verdict calls the change unsafe."""
     events = (record.event for record in run.world.branch.records())
-    actions = [event.act for event in events if isinstance(event, Acted)]
+    actions = [event.act for event in events if isinstance(event, ActionPerformed)]
     hosts = (it.after for it in run.world.branch.records() if isinstance(it.after, Host))
     modes = {run.history.settings.options.reads}
     modes |= {action.value for action in actions if isinstance(action, acts.SetOption)}

@@ -14,7 +14,7 @@ from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch, BranchLabel
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.settings import Settings
@@ -120,7 +120,7 @@ class TestKeyboard:
             record = left or right
             assert record is not None
             seen.append((type(record.event), record.part))
-        assert [kind for kind, _ in seen] == [Acted, Lost, Delivered]
+        assert [kind for kind, _ in seen] == [ActionPerformed, Lost, Delivered]
         assert seen[2][1] == doomed.target
         commits = [
             beside(person).cursor(kind).moment.state.hosts[doomed.target].server.commit_index

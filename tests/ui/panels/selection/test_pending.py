@@ -11,7 +11,7 @@ from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.events import Acted, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.pending_events import PendingEvent, PendingEventKind, pending_events
@@ -93,7 +93,7 @@ def test_only_the_chosen_event_happens_and_the_time_does_not_advance(
             continue
         row, time_us, count = rows[number % len(rows)], session.time_us, session.count
         record = pick(session, row, choice)
-        assert isinstance(record.event, Acted)
+        assert isinstance(record.event, ActionPerformed)
         assert not record.event.note
         new = list(session.branch.records(count))
         assert {record.time_us for record in new} == {time_us} == {session.time_us}
@@ -112,9 +112,9 @@ def happened(records: list[Record]) -> tuple[PendingEventKind, int] | None:
             return PendingEventKind.WRITE, server
         case Woke(address=address):
             return PendingEventKind.CLIENT, address
-        case Acted(act=acts.Timeout(target=int(server))) | TimedOut(server=server):
+        case ActionPerformed(act=acts.Timeout(target=int(server))) | TimedOut(server=server):
             return PendingEventKind.TIMER, server
-        case Acted(act=acts.SendBatch(target=int(server))):
+        case ActionPerformed(act=acts.SendBatch(target=int(server))):
             return PendingEventKind.BATCH, server
     return None
 

@@ -6,7 +6,7 @@ from math import isclose
 
 import attrs
 
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.raft import messages as raft
@@ -229,7 +229,7 @@ def _names_action(words, record):
     event = record.event
     if isinstance(event, Lost):
         return words == event.why == "dropped"
-    if not isinstance(event, Acted) or event.note:
+    if not isinstance(event, ActionPerformed) or event.note:
         return False
     names = {
         "timeout": "forced timeout",

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.ui.stage.diagram.events.marks import MarkMaker
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
@@ -37,7 +37,7 @@ def test_each_kind_of_action_has_a_name_or_draws_its_own_messages():
         maker, branch = MarkMaker(scope), scope.end.branch
         for number in branch.act_numbers(0, scope.end.count):
             event = branch[number].event
-            if isinstance(event, Acted) and not event.note:
+            if isinstance(event, ActionPerformed) and not event.note:
                 mark = maker.mark(number + isinstance(event.act, acts.Drop))
                 is_on_board = scope.end.history.network_at(branch, number).is_whiteboard
                 if mark and mark.words:

@@ -14,7 +14,7 @@ from raftviz.core.session.event_search import ImportantEventSearch, applies, cha
 from raftviz.core.session.going_on import ONLY_ROUTINE, QUIET
 from raftviz.core.session.history_cursor import SimultaneousEvents
 from raftviz.core.session.session import Session
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -61,7 +61,7 @@ class TestShortcutsForKindsOfEvents:
             "R": changes_role,
             "C": commits,
             "A": applies,
-            "D": lambda record: isinstance(record.event, Acted),
+            "D": lambda record: isinstance(record.event, ActionPerformed),
         }
         for key, is_of_kind in kinds.items():
             person.press("Home")
@@ -180,7 +180,7 @@ class TestRunUntilDialog:
         QTest.keyClick(dialog.line, Qt.Key.Key_Return, Qt.KeyboardModifier.ShiftModifier)
         last = person.session.moment.last
         assert last is not None
-        assert isinstance(last.event, Acted)
+        assert isinstance(last.event, ActionPerformed)
         assert last.part == 2
 
     def test_an_example_can_be_selected_and_searched_with_the_mouse(self, person: Person) -> None:

@@ -12,7 +12,7 @@ from raftviz.core.session.edits import add_bookmark
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -97,7 +97,7 @@ def choose(person: Person, spot: ClickTarget, entry: str) -> None:
 def crash(person: Person) -> int:
     """Return the event number of the crash."""
     records = person.session.history.root.records()
-    return next(n for n, r in enumerate(records) if isinstance(r.event, Acted))
+    return next(n for n, r in enumerate(records) if isinstance(r.event, ActionPerformed))
 
 
 def crash_spot(person: Person) -> QPoint:

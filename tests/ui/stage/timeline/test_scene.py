@@ -10,7 +10,7 @@ from raftviz.core.scenario.action_grammar import act_from_text, example_of
 from raftviz.core.session.int_columns import Columns
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms, ms_text
 from raftviz.core.sim.world import World, new_history
@@ -590,16 +590,21 @@ def test_the_description_of_a_drop_action_names_the_message() -> None:
 def test_actions_are_described_without_the_symbols_of_the_scenario_language(
     kind: type[acts.Action],
 ) -> None:
-    words = str(event_words(Acted(act_from_text(example_of(kind), 5)), 0, naming=STANDARD_NAMING))
+    words = str(
+        event_words(ActionPerformed(act_from_text(example_of(kind), 5)), 0, naming=STANDARD_NAMING)
+    )
     assert " " in words
     assert not re.search(r"->|\*|\.\.|\dms|\b\w+-(on|off|disk|write|apply|batch)\b", words)
 
 
 def test_the_description_of_a_crash_of_the_leader_names_the_server() -> None:
-    assert str(event_words(Acted(acts.Crash("leader")), 3, naming=STANDARD_NAMING)) == "crash S3"
+    assert (
+        str(event_words(ActionPerformed(acts.Crash("leader")), 3, naming=STANDARD_NAMING))
+        == "crash S3"
+    )
 
 
 def test_the_description_of_an_action_without_effect_gives_the_reason() -> None:
     assert "nothing is cut" in str(
-        event_words(Acted(acts.Heal(), note="nothing is cut"), 0, naming=STANDARD_NAMING)
+        event_words(ActionPerformed(acts.Heal(), note="nothing is cut"), 0, naming=STANDARD_NAMING)
     )

@@ -215,7 +215,9 @@ def test_a_click_on_an_action_selects_its_event(
     qtbot: QtBot, view: TimelineView, world: World
 ) -> None:
     number = next(
-        n for n, r in enumerate(world.branch.records()) if type(r.event).__name__ == "Acted"
+        n
+        for n, r in enumerate(world.branch.records())
+        if type(r.event).__name__ == "ActionPerformed"
     )
     with qtbot.waitSignal(view.event_picked) as picked:
         QTest.mouseClick(view.viewport(), LEFT, pos=place(view, ms(300), world.branch[number].part))

@@ -11,7 +11,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Decide, Timeout
 from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.raft.rules import RULES
 from raftviz.raft.sentences import Phrase
 from raftviz.tools.consequences.future import HARMS
@@ -91,7 +91,7 @@ def test_a_right_answer_is_an_action_and_the_run_goes_on(person: Person) -> None
     count = person.session.count
     give_answer(person.window, NO)
     event = person.session.branch[count].event
-    assert isinstance(event, Acted)
+    assert isinstance(event, ActionPerformed)
     assert isinstance(event.act, Decide)
     assert event.act.answer == NO
     panel(person).go_on.click()

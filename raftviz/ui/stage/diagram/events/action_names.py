@@ -8,7 +8,7 @@ from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -47,19 +47,19 @@ def with_action_name(mark: EventMark | None, scope: DiagramScope, number: int) -
             if mark is None and (min(ends) < 0 or any(map(scope.filter.excludes, ends))):
                 return None
             mark, words = mark or EventMark(number, flight.target, signs=()), _DROPPED
-        case Acted(note="") as event if words := _name(scope, number, event, mark):
+        case ActionPerformed(note="") as event if words := _name(scope, number, event, mark):
             lane = max(record.part, NETWORK)
             mark = mark or EventMark(number, lane, Kind.DETAIL, () if lane == NETWORK else (DOT,))
         case _:
             return mark
     notes = [note for note in mark.notes if note.form != "hint"]
     short = ""
-    if len(words) > _LONGEST_NAME and isinstance(record.event, Acted):
+    if len(words) > _LONGEST_NAME and isinstance(record.event, ActionPerformed):
         short = elided(act_to_text(record.event.act), _LONGEST_NAME)
     return attrs.evolve(mark, notes=(*notes, LaneNote("words", words, short=short)))
 
 
-def _name(scope: DiagramScope, number: int, event: Acted, mark: EventMark | None) -> str:
+def _name(scope: DiagramScope, number: int, event: ActionPerformed, mark: EventMark | None) -> str:
     """Return the name of an action, or an empty text if it is secret or its ``mark`` has the name."""
     end, act, record = scope.end, event.act, scope.end.branch[number]
     is_on_board = end.history.network_at(end.branch, number).is_whiteboard

@@ -16,7 +16,7 @@ import attrs
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.actions.network import Heal, Restore
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.messages import agreement_of
@@ -249,7 +249,7 @@ class AnswerDraft(DiagramDraft):
                 event = self._branch[number].event
                 if (
                     is_disturbed
-                    and isinstance(event, Acted)
+                    and isinstance(event, ActionPerformed)
                     and isinstance(event.act, Heal | Restore)
                 ):
                     is_disturbed = isinstance(event.act, Restore)

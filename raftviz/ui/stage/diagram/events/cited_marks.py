@@ -7,7 +7,7 @@ from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.variants import VariantAction
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.action_names import RULES_CHANGE
@@ -64,7 +64,7 @@ def plain_mark(scope: DiagramScope, number: int) -> EventMark:
             words = "message waits"
         case Wrote(failed=failed) if Kind.FINISHED_WRITE in shown:
             words = "write fails" if failed else "saves"
-        case Acted(act=act) if record.part >= 0:
+        case ActionPerformed(act=act) if record.part >= 0:
             words = _action_words(act) if Kind.DECISION in shown else "action"
     notes = (LaneNote("words", words),) if words else ()
     return EventMark(number, lane, Kind.DETAIL, () if lane == NETWORK else signs, notes)

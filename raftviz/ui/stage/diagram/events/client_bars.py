@@ -11,7 +11,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.actions.clients import Wake
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.clients.confirmations import entries_with
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -88,7 +88,9 @@ def main_clients(scope: DiagramScope, numbers: Sequence[int]) -> Iterator[int]:
 def _repeating_client(record: Record) -> int:
     """Return the client that is told to ask again, loses its result, or reaches a log that has its request."""
     match record.event, record.after:
-        case Acted(act=Wake() as wake), Client(operation=Operation()) if not wake.only_waits:
+        case ActionPerformed(act=Wake() as wake), Client(operation=Operation()) if (
+            not wake.only_waits
+        ):
             return record.part
         case Lost(flight=Flight(message=ClientResponse(), target=client)), _:
             return client

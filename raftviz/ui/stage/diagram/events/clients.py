@@ -11,7 +11,7 @@ from raftviz.core.explain.wordings.message_words import answered_command
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.clients.client import FOLLOW_HINT, Client
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -140,7 +140,7 @@ class ClientNotes:
     def refusal(self, number: int) -> EventMark | None:
         """Return the “no” to a request that the whiteboard does not send, because its receiver does not lead."""
         end, event = self._end, self._end.branch[number].event
-        act = event.act if isinstance(event, Acted) else None
+        act = event.act if isinstance(event, ActionPerformed) else None
         if (
             not (isinstance(act, Request) and isinstance(act.target, int))
             or end.secrecy.hides_clients

@@ -8,7 +8,7 @@ from raftviz.core.changes.context import rank
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.wordings.change_words import LABELS, MISSING_LABELS, UNSAVED_LABEL
 from raftviz.core.explain.wordings.event_text import paper_spelling
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
@@ -47,7 +47,7 @@ def change_label(template: str, change: Change, moment: Moment) -> str:
 
 def is_refused_action(record: Record) -> bool:
     """Return whether an event is an action that was impossible."""
-    return isinstance(record.event, Acted) and bool(record.event.note)
+    return isinstance(record.event, ActionPerformed) and bool(record.event.note)
 
 
 def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[Kind]) -> list[str]:

@@ -14,7 +14,7 @@ from raftviz.core.changes.detection import HEARTBEAT_IDS, kinds_of
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.servers import Timeout
-from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -176,7 +176,11 @@ class DiagramDraft:
         named = {scope.focus, scope.story.awaited, *(harm.event for harm in scope.harms)}
         for number in self._numbers:
             record = self._branch[number]
-            if number not in named and is_routine(record) and not isinstance(record.event, Acted):
+            if (
+                number not in named
+                and is_routine(record)
+                and not isinstance(record.event, ActionPerformed)
+            ):
                 continue
             request = ended_flight(record)
             mark = self._maker.mark(number, self._messages.answer(request) if request else None)
@@ -218,7 +222,7 @@ class DiagramDraft:
         return {
             flight.id
             for record in records
-            if isinstance(record.event, Acted)
+            if isinstance(record.event, ActionPerformed)
             and isinstance(record.event.act, MessageAction | Timeout)
             for flight in record.flights
         }

@@ -11,7 +11,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.sim.actions.disks import FillDisk, FreeDisk
 from raftviz.core.sim.actions.network import NetworkAction
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.units import duration_words
@@ -27,7 +27,9 @@ _MOST_ACTIONS = 200
 def is_fault(record: Record) -> bool:
     """Return whether an event interrupts a server or disturbs the network, or ends such a fault."""
     event = record.event
-    if isinstance(event, Acted) and isinstance(event.act, NetworkAction | FillDisk | FreeDisk):
+    if isinstance(event, ActionPerformed) and isinstance(
+        event.act, NetworkAction | FillDisk | FreeDisk
+    ):
         return not event.note
     return not INTERRUPTIONS.isdisjoint(kinds_of(record))
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from raftviz.core.explain.causes.fates import request_arrival, saved_responses, waiting_for_disk
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.actions.messages import Release
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -132,7 +132,7 @@ class MessageIndex:
         network = self._end.history.network_at(self._branch, end)
         if network.is_whiteboard:
             last = self._branch[end - 1].event
-            is_released = isinstance(last, Acted) and isinstance(last.act, Release)
+            is_released = isinstance(last, ActionPerformed) and isinstance(last.act, Release)
             is_overtaken = any(self._branch.act_numbers(flight.cause + 1, end - 1))
             return flight.since_us >= 0 and (is_released or is_overtaken)
         slowest_us = network.quality_of(flight.source, flight.target).latency_us[1]

@@ -6,7 +6,7 @@ from itertools import groupby
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.state_machine import passenger_of, session_limit
@@ -60,7 +60,7 @@ def _nouns(record: Record, end: Moment, shown: set[Kind], lanes: list[int]) -> I
                 session = f"session of {end.naming.name(command.client)}"
                 yield session if session_limit(command.text) else _command_noun(command.text)
             yield from ("members" for it in entries if it.configuration)
-    if isinstance(event, Acted) and not event.note:
+    if isinstance(event, ActionPerformed) and not event.note:
         if isinstance(event.act, _OF_NETWORK) and lanes[1:]:
             yield event.act.word
         elif isinstance(event.act, acts.Request) and not end.secrecy.hides_clients:

@@ -21,7 +21,7 @@ from raftviz.core.properties.properties import (
 )
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.clients.confirmations import response_in
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -259,7 +259,7 @@ class DiagramScope:
         events = (self.end.branch[number].event for number in self.step)
         return any(at in self.step for at in (flight.cause, end)) or any(
             isinstance(act, MessageAction) and act.choice.id == flight.id
-            for act in (event.act for event in events if isinstance(event, Acted))
+            for act in (event.act for event in events if isinstance(event, ActionPerformed))
         )
 
     def is_in_decisive_move(self, number: int) -> bool:

@@ -11,7 +11,7 @@ from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of
 from raftviz.core.session.branch_index import BranchIndex
-from raftviz.core.sim.events import Acted, TimedOut, Wrote
+from raftviz.core.sim.events import ActionPerformed, TimedOut, Wrote
 from raftviz.core.sim.history import Branch, Record
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.ui.stage.diagram.events.draft import QUIET, is_routine
@@ -68,7 +68,7 @@ class StepIndex(BranchIndex):
         return bisect_left(self.steps, count, key=attrgetter("number"))
 
     def _note(self, number: int, record: Record) -> None:
-        origin, is_action = self._origin(number, record), isinstance(record.event, Acted)
+        origin, is_action = self._origin(number, record), isinstance(record.event, ActionPerformed)
         if is_routine(record) and origin not in self.changes:
             return
         kinds = {change.kind for change in changes_of(record)}

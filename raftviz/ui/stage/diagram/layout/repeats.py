@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, LaneNote
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -69,6 +69,6 @@ def _keeps_labels(station: Station, scope: DiagramScope) -> bool:
     return (
         lane == NETWORK
         or number in (scope.focus, scope.story.awaited, *(it.event for it in scope.harms))
-        or (isinstance(scope.end.branch[number].event, Acted) and not station.outgoing)
+        or (isinstance(scope.end.branch[number].event, ActionPerformed) and not station.outgoing)
         or any(it.harmed_at < NEVER for it in _notes(station))
     )

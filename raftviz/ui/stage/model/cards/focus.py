@@ -10,7 +10,7 @@ from raftviz.core.properties.data_losses import has_deleted_data
 from raftviz.core.session.milestone_index import QUIET_HEARTBEATS
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.steps import last_step
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.staging import StagedEntry
@@ -127,7 +127,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
 def _at_once(moment: Moment, number: int) -> list[Record]:
     """Return an event's record. For an action, also return the earlier actions of its instant."""
     branch, told = moment.branch, moment.branch[number]
-    if not isinstance(told.event, Acted):
+    if not isinstance(told.event, ActionPerformed):
         return [told]
     actions = sorted(branch.act_numbers(branch.count_at(told.time_us - 1), number + 1))
     return [branch[at] for at in actions]
@@ -157,6 +157,6 @@ def _deletions(moment: Moment, records: Iterable[Record]) -> Iterator[Deletion]:
         if old.snapshot_index < kept == new.snapshot_index:
             kept -= old.term_at(kept) != new.snapshot_term  # It conflicts with the snapshot.
         if entries := old.slice(max(kept, old.snapshot_index) + 1, old.last_index):
-            is_fault = isinstance(record.event, Acted) and has_deleted_data(record)
+            is_fault = isinstance(record.event, ActionPerformed) and has_deleted_data(record)
             is_loss = is_fault or CRASHED in (before.status, after.status)
             yield Deletion(after.id, entries, is_loss, changes_in_log(moment, before))

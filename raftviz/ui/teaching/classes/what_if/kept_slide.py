@@ -4,7 +4,7 @@ from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.core.sim.details import FACT_DETAILS, USUAL_DETAILS
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 
 
@@ -15,7 +15,7 @@ def what_if_title(detour: Session) -> str:
     numbers = sorted(detour.branch.act_numbers(detour.first_count, detour.count))
     for number in numbers:
         event, history = detour.branch[number].event, detour.history
-        if isinstance(event, Acted) and not event.note:
+        if isinstance(event, ActionPerformed) and not event.note:
             title = move_title(
                 event.act, history.state_at(detour.branch, number), detour.moment.naming
             )

@@ -8,7 +8,7 @@ import attrs
 from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import ONLY_WATCHING, WATCHED_STORY
 from raftviz.system.plurals import counted
@@ -58,7 +58,7 @@ def _moves(solution: Session, rules: ChallengeRules) -> tuple[tuple[int, ...], .
     actions = {
         number: event.act
         for number in sorted(branch.act_numbers(solution.count, len(branch)))
-        if isinstance(event := branch[number].event, Acted) and not event.note
+        if isinstance(event := branch[number].event, ActionPerformed) and not event.note
     }
     return counted_events(actions, rules)
 
