@@ -22,7 +22,7 @@ from raftviz.core.recordings.writer import recorded_branches, recording_lines
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.actions.types import VariantAction
-from raftviz.core.sim.events import ActionPerformed, Noted
+from raftviz.core.sim.events import ActionPerformed, UnexplainedChange
 from raftviz.core.sim.history import History, Record, Recording
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.links.network import NOTHING, Network
@@ -158,7 +158,7 @@ class _Excerpt(HistoryTail):
         act = record.event.act if isinstance(record.event, ActionPerformed) else None
         if isinstance(act, VariantAction) and act.variant in self._hidden:
             host = self._parts[1]
-            note = Noted(1, "The lesson enabled or disabled a bug.")
+            note = UnexplainedChange(1, "The lesson enabled or disabled a bug.")
             return Record(record.time_us, note, -1, 1, host, host, ())
         if isinstance(record.after, Network):
             record = replace(record, after=self._network(record.after))

@@ -26,7 +26,7 @@ from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.disks.disk_writer import DiskWriter
 from raftviz.core.sim.event_queue import EventQueue
-from raftviz.core.sim.events import ActionPerformed, Delivered, Event, Noted, Woke
+from raftviz.core.sim.events import ActionPerformed, Delivered, Event, UnexplainedChange, Woke
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, History, Part, Record, Recording, State
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.host import CRASHED, PAUSED, UP, Disk, Host, host_after_crash
@@ -388,7 +388,7 @@ class LiveWorld(World):
         copy = replace(lost, id=self.new_flight_id())
         self.schedule_flight(copy)
         sender = self.hosts[lost.source]
-        self.record(Noted(sender.id, _NOT_LOST), -1, sender.id, sender, ())
+        self.record(UnexplainedChange(sender.id, _NOT_LOST), -1, sender.id, sender, ())
         return self.flights.pop(copy.id)
 
     def _was_lost(self, server: int, target: int, number: int, why: str) -> None:

@@ -26,7 +26,7 @@ from raftviz.core.properties.suspects import (
     local_read_suspects,
     suspect_actions,
 )
-from raftviz.core.sim.events import ActionPerformed, Noted
+from raftviz.core.sim.events import ActionPerformed, UnexplainedChange
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.sentences import paragraph
@@ -101,7 +101,8 @@ class Blame:
         if not self._history.settings.start or self._history.is_recording:
             return None
         setup = takewhile(
-            lambda record: isinstance(record.event, ActionPerformed | Noted), branch.records()
+            lambda record: isinstance(record.event, ActionPerformed | UnexplainedChange),
+            branch.records(),
         )
         appointed = frozenset(
             record.part

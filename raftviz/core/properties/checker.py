@@ -25,7 +25,7 @@ from raftviz.core.properties.properties import (
     Violation,
 )
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Delivered, Noted
+from raftviz.core.sim.events import Delivered, UnexplainedChange
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host, servers_with_lost_data
 from raftviz.core.sim.links.network import Network
@@ -90,7 +90,7 @@ class Checker:
     def _collect_named(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
         for number, record in enumerate(records, first):
             event, earlier = record.event, record.cause
-            if isinstance(event, Noted) and event.violates and record.part > 0:
+            if isinstance(event, UnexplainedChange) and event.violates and record.part > 0:
                 other = branch[earlier].part if earlier >= 0 else 0
                 servers = frozenset(part for part in (record.part, other) if part > 0)
                 place = branch.number, number, record.time_us

@@ -32,8 +32,8 @@ from raftviz.core.sim.events import (
     Delivered,
     Event,
     Lost,
-    Noted,
     TimedOut,
+    UnexplainedChange,
     Woke,
     Wrote,
 )
@@ -52,7 +52,7 @@ _KINDS: dict[str, tuple[type[Event], tuple[str, ...]]] = {
     "apply": (Applied, ()),
     "wake": (Woke, ()),
     "act": (ActionPerformed, ("act", "in_vain", "message")),
-    "note": (Noted, ("text", "violates")),
+    "note": (UnexplainedChange, ("text", "violates")),
 }
 """The kinds of events in a recording, with the type of the event and the fields that only this kind has."""
 
@@ -136,7 +136,9 @@ class EventReader:
                 return Wrote(part, get(told, "failed", valid.truth, default=False)), part
             case "note":
                 text = get(told, "text", valid.sentence, "")
-                return Noted(part, text, get(told, "violates", _property_name, "")), part
+                return UnexplainedChange(
+                    part, text, get(told, "violates", _property_name, "")
+                ), part
         event: Event = TimedOut(part) if kind == "timeout" else Woke(part)
         return (Applied(part) if kind == "apply" else event), part
 
@@ -175,7 +177,9 @@ class EventReader:
         state = told.get("state", {})
         before = track.parts.get(part) or unknown_client(part)
         waits = isinstance(event, Delivered) and event.waits
-        if isinstance(before, Host) and not (waits or isinstance(event, ActionPerformed | Noted)):
+        if isinstance(before, Host) and not (
+            waits or isinstance(event, ActionPerformed | UnexplainedChange)
+        ):
             before = with_known_status(
                 before
             )  # only a running server has events of the other kinds
@@ -241,7 +245,7 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
             if isinstance(act, MessageAction) and act.choice.id is not None:
                 said["message"] = {"id": act.choice.id}
             return {**said, "in_vain": note} if note else said
-        case Noted(text=text, violates=violates):
+        case UnexplainedChange(text=text, violates=violates):
             return {
                 key: field_value
                 for key, field_value in (("text", text), ("violates", violates))

@@ -18,8 +18,8 @@ from raftviz.core.sim.events import (
     Applied,
     Delivered,
     Lost,
-    Noted,
     TimedOut,
+    UnexplainedChange,
     Woke,
     Wrote,
 )
@@ -28,7 +28,7 @@ from raftviz.core.sim.history import Branch, History, Record
 _KINDS: dict[type, int] = {
     kind: number
     for number, kind in enumerate(
-        (Delivered, Lost, TimedOut, Wrote, Woke, ActionPerformed, Noted, Applied)
+        (Delivered, Lost, TimedOut, Wrote, Woke, ActionPerformed, UnexplainedChange, Applied)
     )
 }
 

@@ -9,7 +9,16 @@ from collections.abc import Collection, Iterator
 
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.scenario.action_grammar import act_to_text
-from raftviz.core.sim.events import Applied, Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.core.sim.events import (
+    Applied,
+    Delivered,
+    Event,
+    Lost,
+    TimedOut,
+    UnexplainedChange,
+    Woke,
+    Wrote,
+)
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -91,7 +100,7 @@ def event_text(event: Event, naming: Naming = STANDARD_NAMING) -> str:  # noqa: 
         return f"apply {name(event.server)}"
     if isinstance(event, Woke):
         return f"{'client' if event.address < 0 else 'batch'} {name(event.address)}"
-    if isinstance(event, Noted):
+    if isinstance(event, UnexplainedChange):
         return f"note {name(event.address)} {event.text}".rstrip()
     return f"action {act_to_text(event.act)}{' (no effect)' if event.note else ''}"
 

@@ -17,7 +17,7 @@ from raftviz.core.session.notability import is_notable
 from raftviz.core.session.steps import before_write, is_step
 from raftviz.core.sim.actions.types import Drop, Wake
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Noted, Wrote
+from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, UnexplainedChange, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
@@ -175,7 +175,7 @@ def notes_refusal(record: Record) -> bool:
 def _has_effect(last: Record, moment: Moment) -> bool:
     event = last.event
     match event:
-        case Noted():
+        case UnexplainedChange():
             return moment.history.is_recording
         case Lost():
             return event.why == "dropped" or matters(event.flight, moment)

@@ -76,7 +76,7 @@ class ActionPerformed:
 
 
 @attrs.frozen
-class Noted:
+class UnexplainedChange:
     """A server or client changed, but not because of a message, a timer or its disk.
 
     For example, a recording does not name the cause. ``text`` describes the change, or is empty. In a history
@@ -88,4 +88,4 @@ class Noted:
     violates: str = ""
 
 
-Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | ActionPerformed | Noted
+Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | ActionPerformed | UnexplainedChange

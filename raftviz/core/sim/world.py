@@ -32,8 +32,8 @@ from raftviz.core.sim.events import (
     Delivered,
     Event,
     Lost,
-    Noted,
     TimedOut,
+    UnexplainedChange,
     Woke,
     Wrote,
 )
@@ -182,7 +182,7 @@ class World(ClientSimulator):
         branch = branch or history.root
         count = len(branch) if count is None else count
         # The switch of the whiteboard notes each timer that it changes. No branch begins among these records.
-        while count < len(branch) and type(branch[count].event) is Noted:
+        while count < len(branch) and type(branch[count].event) is UnexplainedChange:
             count += 1
         opens = count < len(branch) or new_branch is not None
         now = max(branch.time_at(count), time_us or 0)

@@ -11,7 +11,7 @@ from raftviz.core.changes.context import changes_between, rank
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.change_words import WORDINGS
-from raftviz.core.sim.events import Noted
+from raftviz.core.sim.events import UnexplainedChange
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.raft import reasons as why
@@ -50,7 +50,7 @@ def without(field, record):
     if field == "reasons":
         return replace(record, because=())
     if field == "message":
-        return replace(record, event=Noted(record.part), flights=())
+        return replace(record, event=UnexplainedChange(record.part), flights=())
     hosts = record.before, record.after
     if field == "current_term":
         hosts = (replace(host, server=replace(host.server, current_term=0)) for host in hosts)

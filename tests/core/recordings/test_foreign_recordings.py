@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Delivered, Lost, Noted, TimedOut
+from raftviz.core.sim.events import Delivered, Lost, TimedOut, UnexplainedChange
 from raftviz.core.sim.fault_reasons import LOST
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.partial_state import OF_HOST, OF_ROLES, UNKNOWN_COMMAND
@@ -283,7 +283,7 @@ def test_a_message_without_a_delivery_event_counts_as_lost_after_some_time() -> 
     assert given_up.event.why == "untold"
     assert given_up.time_us == 50  # the longest latency of a delivered message
     assert given_up.because[0].reason is LOST["untold"]
-    assert isinstance(found.records[3].event, Noted)
+    assert isinstance(found.records[3].event, UnexplainedChange)
 
 
 def test_a_message_can_be_in_flight_at_the_end_of_a_recording() -> None:

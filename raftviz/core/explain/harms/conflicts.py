@@ -48,7 +48,7 @@ from raftviz.core.properties.losses import (
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Delivered, Noted
+from raftviz.core.sim.events import Delivered, UnexplainedChange
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.log import Entry
@@ -83,7 +83,7 @@ def harm_at(moment: Moment, violations: Sequence[Violation]) -> Harm:
 
 def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
     """Tell a violation in the words of the application. If Raft may not be to blame, say so, too."""
-    if isinstance(moment.branch[violation.event].event, Noted):
+    if isinstance(moment.branch[violation.event].event, UnexplainedChange):
         return violation.account  # A recording has named this violation in its own words.
     sentence = _shown_violation(moment, [violation])[1].sentence or violation.account.items[0]
     if violation.assumption is None:

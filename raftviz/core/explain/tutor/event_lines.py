@@ -16,7 +16,14 @@ from raftviz.core.explain.wordings.event_text import event_sentence, lost_words,
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.clients.client import DONE, Client
-from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Noted, TimedOut, Wrote
+from raftviz.core.sim.events import (
+    ActionPerformed,
+    Delivered,
+    Lost,
+    TimedOut,
+    UnexplainedChange,
+    Wrote,
+)
 from raftviz.core.sim.history import Moment, Record, hosts_at
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import duration_words, ms
@@ -160,7 +167,7 @@ def _note(moment: Moment, number: int) -> _Note | None:
         )
     changes = changes_of(record, number)
     kinds = {change.kind for change in changes}
-    if not (changes or isinstance(event, ActionPerformed | Noted)) or _is_fast_write(
+    if not (changes or isinstance(event, ActionPerformed | UnexplainedChange)) or _is_fast_write(
         moment, record, kinds
     ):
         return None
@@ -177,7 +184,9 @@ def _note(moment: Moment, number: int) -> _Note | None:
         clauses += _of_client(record, moment)
     if isinstance(event, TimedOut) and clauses:
         clauses += _silence(moment, number)
-    if not clauses and (isinstance(event, Noted) or (isinstance(event, Delivered) and event.waits)):
+    if not clauses and (
+        isinstance(event, UnexplainedChange) or (isinstance(event, Delivered) and event.waits)
+    ):
         clauses.append(finished(event_sentence(record, naming)))
     is_turn = isinstance(event, ActionPerformed) or not kinds.isdisjoint(_TURNS)
     return _Note(number, tuple(clauses), is_turn) if clauses else None

@@ -12,8 +12,8 @@ from raftviz.core.sim.events import (
     Applied,
     Delivered,
     Lost,
-    Noted,
     TimedOut,
+    UnexplainedChange,
     Woke,
     Wrote,
 )
@@ -179,7 +179,7 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
             )
         case Woke(address=client):
             return about(client, _client_timer_template(record.before))
-        case Noted(address=address, text=text):
+        case UnexplainedChange(address=address, text=text):
             return about(
                 address, "{me}: {text}.", text=text or "the recording contains a new state"
             )

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import ActionPerformed, Noted
+from raftviz.core.sim.events import ActionPerformed, UnexplainedChange
 from raftviz.core.sim.fault_reasons import APPOINTED, CLOCK_RUNS
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -89,14 +89,16 @@ class Whiteboard(Action):
         # On the whiteboard, ``record`` removes the timers that are set here.
         text = "its timer stopped" if self.is_on else "its timer began again"
         for host in [host for host in world.hosts.values() if host.status is not CRASHED]:
-            world.record(Noted(host.id, text), cause, host.id, _with_timer(world, host), ())
+            world.record(
+                UnexplainedChange(host.id, text), cause, host.id, _with_timer(world, host), ()
+            )
             world.queue.add_host(world.hosts[host.id])
         for address, client in sorted(world.clients.items(), reverse=True):
             if client.operation or client.every_us:
                 wake_us = now + world.settings.client_timeout_us if client.retries else NEVER
                 next_us = now + client.every_us if client.every_us else NEVER
                 after = replace(client, wake_us=wake_us, next_us=next_us)
-                world.record(Noted(address, text), cause, address, after, ())
+                world.record(UnexplainedChange(address, text), cause, address, after, ())
 
 
 def _with_timer(world: World, host: Host) -> Host:
@@ -129,7 +131,7 @@ class Appoint(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         has_begun = any(
-            not isinstance(record.event, ActionPerformed | Noted)
+            not isinstance(record.event, ActionPerformed | UnexplainedChange)
             for record in world.branch.records()
         )
         if has_begun or not world.network.is_whiteboard:

@@ -9,7 +9,7 @@ from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.core.sim.actions.targets import resolve
-from raftviz.core.sim.events import ActionPerformed, Noted
+from raftviz.core.sim.events import ActionPerformed, UnexplainedChange
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import TIMING, Network, SettingValue
@@ -119,7 +119,9 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
     timer_us = min(host.timer_us, world.time_us + world.timeouts.heartbeat_us[host.id])
     after = replace(host, server=without_lease(host.server), timer_us=timer_us)
     because = (Explanation(faults.END_LEASE, {"me": host.id}),)
-    world.record(Noted(host.id, "its timers have changed."), cause, host.id, after, because)
+    world.record(
+        UnexplainedChange(host.id, "its timers have changed."), cause, host.id, after, because
+    )
 
 
 @attrs.frozen

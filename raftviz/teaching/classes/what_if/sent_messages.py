@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.explain.findings.receipts import ticket_holder
 from raftviz.core.sim.actions.targets import KIND_WORDS, is_of_kind
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Delivered, Lost, Noted
+from raftviz.core.sim.events import Delivered, Lost, UnexplainedChange
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.world import World
@@ -112,7 +112,7 @@ def _start_of(sent: PastMessage) -> Moment:
     )
     count = max(on_way, default=flight.cause) + 1
     # The records that note the effects of an action belong to it.
-    while count < arrival and isinstance(end.branch[count].event, Noted):
+    while count < arrival and isinstance(end.branch[count].event, UnexplainedChange):
         count += 1
     return attrs.evolve(end, count=count, time_us=end.branch.time_at(count))
 
