@@ -12,7 +12,7 @@ from raftviz.core.properties.properties import (
     Property,
     Violation,
 )
-from raftviz.core.session.side_run import SideRun, branch_off
+from raftviz.core.session.background_run import BackgroundRun, branch_off
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.apply import perform
@@ -56,7 +56,7 @@ class Scene:
     """The answer that the deciding server repeats during the scene."""
 
 
-class Future(SideRun):
+class Future(BackgroundRun):
     """Continues a run without changing its history. ``harm`` is the first violation among ``harms``."""
 
     scenes: tuple[Scene, ...] = ()

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
-from raftviz.core.session.side_run import branch_off
+from raftviz.core.session.background_run import branch_off
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World

@@ -2,8 +2,8 @@
 
 from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.properties.properties import Property
+from raftviz.core.session.background_run import BackgroundRun
 from raftviz.core.session.detour import checked_past
-from raftviz.core.session.side_run import SideRun
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.history import Moment
@@ -14,7 +14,7 @@ from raftviz.raft.log import Command
 from raftviz.raft.sentences import capitalized
 
 
-class SceneRun(SideRun):
+class SceneRun(BackgroundRun):
     """Continues the position ``start`` in a copy of its history, which a session can show."""
 
     def __init__(self, start: Moment) -> None:

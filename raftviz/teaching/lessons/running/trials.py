@@ -8,8 +8,8 @@ from typing import Self
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
+from raftviz.core.session.background_run import BackgroundRun, branch_off
 from raftviz.core.session.session import Session
-from raftviz.core.session.side_run import SideRun, branch_off
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import leader_of
@@ -45,7 +45,7 @@ _SLICE = 60
 """The number of events that a trial simulates at once. This takes about three milliseconds."""
 
 
-class StepTrial(SideRun):
+class StepTrial(BackgroundRun):
     """A possible future of a step. ``finished`` has the number of events after which each task is done.
 
     ``open`` has the other tasks, and ``world`` is the cluster at the end of the trial.

@@ -9,9 +9,9 @@ from raftviz.core.explain.harms.visible_harm import concluding_harm
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.session.background_run import BackgroundRun, branch_off
 from raftviz.core.session.positions import play_moves
 from raftviz.core.session.session import Session
-from raftviz.core.session.side_run import SideRun, branch_off
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import next_command
@@ -46,7 +46,7 @@ def _options_for(changes: tuple[str, ...]) -> Options:
     )
 
 
-class TrialRun(SideRun):
+class TrialRun(BackgroundRun):
     """A run on a temporary branch, which continues from a moment without changing its history."""
 
     def __init__(self, start: Moment, checker: Checker, violations: Sequence[Violation]) -> None:

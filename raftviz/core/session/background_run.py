@@ -8,7 +8,7 @@ from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.world import World
 
 
-class SideRun:
+class BackgroundRun:
     """Continues a ``world`` without changing the user's run. The ``checker`` sees each new event."""
 
     def __init__(self, world: World, checker: Checker) -> None:
