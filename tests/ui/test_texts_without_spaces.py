@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.answer_forms import ListForm, Mark, choice_button
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.shell.lesson_view.step_height import _text_height
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.pieces import NoteLook
 from raftviz.ui.stage.model.cards.notes import RowNote
@@ -41,7 +41,7 @@ def test_the_button_that_confirms_names_a_long_answer(qtbot):
 
 
 def test_a_caption_without_room_ends_with_an_ellipsis(qtbot):
-    qtbot.addWidget(caption := Caption())
+    qtbot.addWidget(caption := CaptionWidget())
     caption.resize(300, caption.height())
     caption.show_point(StagePoint(Headline(TEXT * 9, ""), NO_SUBJECT))
     sentence = caption.headline

@@ -92,7 +92,7 @@ class WindowParts(QtWidgets.QMainWindow):
     def create_widgets(self, context: "AppContext") -> None:
         """Create all widgets, but no panels. Panels are created when they are first shown."""
         from raftviz.ui.shell.menu_bar import MenuBar
-        from raftviz.ui.stage.caption.widget import Caption
+        from raftviz.ui.stage.caption.widget import CaptionWidget
         from raftviz.ui.stage.playback.play_bar import PlayBar
         from raftviz.ui.stage.playback.toolbar import Toolbar
         from raftviz.ui.stage.timeline.widget import TimelineView
@@ -100,7 +100,7 @@ class WindowParts(QtWidgets.QMainWindow):
         from raftviz.ui.stage.widget import Stage
 
         self.context, register = context, context.register
-        self.stage, self.caption = register(Stage()), register(Caption())
+        self.stage, self.caption = register(Stage()), register(CaptionWidget())
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
         context.stage_parts.update(cluster=self.canvas, logs=self.logs)
         self.timeline = register(TimelineView())

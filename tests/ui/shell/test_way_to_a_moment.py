@@ -20,7 +20,7 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.panels.plots.data_series import PLOTS
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.ring.ask_again import AskButtons
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
@@ -143,7 +143,7 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
 
 
 def check_caption(window: MainWindow, parent: QWidget) -> None:
-    controller, fresh = window.controller, Caption()
+    controller, fresh = window.controller, CaptionWidget()
     fresh.setParent(parent)
     fresh.show_point(controller.point)
     fresh.show_silence(controller.session.moment)

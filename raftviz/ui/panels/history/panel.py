@@ -32,7 +32,7 @@ from raftviz.ui.panels.history.rows import (
     explained_event,
     with_omitted,
 )
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 
 EMPTY = "Nothing has happened yet. Press Space to play. Elections, writes and failures then appear here."
 
@@ -46,7 +46,7 @@ class HistoryView(View):
         super().__init__()
         self._context, self._controller = context, context.controller
         self._branches = context.get(BranchController)
-        self._caption = context.get(Caption)
+        self._caption = context.get(CaptionWidget)
         self._position: tuple[Branch, int] | None = None
         """The branch and the number of events for which the rows were made."""
         self._model = HistoryModel()

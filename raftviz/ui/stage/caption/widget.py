@@ -60,7 +60,7 @@ def _fits(label: QLabel, text: str, box: QRect) -> bool:
     return box.isValid() and _height(label, text, box.width()) <= box.height()
 
 
-class Caption(QFrame):
+class CaptionWidget(QFrame):
     """Tells the last event. The text is red if the event violated a property.
 
     A click or Enter opens the full explanation. A click on the steps below the headline opens all steps.

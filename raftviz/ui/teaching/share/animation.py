@@ -24,7 +24,7 @@ from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.share.model import FRAME_MS, LAST_FRAME_MS
 from raftviz.ui.teaching.share.picture import PicturePainter
@@ -50,7 +50,7 @@ class AnimationPicture(QWidget):
         palette.setColor(QPalette.ColorRole.Window, QColor(theme.surface))
         self.setPalette(palette)
         self.setStyleSheet(sheet_of(theme))
-        self._stage, self._why = Stage(), Caption()
+        self._stage, self._why = Stage(), CaptionWidget()
         self._why.hide_link()
         self._stage.set_theme(theme)
         self._stage.set_text_scale(theme.text_scale)

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLabel
 from raftviz.core.session.holds import WORDS_PER_S
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from tests.core.session.sample_runs import shipped
 
 FRAME_S = 0.05
@@ -56,7 +56,7 @@ def test_a_scenario_opens_with_its_title_and_says_how_to_begin() -> None:
 
 @pytest.mark.usefixtures("qapp")
 def test_the_last_note_offers_no_reason_of_another_event() -> None:
-    controller, caption = SessionController(shipped("split-vote"), lambda: 0.0), Caption()
+    controller, caption = SessionController(shipped("split-vote"), lambda: 0.0), CaptionWidget()
     controller.end()
     caption.show_point(controller.point)
     assert caption.sentence.endswith("The split vote has only cost time.")

@@ -224,7 +224,7 @@ def test_no_panel_interprets_text_as_html(person: Person) -> None:
     assert person.window.context.panel_widgets.keys() >= OF_PANELS.keys()
     for name in person.window.context.panel_widgets:
         person.window.context.show_panel(name)
-        caption = ["label in Caption"] if person.window.stage.isVisible() else []
+        caption = ["label in CaptionWidget"] if person.window.stage.isVisible() else []
         assert_plain(*ALWAYS, *caption, *OF_PANELS.get(name, ()))
 
 
@@ -273,9 +273,9 @@ def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
 def test_no_context_menu_interprets_text_as_html(person: Person) -> None:
     branches = person.window.branches
     branches.pop_up(branches.branch_actions(person.session.branch), QPoint(9, 9))
-    assert_plain(*ALWAYS, *INSPECTOR, "label in Caption")
+    assert_plain(*ALWAYS, *INSPECTOR, "label in CaptionWidget")
     branches.pop_up(branches.bookmark_actions(person.session.bookmarks), QPoint(9, 9))
-    assert_plain(*ALWAYS, *INSPECTOR, "label in Caption")
+    assert_plain(*ALWAYS, *INSPECTOR, "label in CaptionWidget")
 
 
 @pytest.mark.slow
@@ -305,7 +305,7 @@ def test_no_message_box_interprets_text_as_html(person: Person) -> None:
     box = QMessageBox(person.window)
     box.setText(TEXT)
     box.open()
-    assert_plain(*ALWAYS, *INSPECTOR, "label in Caption", "label in QMessageBox")
+    assert_plain(*ALWAYS, *INSPECTOR, "label in CaptionWidget", "label in QMessageBox")
     box.reject()
 
 

@@ -17,13 +17,13 @@ from raftviz.raft.reasons import FOLLOWER_COMMITS, REFUSE_VOTE_LOG_BEHIND
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.sizes import CAPTION_PX, ROLE_PX
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from tests.core.explain.moments import first, outdated_candidate
 from tests.core.properties.sticky_follower import sticky_run
 from tests.ui.worlds import world
 
 
-def texts(band: Caption) -> list[str]:
+def texts(band: CaptionWidget) -> list[str]:
     QApplication.processEvents()
     return [label.text() for label in band.findChildren(QLabel)]
 
@@ -36,7 +36,7 @@ def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot
     ]
     sentences = [str(moment_headline(moment, []).lines[0]) for moment in moments]
     longest = max(range(len(sentences)), key=lambda number: len(sentences[number]))
-    band = Caption()
+    band = CaptionWidget()
     qtbot.addWidget(band)
     band.resize(240, 80)
     band.show()
@@ -47,7 +47,7 @@ def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot
 
 
 def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
-    band = Caption()
+    band = CaptionWidget()
     qtbot.addWidget(band)
     seen = world(until_ms=400)
     band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
@@ -60,8 +60,8 @@ def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
     assert texts(band) == before
 
 
-def band_with(qtbot: QtBot, text: Text) -> Caption:
-    qtbot.addWidget(band := Caption())
+def band_with(qtbot: QtBot, text: Text) -> CaptionWidget:
+    qtbot.addWidget(band := CaptionWidget())
     band.resize(1_400, 80)
     band.show()
     band.show_point(StagePoint(Headline(text, ""), NO_SUBJECT))
@@ -109,7 +109,7 @@ def test_screen_readers_get_the_sentences_without_room(qtbot: QtBot) -> None:
 
 
 def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
-    band = Caption()
+    band = CaptionWidget()
     qtbot.addWidget(band)
     seen = world(until_ms=400)
     band.resize(1_400, 80)
@@ -128,9 +128,9 @@ def test_a_session_that_opens_after_its_start_explains_its_newest_news() -> None
     assert SessionController(session).explained_moment.last.has(FOLLOWER_COMMITS)
 
 
-def band_with_refusal(qtbot: QtBot, width: int) -> tuple[Caption, Decision]:
+def band_with_refusal(qtbot: QtBot, width: int) -> tuple[CaptionWidget, Decision]:
     moment = first(outdated_candidate(), REFUSE_VOTE_LOG_BEHIND)
-    band = Caption()
+    band = CaptionWidget()
     qtbot.addWidget(band)
     band.resize(width, 80)
     band.show()
@@ -185,7 +185,7 @@ def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
 
 
 def test_the_caption_says_that_a_follower_protects_its_leader(qtbot: QtBot) -> None:
-    band, end = Caption(), sticky_run().end
+    band, end = CaptionWidget(), sticky_run().end
     qtbot.addWidget(band)
     band.show_point(event_point(end, []))
     band.show_silence(end)
@@ -194,7 +194,7 @@ def test_the_caption_says_that_a_follower_protects_its_leader(qtbot: QtBot) -> N
 
 
 def test_the_headline_keeps_its_place_when_a_hint_comes(qtbot: QtBot) -> None:
-    band = Caption()
+    band = CaptionWidget()
     qtbot.addWidget(band)
     band.resize(3_000, band.height())
     band.show()

@@ -13,7 +13,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.ui.base.files.controller import KEPT
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.classes.strip.dialog import NO_POINTS, PLAYED, VOTE_REMOVED, StoryStrip
@@ -269,7 +269,7 @@ def test_the_caption_is_as_large_as_on_the_projector(person):
     press(person, "add-slide")
     strip = dialog_of(person)
     drawn(strip)
-    size = strip.findChild(Caption).headline_font().pointSizeF()
+    size = strip.findChild(CaptionWidget).headline_font().pointSizeF()
     strip.submit()
     person.window.filing.let_go()
     press(person, "present")

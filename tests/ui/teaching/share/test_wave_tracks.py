@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.teaching.share.animation import AnimationExport, AnimationPicture
 from tests.core.session.stepped_runs import random_steps
 from tests.ui.teaching.share.pages import (
@@ -60,7 +60,7 @@ def test_a_page_has_the_stops_of_the_window(exported):
 
 def test_each_event_has_the_lines_and_the_outlined_servers_of_the_window(exported, qtbot):
     session, stretch, pane, texts = exported
-    qtbot.addWidget(caption := Caption())
+    qtbot.addWidget(caption := CaptionWidget())
     for count in range(1, len(stretch) + 1):
         session.seek_event(stretch.start.count + count - 1)
         point = shown_point(session, session.told_moment)

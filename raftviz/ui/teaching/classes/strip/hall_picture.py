@@ -23,7 +23,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.slide_outline import SlideOutline
@@ -75,7 +75,7 @@ class HallPicture(QFrame):
         self._font_scale = scale / word_scale()
         self._widgets = StepWidgets(context.get(LessonController), context.controller)
         self._widgets.theme = self._theme
-        self._stages, self._caption = (Stage(), Stage()), Caption()
+        self._stages, self._caption = (Stage(), Stage()), CaptionWidget()
         for stage in self._stages:
             stage.set_theme(self._theme)
             stage.set_text_scale(scale)

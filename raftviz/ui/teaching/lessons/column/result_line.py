@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
-from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.ring.partition_planner import HOW_TO_PARTITION
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.session import ContinuationSession
@@ -40,7 +40,7 @@ class ResultLine(QFrame):
         self._controller = controller = context.controller
         self._lessons = lessons = context.get(LessonController)
         self._status, self._planner = context.window.statusBar(), context.get(Stage).canvas.planner
-        self._caption = context.get(Caption)
+        self._caption = context.get(CaptionWidget)
         self._is_quiet = False
         self._noticed_at: object = None
         """The picture to which the notice belongs."""
