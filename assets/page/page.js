@@ -323,11 +323,11 @@
       const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.worded, !this.point, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
+      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.worded, !this.restingCaption, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
       if (isStill() && !this.isMoving) this.settled = count;
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
-      if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.point, stage(), playing || time)) this.showTexts();
+      if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.restingCaption, stage(), playing || time)) this.showTexts();
       if (isDue(2)) write(this.age, ageText(this.toldAge));
     }
 
@@ -367,7 +367,7 @@
       board.clear();
       board.put(...floor);
       board.context.globalAlpha = (1 - glide) ** 3;
-      const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
+      const groups = this.restingCaption ? this.restingCaption.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) {
         board.context.globalAlpha = (1 - glide) ** 3 * (groups && diagram.idleLinks.includes(spot[0]) ? diagram.underMajority : 1);
         board.put(...spot);
@@ -375,8 +375,8 @@
       for (const { line, pen } of lanes) board.stroke(line, pen);
       for (const { head } of lanes) board.put(...head);
       for (const spot of diagram.lists[valueAt(diagram.sideWords, count)]) board.put(...spot);
-      const losses = (!this.point && diagram.waveLosses[this.worded]) || [this.told];
-      for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.point?.fields]) if (spot) board.put(...spot);
+      const losses = (!this.restingCaption && diagram.waveLosses[this.worded]) || [this.told];
+      for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.restingCaption?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;
       for (const [id, client, outline] of clients) board.put(...client), actors.includes(id) && board.put(...outline);
       servers.forEach(([id, disc, outline, timer, crown], i) => {
@@ -424,7 +424,7 @@
       const tokens = flying.filter((message) => looks[message[2]][4]);
       const hasMany = tokens.length > mostWithWords && !valueAt(needsAllWords, this.count);
       const events = [this.told, ...((this.faintMessages && waveEvents[this.worded]) || [])];
-      const named = new Set(this.point?.named?.map((row) => messages[row]));
+      const named = new Set(this.restingCaption?.named?.map((row) => messages[row]));
       const [before, sizes, shrunk] = [this.tokenSizes, new Map(), new Map()];
       const passed = Math.abs(time - before?.time) / this.motion + Math.max(0, this.rest - before?.rest);
       const step = !before || this.rest >= 1 || stillness.matches ? 1 : 2 * passed;
@@ -507,14 +507,14 @@
       board.put(symbols[3], cursor);
     }
 
-    /** The resting point, if the page has stopped here by itself. See raftviz/core/explain/captions/point.py. */
-    get point() {
+    /** The resting caption, if the page has stopped here by itself. See raftviz/core/explain/captions/caption.py. */
+    get restingCaption() {
       return isAtRest && !playing ? this.rests[this.count] : undefined;
     }
 
     /** Whether the cards omit what playback shows about the last milestone. See `PauseTracks`. */
     get showsPausedLogs() {
-      if (!isStill() || this.point || this.scroll !== null || !valueAt(this.hasPausedLogs, this.count)) return false;
+      if (!isStill() || this.restingCaption || this.scroll !== null || !valueAt(this.hasPausedLogs, this.count)) return false;
       return this.toldAge > 0 || this.told !== this.milestones[this.read - 1]?.[0];
     }
 
@@ -529,19 +529,19 @@
 
     /** If the wave of the sentence has just happened, the messages of other waves. See `SentenceSubject.wave`. */
     get faintMessages() {
-      return this.point || this.toldAge > 0 ? undefined : this.diagram.faint[this.worded];
+      return this.restingCaption || this.toldAge > 0 ? undefined : this.diagram.faint[this.worded];
     }
 
     /** What has a dark outline. See `SentenceSubject.shown_at`. */
     get subject() {
-      const hasGroups = this.point ? this.point.groups : valueAt(this.diagram.groups, this.told);
+      const hasGroups = this.restingCaption ? this.restingCaption.groups : valueAt(this.diagram.groups, this.told);
       if (this.toldAge > 0 && !hasGroups) return [[]];
-      return this.point?.subject ?? valueAt(this.subjects, this.worded);
+      return this.restingCaption?.subject ?? valueAt(this.subjects, this.worded);
     }
 
     /** Tell the wave of the `held` event so far. Its last event, `worded`, has the texts, and `told` is its main event. */
     followWave() {
-      const waves = this.point ? null : this.waves;
+      const waves = this.restingCaption ? null : this.waves;
       let last = this.held;
       while (waves?.toNext[last] && last + waves.toNext[last] <= this.count) last += waves.toNext[last];
       [this.worded, this.told] = [last, last - (waves?.sinceMain[last] ?? 0)];
@@ -562,7 +562,7 @@
         const isOwn = isDeciding() || ((isOnEvent || (!this.sinceNews && this.stops.includes(count))) && time === this.times[count]);
         const own = count - (hasPassedEvents ? Math.max(0, this.isVisible[count] - 1) : 0);
         const newest = this.sinceNews ? count - this.sinceNews[count] : told;
-        const chosen = this.point?.told ?? (isOwn ? own : newest);
+        const chosen = this.restingCaption?.told ?? (isOwn ? own : newest);
         tell(chosen, chosen === told ? weight : data.plainWeight);
       } else if (!(this.waves && hasHolds()) && this.waiting.push(...milestones.slice(this.read, read))) {
         const last = this.waiting.at(-1);
@@ -576,7 +576,7 @@
     }
 
     /** The note of a scenario that replaces the sentence. See raftviz/core/session/narration.py. */
-    get caption() {
+    get givenCaption() {
       const at = this.captions.findLastIndex(([first]) => first <= this.count);
       if (at < 0) return undefined;
       const [, last, isEnding, sentence, others] = this.captions[at];
@@ -588,9 +588,9 @@
 
     showTexts() {
       const { count, worded, boards } = this;
-      const [level, sentence, others, section, details, check, outcome] = this.point?.texts ?? this.events.slice(1).map((track) => track[worded]);
+      const [level, sentence, others, section, details, check, outcome] = this.restingCaption?.texts ?? this.events.slice(1).map((track) => track[worded]);
       const isHarm = level === levels.VIOLATION && panes.length === 1;
-      const said = (!isHarm && this.caption) || { sentence, others, hasSteps: true };
+      const said = (!isHarm && this.givenCaption) || { sentence, others, hasSteps: true };
       write(this.sentence, texts[said.sentence]);
       write(this.check, said.hasSteps ? texts[check] : "");
       write(this.outcome, said.hasSteps ? texts[outcome] : "");

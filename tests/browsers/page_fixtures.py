@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
@@ -43,5 +43,5 @@ def browser(started: Browser) -> Browser:
 
 
 def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
-    subject = shown_point(session, session.told_moment).subject
+    subject = shown_caption(session, session.told_moment).subject
     return attrs.evolve(still_frame(session.moment, subject=subject), clock=clock)

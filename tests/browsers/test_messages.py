@@ -5,7 +5,7 @@ import random
 import pytest
 from selenium.webdriver import Keys
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
@@ -58,11 +58,11 @@ def test_a_paused_page_shows_the_same_messages_as_the_window(browser, qapp, tmp_
     assert in_page == in_window
 
 
-def test_a_page_that_stops_by_itself_shows_the_resting_point(browser, qapp, tmp_path):
+def test_a_page_that_stops_by_itself_shows_the_resting_caption(browser, qapp, tmp_path):
     session = session_of("cluster 3 seed=1\ntimeout S1\nuntil leaders == 1")
     session.go_to_end()
     browser.open(write_page(tmp_path / "run.html", whole(session)))
     browser.press(*"+" * 12, Keys.SPACE)
     browser.wait_until(lambda: browser.text("#play") == "Again")
-    assert browser.texts(".sentence, .rest") == [*map(str, resting_point(session).headline.lines)]
+    assert browser.texts(".sentence, .rest") == [*map(str, resting_caption(session).headline.lines)]
     assert len(messages_of_page(browser)) == len(session.moment.state.flights) > 0

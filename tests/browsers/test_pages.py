@@ -106,7 +106,7 @@ def said(browser: Browser) -> str:
 
 def said_in(window) -> str:
     """Return the same for a window."""
-    return " ".join(filter(None, caption_lines(window.caption)))
+    return " ".join(filter(None, caption_lines(window.caption_widget)))
 
 
 def test_steps_show_the_same_sentences_as_the_window(browser, eventful, qtbot):

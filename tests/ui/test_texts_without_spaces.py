@@ -2,7 +2,7 @@
 
 from PySide6.QtWidgets import QPushButton
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.teaching.classes.slide_text import _without_buttons
@@ -41,10 +41,10 @@ def test_the_button_that_confirms_names_a_long_answer(qtbot):
 
 
 def test_a_caption_without_room_ends_with_an_ellipsis(qtbot):
-    qtbot.addWidget(caption := CaptionWidget())
-    caption.resize(300, caption.height())
-    caption.show_point(StagePoint(Headline(TEXT * 9, ""), NO_SUBJECT))
-    sentence = caption.headline
+    qtbot.addWidget(widget := CaptionWidget())
+    widget.resize(300, widget.height())
+    widget.show_caption(Caption(Headline(TEXT * 9, ""), NO_SUBJECT))
+    sentence = widget.headline
     assert sentence.text().startswith(TEXT[:5])
     assert sentence.text().endswith("…")
 

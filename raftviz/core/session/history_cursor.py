@@ -130,7 +130,7 @@ class HistoryCursor(BranchSimulator):
 
     @property
     def is_at_rest(self) -> bool:
-        """Whether raftviz has stopped here by itself, so that the stage shows a resting point."""
+        """Whether raftviz has stopped here by itself, so that the stage shows a resting caption."""
         return self._rests_at == self.cursor
 
     def come_to_rest(self) -> None:

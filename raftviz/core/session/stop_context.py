@@ -5,14 +5,14 @@ import attrs
 
 @attrs.frozen
 class StopContext:
-    """Guides the choice of a resting point. ``event`` and ``since`` are numbers of events."""
+    """Guides the choice of a resting caption. ``event`` and ``since`` are numbers of events."""
 
     event: int | None = None
     """The event that has finished a task or decided a question."""
     is_named: bool = False
-    """Whether the step is about this very event, so that even a disk write is its point."""
+    """Whether the step is about this very event, so that its caption tells even a disk write."""
     since: int | None = None
-    """The first event of the student's work. A later violation is the point, if it is still visible."""
+    """The first event of the student's work. The caption tells a later violation, if it is still visible."""
 
 
 NO_STOP_CONTEXT = StopContext()

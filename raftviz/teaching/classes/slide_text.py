@@ -54,7 +54,7 @@ _SENTENCE_START = re.compile(rf"{SENTENCE_END.pattern}|(?=\n\n|\n[-*] )")
 class SlideText:
     """What a slide says. If it says nothing, the class reads the sentence about the last event."""
 
-    caption: str = ""
+    given_caption: str = ""
     """The plain text below the picture."""
     sentence: str = ""
     """The teacher's plain text, if it is beside the picture."""
@@ -195,18 +195,18 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
 
 def _needs_column(text: SlideText) -> bool:
     has_sliders = bool(text.step and text.step.study)
-    return text.has_column or has_sliders or width_in_letters(text.caption) > _LONGEST_CAPTION
+    return text.has_column or has_sliders or width_in_letters(text.given_caption) > _LONGEST_CAPTION
 
 
 def _in_column(text: SlideText) -> SlideText:
-    text = attrs.evolve(text, caption="", sentence=text.sentence or text.caption)
+    text = attrs.evolve(text, given_caption="", sentence=text.sentence or text.given_caption)
     return attrs.evolve(text, tells_events=not text.is_beside)
 
 
 def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) -> SlideText:
     sentence = slide.sentences_at(stop) if stop else ""
     if step is None:
-        return SlideText(caption=sentence)
+        return SlideText(given_caption=sentence)
     if step.case and step.question:
         if stop is None:  # The teacher has moved the time.
             at = step.case.move_at(slide.session.count)
@@ -216,7 +216,7 @@ def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) ->
         blocks = () if sentence or step.slide_stop else tuple(_new_blocks(step, None))
         return SlideText(sentence=sentence, blocks=blocks, move=step.slide_stop)
     if step.hidden_answer is not None or (stop is None and step.question is not None):
-        return SlideText(caption=sentence, question=step.block_index)
+        return SlideText(given_caption=sentence, question=step.block_index)
     return _text_of_step(slide, stop, step) if stop else SlideText()
 
 
@@ -234,7 +234,7 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
         return SlideText("", sentence, blocks, max(answered), explains)
     caption = sentence or _plain_text(blocks)
     if caption and width_in_letters(caption) <= _LONGEST_CAPTION and slide.has_cluster:
-        return SlideText(caption=caption)
+        return SlideText(given_caption=caption)
     return SlideText(sentence=sentence, blocks=blocks)
 
 

@@ -6,7 +6,7 @@ from itertools import chain, pairwise, zip_longest
 
 import attrs
 
-from raftviz.core.explain.captions.point import event_point, point_at, state_point
+from raftviz.core.explain.captions.caption import caption_at, event_caption, state_caption
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
@@ -136,18 +136,18 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
     facts = attrs.evolve(moment, secrecy=moment.secrecy.with_open_question)
     move = last_move(moment)
     if move and isinstance(move.act, Whiteboard):
-        return point_at(facts, session.milestones).phrase
+        return caption_at(facts, session.milestones).phrase
     if move and is_before_vote and rests(moment):
         return _facts_of_move(session, move, facts)
     shown = facts if is_before_vote else moment
     harms = session.checker.violations_at(moment.branch, moment.count)
     if any(harm.event == moment.count - 1 for harm in harms):
-        return point_at(shown, session.milestones).phrase
+        return caption_at(shown, session.milestones).phrase
     if not (is_news(moment) or session.milestones.at(moment.branch, moment.count - 1)):
         waiting = () if is_before_vote else _waiting_clients(moment)
-        return paragraph(state_point(shown).phrase, *waiting)
+        return paragraph(state_caption(shown).phrase, *waiting)
     told = moment_after(shown, told_news(moment).count)
-    number, sentence = told.count - 1, event_point(told, harms).phrase
+    number, sentence = told.count - 1, event_caption(told, harms).phrase
     milestone = session.milestones.at(told.branch, number)
     is_other = milestone and milestone.kind is not MilestoneKind.STEP_DOWN
     if is_other and not move and steps_down(told.branch[number]):
@@ -169,9 +169,9 @@ def _waiting_clients(moment: Moment) -> Iterator[Text]:
 def _facts_of_move(session: Session, move: PlayedMove, facts: Moment) -> Text:
     milestones = session.milestones.told_between(facts.branch, move.first, facts.count)
     if any(milestone.kind is MilestoneKind.WIN for milestone in milestones):
-        return point_at(facts, session.milestones).phrase
+        return caption_at(facts, session.milestones).phrase
     if isinstance(move.act, ExchangeMove | MessageAction | Request | Wake):
         return f"{played_title(facts.history, facts.branch, move.first, facts.count)}."
     if isinstance(move.act, Compact):
         return f"{facts.naming.name(facts.branch[move.first].part)} takes a snapshot."
-    return event_point(moment_after(facts, move.first + 1), ()).phrase
+    return event_caption(moment_after(facts, move.first + 1), ()).phrase

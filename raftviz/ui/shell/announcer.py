@@ -116,8 +116,10 @@ class Announcer(QObject):
         if texts := _covering_texts(window):
             return self._new_texts(None, texts)
         texts, result = [*visible_texts(window.headline)], ""
-        if window.caption.isVisible() and not window.caption.hasFocus():
-            result = window.caption.sentence  # With the focus, readers speak its description.
+        if window.caption_widget.isVisible() and not window.caption_widget.hasFocus():
+            result = (
+                window.caption_widget.sentence
+            )  # With the focus, readers speak its description.
         if (panel := window.panels[PanelId.LESSON].view) is not None and panel.isVisible():
             texts += panel.spoken_texts()
             result = panel.spoken_result() or result
@@ -151,9 +153,9 @@ class Announcer(QObject):
 
     def _new_result(self, controller: SessionController, sentence: str) -> str:
         """Return the sentence about the last event if it must be announced now, or else an empty text."""
-        point, session = controller.point, controller.session
+        caption, session = controller.caption, controller.session
         # Two events can have the same sentence.
-        event = point.explained if sentence == point.headline.sentence else None
+        event = caption.explained if sentence == caption.headline.sentence else None
         result = sentence, event and event.count
         is_changed, self._seen_result = result != self._seen_result, result
         if not session.playback.playing:
@@ -161,7 +163,11 @@ class Announcer(QObject):
         elif is_changed:
             self.lasting.start()
         has_acted, self._has_acted = self._has_acted, False
-        is_urgent = (has_acted and is_changed) or controller.caption or point.headline.is_violation
+        is_urgent = (
+            (has_acted and is_changed)
+            or controller.given_caption_text
+            or caption.headline.is_violation
+        )
         if self.lasting.isActive() and not is_urgent:
             return ""
         told, self._told_result = self._told_result, result

@@ -202,7 +202,7 @@ class Layouts(QObject):
         if self._has_poll_picture:  # A blank text hides the cluster behind the picture.
             text = " "
         self._window.places.stage_card.cover("cluster", text)
-        self._window.caption.setHidden(is_unrelated)
+        self._window.caption_widget.setHidden(is_unrelated)
         before = self._picture, self._arrangement.situation
         slide = self._lessons.audience.slide_text
         self._picture = self._has_stage, slide and slide.column_share, run and id(run.lesson)

@@ -312,10 +312,12 @@ class MainWindow(WindowParts):
         timeline.message_picked.connect(controller.select_drawn_message)
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
-        self.caption.asked.connect(lambda: explain_caption(self.context))
-        self.caption.steps_wanted.connect(controller.pause)
-        self.caption.steps_wanted.connect(lambda: self.context.show_panel(PanelId.DECIDING_RULE))
-        self.caption.word_wanted.connect(
+        self.caption_widget.asked.connect(lambda: explain_caption(self.context))
+        self.caption_widget.steps_wanted.connect(controller.pause)
+        self.caption_widget.steps_wanted.connect(
+            lambda: self.context.show_panel(PanelId.DECIDING_RULE)
+        )
+        self.caption_widget.word_wanted.connect(
             lambda word: self.context.show_in_panel(PanelId.GLOSSARY, word)
         )
 

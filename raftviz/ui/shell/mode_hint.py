@@ -34,7 +34,7 @@ class ModeHint(QObject):
         self._mode: Mode | None = None
         """The mode that the hint explains."""
         self._standstill = ""
-        window.caption.installEventFilter(self)
+        window.caption_widget.installEventFilter(self)
         controller = window.context.controller
         controller.stood_still.connect(self._show_standstill)
         for signal in (controller.state_changed, controller.playback_changed):
@@ -109,11 +109,11 @@ class ModeHint(QObject):
         if hints:
             self._timer.start()
         if self.text() != before:
-            announce(self._window.caption, self.text())
+            announce(self._window.caption_widget, self.text())
 
     def _place(self, before: str) -> None:
         """Show the current hint instead of the text ``before``."""
-        caption, status = self._window.caption, self._window.statusBar()
+        caption, status = self._window.caption_widget, self._window.statusBar()
         caption.show_hint(self.text())
         if before and status.currentMessage() == before:
             status.clearMessage()

@@ -13,7 +13,7 @@ from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.shell.window_parts import WindowParts
 
 if TYPE_CHECKING:
-    from raftviz.core.explain.captions.point import StagePoint
+    from raftviz.core.explain.captions.caption import Caption
     from raftviz.core.properties.properties import Violation
     from raftviz.core.sim.history import Branch
 
@@ -27,7 +27,7 @@ class ViewUpdater(QObject):
         self._mode_hint = mode_hint
         self._controller = controller = window.context.controller
         self._compare = window.context.get(CompareController)
-        self._point: StagePoint | None = None
+        self._caption: Caption | None = None
         self._shown_position: tuple[Branch | None, int] = None, 0
         self._hides_names = False
         self._violations: list[Violation] = []
@@ -72,10 +72,10 @@ class ViewUpdater(QObject):
         self._show_branch(session)
         self._cover_panels(session)
         window.play_bar.show_session(session)
-        if self._controller.point != self._point:
+        if self._controller.caption != self._caption:
             self._show_reason()
-        window.caption.show_silence(session.moment)
-        window.caption.show_time(session.moment)
+        window.caption_widget.show_silence(session.moment)
+        window.caption_widget.show_time(session.moment)
         for panel in window.panels.values():
             panel.show_session(session)
         if self._has_only_heartbeats(session, shown_count):
@@ -114,8 +114,8 @@ class ViewUpdater(QObject):
         else:
             moment = session.moment
             window.stage.show_moment(moment)
-            window.caption.show_silence(moment)
-            window.caption.show_time(moment)
+            window.caption_widget.show_silence(moment)
+            window.caption_widget.show_time(moment)
         window.timeline.show_moment(session.moment)
         window.play_bar.show_time(session)
         for panel in window.panels.values():
@@ -143,19 +143,19 @@ class ViewUpdater(QObject):
         window.timeline.show_moment(moment)
         self._shown_position = moment.branch, moment.count
         if not self._compare.showing:
-            window.stage.show_moment(moment, self._point.subject if self._point else None)
+            window.stage.show_moment(moment, self._caption.subject if self._caption else None)
 
     def _show_reason(self) -> None:
         if self._controller.views.postpone(self._show_reason, UpdateOrder.CAPTION):
             return
-        point = self._point = self._controller.point
-        self._window.caption.show_point(point)
-        self._window.caption.show_silence(self._controller.session.moment)
-        self._window.caption.show_time(self._controller.session.moment)
+        caption = self._caption = self._controller.caption
+        self._window.caption_widget.show_caption(caption)
+        self._window.caption_widget.show_silence(self._controller.session.moment)
+        self._window.caption_widget.show_time(self._controller.session.moment)
         session = self._controller.session
         # A stage that is about to show another event gets the subject with it, and is laid out only once.
         if self._compare.showing or self._shown_position == (session.branch, session.count):
-            self._window.stage.set_subject(point.subject)
+            self._window.stage.set_subject(caption.subject)
 
     def show_playback(self) -> None:
         """Update the play bar after the playback has started or stopped, or after a change of the theme."""

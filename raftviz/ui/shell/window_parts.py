@@ -100,7 +100,7 @@ class WindowParts(QtWidgets.QMainWindow):
         from raftviz.ui.stage.widget import Stage
 
         self.context, register = context, context.register
-        self.stage, self.caption = register(Stage()), register(CaptionWidget())
+        self.stage, self.caption_widget = register(Stage()), register(CaptionWidget())
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
         context.stage_parts.update(cluster=self.canvas, logs=self.logs)
         self.timeline = register(TimelineView())
@@ -140,7 +140,7 @@ class WindowParts(QtWidgets.QMainWindow):
             context.arrangement, context.panel_widgets, self.stage, self.play_bar, self
         )
         self.setCentralWidget(self.places)
-        self.below_stage = FixedHeightContainer(self.caption)
+        self.below_stage = FixedHeightContainer(self.caption_widget)
         self.places.stage_card.column.addWidget(self.below_stage)
         self.canvas.planner.toggled.connect(self.place_caption)
 

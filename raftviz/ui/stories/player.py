@@ -284,8 +284,8 @@ class StoryPlayer(QObject):
             self.endings.view.other_run.clicked.connect(self.changed)
             self.endings.view.tabs.page_chosen.connect(self.changed)
             self.endings.cover()
-        if stops and (caption := stops.caption or _NO_WORDS) != controller.given_caption:
-            controller.show_caption(caption)
+        if stops and (caption := stops.given_caption or _NO_WORDS) != controller.given_caption:
+            controller.show_given_caption(caption)
         if stops:
             self.told_moves = max(self.told_moves, stops.shown_moves)
         place = stops and (stops.number, stops.forward_text, self.has_begun)

@@ -117,7 +117,7 @@ class StoryStops:
         return self.number == self.last > self.story.moves
 
     @property
-    def caption(self) -> Text:
+    def given_caption(self) -> Text:
         """The sentence of the current stop, as the caption needs it."""
         story = self.story
         texts = story.opening, *self._run.phrases, story.verdict
@@ -127,7 +127,7 @@ class StoryStops:
     @property
     def sentence(self) -> str:
         """The sentence of the current stop."""
-        return str(self.caption)
+        return str(self.given_caption)
 
     @property
     def _is_within_move(self) -> bool:

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.session.milestone_index import moment_after
@@ -23,7 +23,7 @@ def captions(script, cluster="3 disk=0ms", hidden=()):
     session.history.hidden_variants = frozenset(hidden)
     session.seek(0)
     return " ".join(
-        str(shown_point(session, session.told_moment).phrase) for _ in presses(session, 10)
+        str(shown_caption(session, session.told_moment).phrase) for _ in presses(session, 10)
     )
 
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.events.wave_text import wave_headline
 from raftviz.core.explain.moves.story_text import move_text
@@ -114,11 +114,11 @@ def untold_by_wave(facts, claims, phrase):
 def wave_faults(steps, seen):
     """Yield the faults of the captions. Add the kinds of their claims to ``seen``."""
     for session, first in steps:
-        point = shown_point(session, session.told_moment)
+        caption = shown_caption(session, session.told_moment)
         wave = session.wave_of(session.told_moment)
         # A harm or an argument also tells earlier events.
-        looks_back = point.headline.violation or point.headline.argument
-        phrase = wave_headline(wave).phrase if wave and looks_back else point.phrase
+        looks_back = caption.headline.violation or caption.headline.argument
+        phrase = wave_headline(wave).phrase if wave and looks_back else caption.phrase
         facts = oracle.facts_of(session.branch.records(first, session.count))
         claims = oracle.claims_of(phrase) if wave else set()
         seen.update(kind for _, kind, _ in claims)

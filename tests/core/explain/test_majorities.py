@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.core.analysis.answers import answers_at, fate_at
 from raftviz.core.analysis.clusters import NoPositionError
-from raftviz.core.explain.captions.point import event_point, point_at
+from raftviz.core.explain.captions.caption import caption_at, event_caption
 from raftviz.core.explain.majorities.elections import defeat_argument
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.session.milestone_index import moment_after
@@ -36,7 +36,7 @@ BUG = "5\nvariant no_log_check"
 
 def told(session, secrecy=None):
     moment = attrs.evolve(session.moment, secrecy=secrecy or session.moment.secrecy)
-    return point_at(moment, session.milestones)
+    return caption_at(moment, session.milestones)
 
 
 def groups(argument):
@@ -44,9 +44,9 @@ def groups(argument):
 
 
 def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
-    point = told(board(REFUSED))
-    assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "S5 would need": {3, 4, 5}}
-    assert str(point.phrase) == (
+    caption = told(board(REFUSED))
+    assert groups(caption.subject.argument) == {"have x=B": {1, 2, 3}, "S5 would need": {3, 4, 5}}
+    assert str(caption.phrase) == (
         "S5 cannot win: every majority includes a server whose log is more up-to-date. "
         "S3 is such a server, and refuses: its last term 2 is newer than S5's last term 1."
     )
@@ -67,7 +67,7 @@ def test_with_the_clock_a_refusal_shows_groups_only_on_request(secrecy, staging,
     do(world, "crash S1", "restart S3", "timeout S3")
     wait(world, "S2.current_term == 2")
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us, secrecy, staging)
-    assert bool(event_point(moment, ()).subject.argument) == is_drawn
+    assert bool(event_caption(moment, ()).subject.argument) == is_drawn
 
 
 def test_only_the_server_in_both_groups_is_marked():
@@ -75,15 +75,15 @@ def test_only_the_server_in_both_groups_is_marked():
 
 
 def test_lengths_are_named_if_the_last_terms_are_equal():
-    point = told(board(f"{LONGER}; elect S5 with S3 S4"))
-    assert "both last terms are 1, but it has 2 entries, and S5 only 1" in str(point.phrase)
+    caption = told(board(f"{LONGER}; elect S5 with S3 S4"))
+    assert "both last terms are 1, but it has 2 entries, and S5 only 1" in str(caption.phrase)
 
 
 def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
     untaught = Secrecy(untaught=frozenset({"log_checks"}))
-    point = told(board(f"{LONGER}; elect S5 with S3 S4"), untaught)
-    assert point.subject.argument
-    assert "last term" not in str(point.phrase)
+    caption = told(board(f"{LONGER}; elect S5 with S3 S4"), untaught)
+    assert caption.subject.argument
+    assert "last term" not in str(caption.phrase)
 
 
 def test_votes_that_are_already_given_make_the_argument():
@@ -137,25 +137,25 @@ def test_a_refusal_with_the_clock_shows_the_argument_in_a_lesson():
         if session.branch[number].has(why.REFUSE_VOTE_LOG_BEHIND)
     )
     moment = attrs.evolve(session.moment, staging=Staging(is_lesson=True))
-    point = event_point(moment_after(moment, number + 1), ())
-    assert groups(point.subject.argument)["have x=B"] == {1, 2, 3}
-    assert point.phrase == point.subject.argument.phrase
+    caption = event_caption(moment_after(moment, number + 1), ())
+    assert groups(caption.subject.argument)["have x=B"] == {1, 2, 3}
+    assert caption.phrase == caption.subject.argument.phrase
 
 
 def test_a_lesson_can_show_the_voters_of_a_winner():
     session = board(f"{COMMITTED}; elect S5; elect S5 with S3 S4", BUG)
     named = frozenset({"majorities"})
-    point = told(session, Secrecy(details=USUAL_DETAILS | named, given=named))
-    assert groups(point.subject.argument) == {"have x=A": {1, 2, 3}, "voted for S5": {3, 4, 5}}
+    caption = told(session, Secrecy(details=USUAL_DETAILS | named, given=named))
+    assert groups(caption.subject.argument) == {"have x=A": {1, 2, 3}, "voted for S5": {3, 4, 5}}
 
 
 def test_a_win_names_the_voter_that_has_the_committed_entry():
     named = frozenset({"majorities"})
-    point = told(
+    caption = told(
         board(f"{COMMITTED}; elect S2 with S3 S4"),
         Secrecy(details=USUAL_DETAILS | named, given=named),
     )
-    assert "S3 has x=A, and also gave one of the votes." in str(point.phrase)
+    assert "S3 has x=A, and also gave one of the votes." in str(caption.phrase)
 
 
 @pytest.mark.parametrize(
@@ -177,13 +177,13 @@ def test_a_win_names_the_voter_that_has_the_committed_entry():
 )
 @pytest.mark.parametrize("clock", ["", "; whiteboard off"], ids=["whiteboard", "clock"])
 def test_a_lesson_shows_the_majorities_of_the_position(moves, expected, clock):
-    point = told(board(moves + clock), Secrecy(details=USUAL_DETAILS | {"majorities"}))
-    assert groups(point.subject.argument) == expected
+    caption = told(board(moves + clock), Secrecy(details=USUAL_DETAILS | {"majorities"}))
+    assert groups(caption.subject.argument) == expected
 
 
 def test_a_lesson_shows_the_majority_with_an_entry_that_is_not_committed():
-    point = told(board(FIGURE_8_C), Secrecy(details=USUAL_DETAILS | {"majorities"}))
-    assert point.subject.argument.groups[0].servers == {1, 2, 3}
+    caption = told(board(FIGURE_8_C), Secrecy(details=USUAL_DETAILS | {"majorities"}))
+    assert caption.subject.argument.groups[0].servers == {1, 2, 3}
 
 
 def test_an_open_question_hides_the_majorities_of_the_position():
@@ -338,5 +338,5 @@ def test_the_entry_that_names_a_group_is_marked_instead_of_a_later_one():
 
 def test_a_server_that_forgets_its_vote_stays_among_the_voters_of_the_leader():
     session = board("elect S1 with S2 S3; copy S1 -> S3", "5\nvariant vote_reset_in_term")
-    point = told(session, Secrecy(details=USUAL_DETAILS | {"majorities"}))
-    assert groups(point.subject.argument) == {"voted for S1": {1, 2, 3}}
+    caption = told(session, Secrecy(details=USUAL_DETAILS | {"majorities"}))
+    assert groups(caption.subject.argument) == {"voted for S1": {1, 2, 3}}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answers import answer_for
@@ -26,27 +26,27 @@ BUGS = (
 
 
 def steps(seed):
-    """Yield the session and its point after each step of a run with faults, and often with a bug."""
+    """Yield the session and its caption after each step of a run with faults, and often with a bug."""
     for place, (session, _) in enumerate(random_steps(seed)):
         if not place and (bug := BUGS[seed % len(BUGS)]):
             session.dispatch(EnableVariant(bug))
-        yield session, shown_point(session, session.told_moment)
+        yield session, shown_caption(session, session.told_moment)
 
 
-def strays(session, point, history):
+def strays(session, caption, history):
     """Yield the parts of the window that are about something else than the headline."""
-    number, record = point.explained.count - 1, point.explained.last
-    first = point.phrase.items[0]
-    if not (point.headline.violation or isinstance(record.event, ActionPerformed | Lost)):
+    number, record = caption.explained.count - 1, caption.explained.last
+    first = caption.phrase.items[0]
+    if not (caption.headline.violation or isinstance(record.event, ActionPerformed | Lost)):
         name = subject_name(first) or first
         actors = name.servers | name.clients
         if record.part not in actors:  # The caption shows the check of this record.
             yield "check"
-        if not {record.part} <= {*point.subject.actors} <= actors:
+        if not {record.part} <= {*caption.subject.actors} <= actors:
             yield "outline"
     session.milestones.newest(session.branch, session.count)  # The window reads in the background.
     history.update(session)
-    rows, count = history.marked_rows(session, point)
+    rows, count = history.marked_rows(session, caption)
     marked = [row for row in rows if row.is_line and row.number < count][-1]
     if marked.number != number:
         yield "history"
@@ -65,19 +65,19 @@ def own_question(past, number):
 @pytest.mark.parametrize("seed", range(12))
 def test_each_step_has_one_subject(seed):
     history, causality = HistoryModel(), None
-    for session, point in steps(seed):
-        assert not [*strays(session, point, history)], str(point.phrase)
+    for session, caption in steps(seed):
+        assert not [*strays(session, caption, history)], str(caption.phrase)
         causality = causality or CausalityIndex(session.history, session.branch)
-        answer = answer_for(causality, session.moment, PickedEvent(point.event), session.checker)
-        assert point.subject.number == point.event, str(point.phrase)
+        answer = answer_for(causality, session.moment, PickedEvent(caption.event), session.checker)
+        assert caption.subject.number == caption.event, str(caption.phrase)
         past = RunPast(causality, session.moment)
-        own = own_answer(past, point.event) and own_question(past, point.event)
-        if own and own.kind in OF_A_COURSE and answer.event != point.event:
-            assert point.event in cited_events(answer), str(point.phrase)
+        own = own_answer(past, caption.event) and own_question(past, caption.event)
+        if own and own.kind in OF_A_COURSE and answer.event != caption.event:
+            assert caption.event in cited_events(answer), str(caption.phrase)
         else:
-            assert answer.event == point.event, str(point.phrase)
-        actors, named = {*point.subject.actors}, answer.question.servers | answer.question.clients
-        if point.headline.reason and not own:
-            assert actors <= named, str(point.phrase)
-        elif point.headline.reason and own.kind not in OF_A_COURSE:
-            assert actors & named, str(point.phrase)  # A caption tells alike events together.
+            assert answer.event == caption.event, str(caption.phrase)
+        actors, named = {*caption.subject.actors}, answer.question.servers | answer.question.clients
+        if caption.headline.reason and not own:
+            assert actors <= named, str(caption.phrase)
+        elif caption.headline.reason and own.kind not in OF_A_COURSE:
+            assert actors & named, str(caption.phrase)  # A caption tells alike events together.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import wave_point
+from raftviz.core.explain.captions.caption import wave_caption
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reasons import Reasons, reason_out
@@ -26,7 +26,7 @@ def told(session, first=0):
     """Return the captions, pages and lines of *History* about the events from ``first`` on."""
     found = [text for _, number, text in texts(session) if number >= first]
     moments = (moment_after(session.moment, number + 1) for number in range(first, session.count))
-    found += (wave_point(wave_at(end, set()), ()).phrase for end in filter(ends_wave, moments))
+    found += (wave_caption(wave_at(end, set()), ()).phrase for end in filter(ends_wave, moments))
     return " ".join(map(str, found))
 
 
@@ -88,7 +88,7 @@ def test_a_split_vote_is_told_only_after_the_running_servers_have_voted(disk):
 
 def test_the_wave_of_the_last_candidate_tells_the_split_vote():
     session = run("cluster 4 disk=0ms; timeout S1; timeout S2; timeout S3; timeout S4")
-    assert "Split vote" in str(wave_point(wave_at(session.moment, set()), ()).phrase)
+    assert "Split vote" in str(wave_caption(wave_at(session.moment, set()), ()).phrase)
 
 
 def test_a_confirmation_after_the_election_is_not_called_earlier():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.captions.caption import event_caption
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.properties.checker import Checker
@@ -85,13 +85,13 @@ def test_the_sentence_about_a_commit_names_the_copies_of_the_rule() -> None:
     world, _ = after(variants=FLEXIBLE)
     do(world, "request x=1 to S1")
     wait(world, 'committed("x=1")')
-    assert "needs 2 copies" in event_point(now(world), ()).headline.sentence
+    assert "needs 2 copies" in event_caption(now(world), ()).headline.sentence
 
 
 def test_the_sentence_about_a_partition_names_both_quorums() -> None:
     world, _ = after(variants=FLEXIBLE)
     do(world, "partition S1 S2")
-    assert "4 servers to elect a leader and 2" in event_point(now(world), ()).headline.sentence
+    assert "4 servers to elect a leader and 2" in event_caption(now(world), ()).headline.sentence
 
 
 def test_liveness_expects_no_leader_without_enough_voters() -> None:
@@ -109,7 +109,7 @@ def test_a_safe_bug_reports_its_property_as_a_difference() -> None:
     world, violations = half_commits()
     last = violations[-1]
     moment = Moment(world.history, world.branch, last.event + 1, last.time_us)
-    headline = event_point(moment, violations).headline
+    headline = event_caption(moment, violations).headline
     assert headline.sentence.startswith("A safe difference from Raft (Commit Quorum)")
     assert not headline.is_violation
     assert not harm_at(moment, violations)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import headline, moment_headline
 from raftviz.core.explain.history.chronicle import Chronicle
@@ -190,7 +190,9 @@ def test_a_caption_about_copies_says_if_the_leader_still_saves(size, disks, wait
         f"raft 1\ncluster {size} parallel_write=on\ntimeout S1\nrun 200ms\n{disks}\n"
         f"crash S3\nrequest x=1 to S1\n{wait}"
     )
-    assert ("but S1 was still saving it." in resting_point(session).headline.sentence) == is_saving
+    assert (
+        "but S1 was still saving it." in resting_caption(session).headline.sentence
+    ) == is_saving
 
 
 def test_the_copy_of_a_learner_is_not_counted():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.session.news import age_us
@@ -18,12 +18,12 @@ def run(script):
     return played("raft 1\n" + script.replace("; ", "\n"))
 
 
-def points(session):
-    return (shown_point(session, session.told_moment) for _ in presses(session))
+def captions(session):
+    return (shown_caption(session, session.told_moment) for _ in presses(session))
 
 
 def step_with(reason, session):
-    return next(point for point in points(session) if point.explained.last.has(reason))
+    return next(caption for caption in captions(session) if caption.explained.last.has(reason))
 
 
 def after(first, then, options="disk=0ms"):
@@ -44,22 +44,22 @@ def lagging(server=5):
 @pytest.mark.parametrize("server", [3, 4, 5])
 def test_a_subject_stays_outlined_and_has_no_age_until_its_wave_ends(server):
     session = lagging(server)
-    point = step_with(why.REJECT_MISSING, session)
-    shown = point.subject.shown_at(session.moment)
+    caption = step_with(why.REJECT_MISSING, session)
+    shown = caption.subject.shown_at(session.moment)
     assert (shown.actors, shown.is_outlined) == ((server,), True)
-    assert not age_us(point.newest, session.moment)
+    assert not age_us(caption.newest, session.moment)
 
 
 def test_a_check_that_repeats_the_headline_is_omitted():
-    point = step_with(why.REJECT_MISSING, lagging())
-    assert decision_at(point.explained).line
-    assert not decision_at(point.explained, point.headline.reason).line
+    caption = step_with(why.REJECT_MISSING, lagging())
+    assert decision_at(caption.explained).line
+    assert not decision_at(caption.explained, caption.headline.reason).line
 
 
 def test_the_check_belongs_to_the_change_in_the_headline():
-    point = step_with(why.STEP_DOWN, led("crash S3; crash S4; crash S5; timeout S2"))
-    assert point.headline.sentence.startswith("S1 stepped down")
-    assert "follower" in decision_at(point.explained, point.headline.reason).outcome
+    caption = step_with(why.STEP_DOWN, led("crash S3; crash S4; crash S5; timeout S2"))
+    assert caption.headline.sentence.startswith("S1 stepped down")
+    assert "follower" in decision_at(caption.explained, caption.headline.reason).outcome
 
 
 def test_an_earlier_change_is_told_as_earlier():
@@ -74,23 +74,25 @@ def test_a_removed_leader_commits_before_it_steps_down():
 
 
 def test_a_pronoun_does_not_replace_a_possessive():
-    point = step_with(why.SEND_TO_LEADER, play(run("cluster 3 reads=lease"), "request get x to S2"))
-    assert "S2's own" in point.headline.sentence
+    caption = step_with(
+        why.SEND_TO_LEADER, play(run("cluster 3 reads=lease"), "request get x to S2")
+    )
+    assert "S2's own" in caption.headline.sentence
 
 
 def test_the_copy_of_a_learner_is_not_counted():
     session = run("cluster 5 members=3 seed=7; timeout S1; run 70ms; learners S4 S5; run 150ms")
-    point = step_with(why.COUNT_COPY, play(session, "partition S2 S3; request x=1 to S1 wait"))
-    assert "counted" not in point.headline.sentence
+    caption = step_with(why.COUNT_COPY, play(session, "partition S2 S3; request x=1 to S1 wait"))
+    assert "counted" not in caption.headline.sentence
 
 
 def test_a_round_of_heartbeats_names_all_receivers():
     session = run(
         "cluster 4 seed=36 disk=20..40ms; timeout S1; run 110ms; crash S3; run 150ms; transfer S2"
     )
-    point = step_with(why.SEND_HEARTBEAT, session)
-    receivers = {sent.target for sent in point.explained.last.flights if not sent.message.entries}
-    assert point.phrase.servers - {1} == receivers == {2, 4}
+    caption = step_with(why.SEND_HEARTBEAT, session)
+    receivers = {sent.target for sent in caption.explained.last.flights if not sent.message.entries}
+    assert caption.phrase.servers - {1} == receivers == {2, 4}
 
 
 def test_the_deletion_of_a_committed_entry_is_told_once():
@@ -101,8 +103,8 @@ def test_the_deletion_of_a_committed_entry_is_told_once():
 
 
 def test_a_read_index_names_the_confirming_majority():
-    point = step_with(extensions.ANSWER_READS, led("request get x to S4 wait", "reads=index"))
-    assert "sent the read index to S4, because a majority (S1, " in point.headline.sentence
+    caption = step_with(extensions.ANSWER_READS, led("request get x to S4 wait", "reads=index"))
+    assert "sent the read index to S4, because a majority (S1, " in caption.headline.sentence
 
 
 def test_a_committed_entry_differs_from_a_new_one_with_the_same_command():

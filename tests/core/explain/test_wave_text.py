@@ -4,27 +4,27 @@ import re
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from tests.core.session.stepped_runs import led, presses
 from tests.core.sim.whiteboards import play
 
 
-def caption(session):
-    return shown_point(session, session.told_moment).phrase
+def caption_phrase(session):
+    return shown_caption(session, session.told_moment).phrase
 
 
 def sentences(session):
-    return [str(caption(session)) for _ in presses(session, 20)]
+    return [str(caption_phrase(session)) for _ in presses(session, 20)]
 
 
 def test_voters_share_a_sentence_and_the_outline():
     session = led("crash S1; timeout S2", "disk=0ms")
     session.step_whole()
-    point = shown_point(session, session.told_moment)
-    assert [item.servers - {2} for item in point.phrase.items] == [
+    caption = shown_caption(session, session.told_moment)
+    assert [item.servers - {2} for item in caption.phrase.items] == [
         {3, 4, 5}
     ] * 2  # They vote, and save.
-    assert point.subject.actors == (3, 4, 5)
+    assert caption.subject.actors == (3, 4, 5)
 
 
 def test_a_pause_tells_the_wave_so_far():
@@ -32,14 +32,20 @@ def test_a_pause_tells_the_wave_so_far():
     session.step_whole()
     *voted, last = session.wave_of(session.moment).numbers
     session.seek(session.branch[last].time_us - 1)
-    assert caption(session).servers == {2, *(session.branch[number].part for number in voted)}
+    assert caption_phrase(session).servers == {
+        2,
+        *(session.branch[number].part for number in voted),
+    }
 
 
 def test_a_shared_reason_is_said_once():
     session = led("crash S5; request x=1 to S1", "disk=0ms")
     sentences(session)
     play(session, "crash S1; restart S5; timeout S5").step_whole()
-    assert (str(caption(session)).count("because"), caption(session).servers) == (1, {2, 3, 4, 5})
+    assert (str(caption_phrase(session)).count("because"), caption_phrase(session).servers) == (
+        1,
+        {2, 3, 4, 5},
+    )
 
 
 @pytest.mark.parametrize(
@@ -72,7 +78,7 @@ def test_a_pause_tells_the_entries_that_go_with_the_heartbeats():
     session = led("partition S5; request x=1 to S1", "disk=0ms")
     [*presses(session, 3)]
     play(session, "heal")
-    sent = next(session.count for _ in presses(session) if "again" in str(caption(session)))
+    sent = next(session.count for _ in presses(session) if "again" in str(caption_phrase(session)))
     session.advance_to(session.time_us + 1)
     assert session.told_moment.count == sent
 
@@ -80,12 +86,14 @@ def test_a_pause_tells_the_entries_that_go_with_the_heartbeats():
 def test_the_first_entries_of_a_leader_cite_the_section_on_replication():
     session = led("crash S1; timeout S2", "disk=0ms")
     [*presses(session, 3)]
-    assert shown_point(session, session.told_moment).headline.section == "§5.3"
+    assert shown_caption(session, session.told_moment).headline.section == "§5.3"
 
 
 def sentence_with(words, session):
     return next(
-        str(caption(session)) for _ in presses(session, 20) if words in str(caption(session))
+        str(caption_phrase(session))
+        for _ in presses(session, 20)
+        if words in str(caption_phrase(session))
     )
 
 

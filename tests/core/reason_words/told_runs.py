@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 
-from raftviz.core.explain.captions.point import event_point, wave_point
+from raftviz.core.explain.captions.caption import event_caption, wave_caption
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import outcome
@@ -206,9 +206,9 @@ def _response_to(session, number, record):
 
 
 def _event_texts(moment):
-    yield "caption", event_point(moment, ()).phrase
+    yield "caption", event_caption(moment, ()).phrase
     if not moment.network.is_whiteboard and (wave := wave_at(moment)):
-        yield "caption", wave_point(wave, ()).phrase
+        yield "caption", wave_caption(wave, ()).phrase
     yield "title", outcome(moment.last, moment.naming)
     yield from (("result", decision.result) for decision in filter(None, [decision_at(moment)]))
     for flight in moment.last.flights:

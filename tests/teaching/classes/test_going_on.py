@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.wordings.read_text import LACKS_WRITE, MAY_BE_OUTDATED
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
@@ -30,7 +30,7 @@ def what_if(start, actions, options=""):
 
 
 def headline(detour):
-    return str(shown_point(detour, detour.told_moment).headline.phrase)
+    return str(shown_caption(detour, detour.told_moment).headline.phrase)
 
 
 def sentences(detour):
@@ -244,7 +244,7 @@ def test_the_oracle_refutes_a_wrong_promise(sentence):
 )
 def test_a_change_of_the_members_is_told_by_its_content(members, words):
     detour = what_if(COMMITTED, f"members {members}")
-    assert words in str(shown_point(detour, detour.told_moment).headline.phrase)
+    assert words in str(shown_caption(detour, detour.told_moment).headline.phrase)
 
 
 def test_a_reachable_follower_confirms_a_read_that_gets_no_majority():

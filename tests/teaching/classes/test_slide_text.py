@@ -45,15 +45,15 @@ def test_the_sentence_of_the_teacher_replaces_the_lesson(tmp_path: Path) -> None
 
 def test_a_list_stands_beside_the_picture(tmp_path: Path) -> None:
     text = texts_of(tmp_path, "- First.\n- Second.")[0]
-    assert (text.caption, text.is_beside) == ("", True)
+    assert (text.given_caption, text.is_beside) == ("", True)
 
 
 def test_a_short_text_stands_where_a_later_long_text_will_stand(tmp_path: Path) -> None:
     stops = f"  ```{{stops}}\n  one 2: {'A long sentence. ' * 50}\n  ```\n"
     first = texts_of(tmp_path, "Three servers run.", stops)[0]
-    assert (first.caption, first.sentence, first.is_wide) == ("", "Three servers run.", True)
+    assert (first.given_caption, first.sentence, first.is_wide) == ("", "Three servers run.", True)
 
 
 def test_a_sentence_about_a_button_is_omitted(tmp_path: Path) -> None:
     text = "Three servers run. [“Crash”](button:S1 Crash) stops one. All are followers."
-    assert texts_of(tmp_path, text)[0].caption == "Three servers run. All are followers."
+    assert texts_of(tmp_path, text)[0].given_caption == "Three servers run. All are followers."

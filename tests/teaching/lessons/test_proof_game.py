@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.actions.types import Elect
@@ -42,7 +42,7 @@ def play(run: LessonRun, *moves: str) -> None:
 def test_the_ring_shows_the_chosen_majority_and_a_shared_server(voters):
     run = game(COMMITTED)
     make_move(run, Elect(5, voters))
-    argument = resting_point(run.session).subject.argument
+    argument = resting_caption(run.session).subject.argument
     assert [group.servers for group in argument.groups] == [{1, 2, 3}, {5, *voters}]
     assert argument.witness in {1, 2, 3} & {*voters}
 
@@ -51,7 +51,7 @@ def test_of_all_servers_that_refuse_the_ring_marks_the_labeled_voter():
     run = game(COMMITTED)
     run.session.spoilers.staged = lambda: attrs.evolve(run.staging, labels=((3, "voter"),))
     play(run, "reach S5 -> S1 S2 S3 S4")
-    assert resting_point(run.session).subject.argument.witness == 3
+    assert resting_caption(run.session).subject.argument.witness == 3
 
 
 def test_the_chain_begins_with_the_leaders_of_the_run():
@@ -103,7 +103,7 @@ def test_further_elections_do_not_spoil_the_questions_of_the_proof():
 
 
 def test_the_game_for_votes_begins_with_the_majority_that_has_the_booking():
-    (group,) = resting_point(game(COMMITTED).session).subject.argument.groups
+    (group,) = resting_caption(game(COMMITTED).session).subject.argument.groups
     assert (group.name, group.servers) == ("have Bob's booking", {1, 2, 3})
 
 

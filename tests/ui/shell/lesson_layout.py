@@ -32,7 +32,7 @@ def corner_of_main_button(window: MainWindow) -> tuple[int, int]:
 
 def sentences_outside_column(window: MainWindow):
     """Yield what the window says around and on the stage. Panels, endings and keys belong to pictures."""
-    for part in (window.caption, window.statusBar()):
+    for part in (window.caption_widget, window.statusBar()):
         if part.isVisible():
             yield f"the {type(part).__name__} is visible"
     own = *window.places.cards.values(), *window.stage.findChildren(EndingsView)

@@ -218,13 +218,13 @@ def test_an_action_in_free_play_is_announced_once(person, hear, is_playing):
     heard = hear()
     controller.pause()
     assert "S2" in heard
-    assert (heard + hear()).count(person.window.caption.sentence) == 1
+    assert (heard + hear()).count(person.window.caption_widget.sentence) == 1
 
 
 def test_each_step_in_free_play_is_announced(person, hear):
     for _ in range(5):
         person.window.controller.step()
-        assert hear().split() == person.window.caption.sentence.split()
+        assert hear().split() == person.window.caption_widget.sentence.split()
 
 
 @pytest.mark.usefixtures("hear")
@@ -275,18 +275,18 @@ def test_the_home_page_is_all_that_a_reader_finds_in_the_window(person):
 )
 def test_each_system_gets_a_text_in_one_way(person, monkeypatch, is_linux, kinds):
     sent = []
-    person.window.caption.setFocus()
+    person.window.caption_widget.setFocus()
     with monkeypatch.context() as patch:
         patch.setattr(announcements, "IS_LINUX", is_linux)
         patch.setattr(announcements, "is_reader_active", lambda: True)
         patch.setattr(QAccessible, "updateAccessibility", lambda event: sent.append(event.type()))
-        announcements.announce(person.window.caption, "Hello.")
+        announcements.announce(person.window.caption_widget, "Hello.")
         reader_focus().deliver()
     assert sent == [QAccessible.Event[kind] for kind in kinds]
 
 
 def test_orca_46_gets_the_last_sentence_of_the_focused_caption(person, monkeypatch):
-    sent, caption = [], person.window.caption
+    sent, caption = [], person.window.caption_widget
     caption.setFocus()
     with monkeypatch.context() as patch:
         patch.setattr(announcements, "IS_LINUX", True)
@@ -294,11 +294,11 @@ def test_orca_46_gets_the_last_sentence_of_the_focused_caption(person, monkeypat
         patch.setattr(announcements, "reader_speaks_announcements", lambda: True)
         patch.setattr(announcements, "_send", lambda _, text: sent.append(text))
         for sentence in ("S1 votes.", "S2 votes."):
-            person.window.controller.show_caption(sentence)
+            person.window.controller.show_given_caption(sentence)
         QApplication.processEvents()
     assert sent == ["S2 votes."]
 
 
 def test_the_caption_is_no_panel_whose_labels_orca_would_repeat(person):
-    caption = QAccessible.queryAccessibleInterface(person.window.caption)
+    caption = QAccessible.queryAccessibleInterface(person.window.caption_widget)
     assert caption.role() is QAccessible.Role.Form

@@ -143,7 +143,7 @@ def test_a_scenario_plays_through_its_claim_to_its_outcome(person, place):
 @pytest.mark.parametrize("change", BUG_FACTS)
 def test_a_bug_plays_from_its_decision_to_the_claimed_harm(person, change):
     player, (decision, harm) = watched(person, change), BUG_FACTS[change]
-    assert decision in person.window.context.controller.caption
+    assert decision in person.window.context.controller.given_caption_text
     play_to_the_end(person)
     assert not player.forward_text
     assert harm in (player.story.endings[0].text if player.story.endings else player.story.outcome)

@@ -61,7 +61,9 @@ class TestThemes:
 
 class TestTextSize:
     def sizes(self, person: Person) -> list[float]:
-        return [label.font().pointSizeF() for label in person.window.caption.findChildren(QLabel)]
+        return [
+            label.font().pointSizeF() for label in person.window.caption_widget.findChildren(QLabel)
+        ]
 
     def test_shortcuts_change_the_text_size_of_all_labels(self, person: Person) -> None:
         usual = self.sizes(person)

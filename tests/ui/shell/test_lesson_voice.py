@@ -119,7 +119,7 @@ def test_the_column_answers_a_finished_task_without_a_paragraph(window) -> None:
 
 def test_the_caption_returns_after_the_lesson(window) -> None:
     window.lessons.active.close()
-    assert window.caption.isVisible()
+    assert window.caption_widget.isVisible()
 
 
 def test_a_move_does_not_change_the_authors_paragraph(window) -> None:
@@ -162,7 +162,7 @@ def test_the_transition_ends_by_itself(window) -> None:
 
 
 def test_all_tools_bring_back_the_caption_and_the_status_bar(window) -> None:
-    parts = window.caption, window.statusBar()
+    parts = window.caption_widget, window.statusBar()
     assert not any(part.isVisible() for part in parts)
     window.layouts.toggle_tools()
     assert all(part.isVisible() for part in parts)

@@ -97,10 +97,10 @@ class TestKeyboard:
     def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
         for _ in range(60):
             person.press("Alt+Shift+Right")
-            labels = person.window.caption.findChildren(QLabel)
-            labels.remove(person.window.caption.age)
+            labels = person.window.caption_widget.findChildren(QLabel)
+            labels.remove(person.window.caption_widget.age)
             words = [label.text() for label in labels if label.isVisible()]
-            assert person.window.caption.findChild(GlossaryLabel).text() in words
+            assert person.window.caption_widget.findChild(GlossaryLabel).text() in words
             assert all(words), words
             assert any("§" in word for word in words)
 
@@ -235,16 +235,16 @@ class TestMouse:
     def test_the_step_button_goes_past_a_disk_write(self, person: Person) -> None:
         person.click_button("step")
         assert isinstance(person.session.moment.last.event, Wrote)
-        assert "started an election" in person.window.caption.accessibleDescription()
+        assert "started an election" in person.window.caption_widget.accessibleDescription()
 
     @pytest.mark.slow
     def test_the_caption_says_when_it_is_old(self, person: Person) -> None:
         person.click_button("step")
-        assert not person.window.caption.age.text()
+        assert not person.window.caption_widget.age.text()
         person.window.controller.travel(
             lambda: person.session.advance_to(person.session.told_moment.last.time_us + 7_000)
         )
-        assert person.window.caption.age.text() == "7 ms ago"
+        assert person.window.caption_widget.age.text() == "7 ms ago"
 
     @pytest.mark.slow
     def test_buttons_step_forward_and_back(self, person_with_own_window: Person) -> None:

@@ -22,26 +22,26 @@ def crash(person: Person, server: int) -> None:
 def test_only_the_first_action_during_a_pause_shows_how_to_continue(person: Person) -> None:
     hint = person.window.mode_hint
     crash(person, 2)
-    assert person.window.caption.hint.isVisible()
+    assert person.window.caption_widget.hint.isVisible()
     assert hint.text() == PAUSED
 
     hint.hide()
     crash(person, 3)
-    assert not person.window.caption.hint.isVisible()
+    assert not person.window.caption_widget.hint.isVisible()
 
 
 @pytest.mark.slow
 def test_an_action_during_playback_shows_no_hint(person: Person) -> None:
     person.press("Space")
     crash(person, 2)
-    assert not person.window.caption.hint.isVisible()
+    assert not person.window.caption_widget.hint.isVisible()
 
 
 @pytest.mark.slow
 def test_the_hint_disappears_when_playback_continues(person: Person) -> None:
     crash(person, 2)
     person.press("Space")
-    assert not person.window.caption.hint.isVisible()
+    assert not person.window.caption_widget.hint.isVisible()
 
 
 @pytest.mark.slow
@@ -49,10 +49,10 @@ def test_an_action_in_the_past_shows_one_hint_after_the_other(person: Person) ->
     person.session.advance_to(ms(500))
     person.window.controller.seek(ms(300))
     crash(person, 2)
-    assert person.window.caption.hint.text() == NEW_BRANCH
+    assert person.window.caption_widget.hint.text() == NEW_BRANCH
     assert not person.status
     person.window.mode_hint._timer.timeout.emit()
-    assert person.window.caption.hint.text() == PAUSED
+    assert person.window.caption_widget.hint.text() == PAUSED
 
 
 @pytest.mark.slow
@@ -64,8 +64,8 @@ def test_the_hint_neither_covers_nor_moves_the_stage(person: Person, size: tuple
     before = window.stage.geometry()
     crash(person, 2)
     QApplication.processEvents()
-    assert window.caption.hint.isVisible()
-    assert window.caption.rect().contains(window.caption.hint.geometry())
+    assert window.caption_widget.hint.isVisible()
+    assert window.caption_widget.rect().contains(window.caption_widget.hint.geometry())
     assert window.stage.geometry() == before
 
 

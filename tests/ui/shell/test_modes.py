@@ -72,7 +72,7 @@ def test_esc_selects_nothing_when_there_is_no_mode_to_leave(person: Person) -> N
 
 def test_a_hint_says_how_to_leave_a_mode(person: Person) -> None:
     person.press("Ctrl+L")
-    assert person.window.caption.hint.isVisible()
+    assert person.window.caption_widget.hint.isVisible()
     assert person.window.mode_hint.text() == "Esc: turn off the spotlight"
 
 
@@ -80,4 +80,4 @@ def test_the_hint_disappears_with_its_mode(person: Person) -> None:
     for key in ("Ctrl+L", "Esc"):
         person.press("Ctrl+L")
         person.press(key)
-        assert not person.window.caption.hint.isVisible(), key
+        assert not person.window.caption_widget.hint.isVisible(), key

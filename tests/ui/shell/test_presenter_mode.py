@@ -60,7 +60,7 @@ def test_on_a_low_projector_the_diagram_replaces_the_stage(
 ) -> None:
     present_diagram(person, height)
     assert person.window.stage.isVisible() == has_stage
-    assert person.window.caption.isVisible()
+    assert person.window.caption_widget.isVisible()
 
 
 @pytest.mark.parametrize("command", ["partition", "present"])

@@ -24,7 +24,7 @@ def stopped(shared_window):
 
 
 def test_the_reason_is_in_the_caption_instead_of_the_status_bar(stopped):
-    hint = stopped.window.caption.hint
+    hint = stopped.window.caption_widget.hint
     assert hint.isVisible()
     assert "until you act" in hint.text()
     assert not stopped.status
@@ -37,13 +37,13 @@ def test_the_reason_does_not_expire(stopped):
 
 @pytest.mark.parametrize("key", ["Left", "Space"])
 def test_the_reason_disappears_when_the_run_moves(stopped, key):
-    assert stopped.window.caption.hint.isVisible()
+    assert stopped.window.caption_widget.hint.isVisible()
     stopped.press(key)
-    assert not stopped.window.caption.hint.isVisible()
+    assert not stopped.window.caption_widget.hint.isVisible()
 
 
 @pytest.mark.parametrize("key", ["Right", "Space"])
 def test_after_the_last_move_the_whiteboard_asks_for_a_move(shared_window, key):
     person = shared_window.open(board(COMMITTED))
     person.press(key)
-    assert START_CLOCK in person.window.caption.hint.text()
+    assert START_CLOCK in person.window.caption_widget.hint.text()

@@ -75,7 +75,7 @@ def test_the_event_number_is_updated_by_events_only(
 def test_the_sentence_is_updated_by_a_crash_but_not_by_heartbeats(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    calls = updates(monkeypatch, person.window.caption, "show_point")
+    calls = updates(monkeypatch, person.window.caption_widget, "show_caption")
     play_frame(person, QUIET_US)
     assert not calls
     person.window.controller.dispatch(Crash(1))

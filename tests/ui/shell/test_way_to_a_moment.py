@@ -134,7 +134,7 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
     fresh.logs.resize(window.logs.size())
     fresh.logs.viewport().resize(window.logs.viewport().size())
     fresh.set_selected(controller.selected)
-    fresh.set_subject(controller.point.subject)
+    fresh.set_subject(controller.caption.subject)
     fresh.set_violations(controller.session.violations)
     fresh.show_moment(controller.session.moment)
     fresh.logs.reserve.keep(round(window.logs.reserve.lines))
@@ -145,11 +145,11 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
 def check_caption(window: MainWindow, parent: QWidget) -> None:
     controller, fresh = window.controller, CaptionWidget()
     fresh.setParent(parent)
-    fresh.show_point(controller.point)
+    fresh.show_caption(controller.caption)
     fresh.show_silence(controller.session.moment)
     fresh.show_time(controller.session.moment)
-    assert window.caption.accessibleDescription() == fresh.accessibleDescription()
-    assert window.caption.age.text() == fresh.age.text()
+    assert window.caption_widget.accessibleDescription() == fresh.accessibleDescription()
+    assert window.caption_widget.age.text() == fresh.age.text()
 
 
 def check_selection(window: MainWindow, parent: QWidget) -> None:

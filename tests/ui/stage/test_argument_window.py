@@ -18,19 +18,19 @@ def controller(qtbot):
 
 
 def test_the_caption_says_why_the_selected_entry_is_safe(controller):
-    assert str(controller.point.phrase).startswith("x=A is safe: every majority includes")
+    assert str(controller.caption.phrase).startswith("x=A is safe: every majority includes")
 
 
 def test_the_argument_ends_with_the_selection(controller):
     controller.select(None)
-    assert controller.point.subject.argument is None
+    assert controller.caption.subject.argument is None
 
 
 def test_the_next_move_replaces_the_argument(controller):
     controller.dispatch(Crash(5))
-    assert controller.point.subject.argument is None
+    assert controller.caption.subject.argument is None
 
 
 def test_a_shorter_run_can_be_opened_while_an_argument_is_shown(controller):
     controller.open(board())
-    assert controller.point.subject.argument is None
+    assert controller.caption.subject.argument is None

@@ -107,7 +107,7 @@ def test_the_message_has_a_token_that_covers_no_server(topic) -> None:
 
 
 def test_the_sentence_tells_the_message(person: Person) -> None:
-    assert person.window.caption.accessibleDescription() == str(
+    assert person.window.caption_widget.accessibleDescription() == str(
         arrival_text(drawn("conflicts").decision)
     )
 

@@ -11,7 +11,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.captions.caption import event_caption
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.milestone_index import moment_after
@@ -95,7 +95,7 @@ class Drawn:
 
 def drawn_at(stage, moment, *, playing=False):
     stage.set_playing(playing=playing)
-    subject = event_point(moment, ()).subject
+    subject = event_caption(moment, ()).subject
     stage.show_moment(moment, subject)
     assert playing or not stage.canvas.picture.has_changing_tokens
     return Drawn(

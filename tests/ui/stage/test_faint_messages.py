@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.session.selection import PickedMessage
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import THEMES, contrast
@@ -25,7 +25,7 @@ def frame_after(text, later_us=0):
     session = session_of(text)
     session.go_to_end()
     moment = attrs.evolve(session.moment, time_us=session.time_us + later_us)
-    return still_frame(moment, (), shown_point(session, session.told_moment).subject)
+    return still_frame(moment, (), shown_caption(session, session.told_moment).subject)
 
 
 def faint_tokens(frame, selected=None):

@@ -8,7 +8,7 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
@@ -77,7 +77,7 @@ def stops(stage: Stage, slide: Slide) -> Iterator[int]:
         prepared.restore(prepared.stops[at])
         stage.set_violations(session.violations)
         stage.show_moment(session.moment)
-        stage.set_subject(resting_point(session).subject)
+        stage.set_subject(resting_caption(session).subject)
         stage.set_slide_outline(result_of(outlines.finding()))
         yield prepared.run.number if prepared.run else 0
         at += 1

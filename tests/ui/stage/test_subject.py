@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
@@ -34,7 +34,7 @@ def test_only_the_present_event_has_an_outline(later_us, expected):
 
 def test_the_words_of_an_author_do_not_outline_the_last_event():
     session = run("at 100ms crash S1")
-    assert not outlined(session.moment, resting_point(session, "Who leads now?").subject)
+    assert not outlined(session.moment, resting_caption(session, "Who leads now?").subject)
 
 
 def test_each_server_of_a_healed_minority_shows_its_deleted_entry():

@@ -4,7 +4,7 @@ from itertools import combinations
 
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.captions.caption import event_caption
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.findings.vote_states import votes_for
 from raftviz.core.explain.pages.navigation import subject_at
@@ -38,7 +38,7 @@ def selectable(moment):
 
 def explain_last_event(moment, causality, violations):
     """Calculate the caption and *Why?*, with the deciding rule."""
-    event_point(moment, [it for it in violations if it.time_us <= moment.time_us])
+    event_caption(moment, [it for it in violations if it.time_us <= moment.time_us])
     rule_html(moment, LIGHT)
     assert ask_why(causality, moment, selection.PickedEvent(moment.count - 1), violations)
 

@@ -74,7 +74,9 @@ def test_rafts_run_corrects_the_wrong_decision_of_an_idea():
 def test_the_stored_words_of_a_move_reach_the_caption_as_sentences():
     stops = StoryStops(of_changed_rule("many_votes", Secrecy(), names_raft=True))
     stops.go_to(stops.story.moves)
-    assert str(stops.caption.items[-1]) == stored_verdict(["many_votes"]).story.moves[-1].in_raft
+    assert (
+        str(stops.given_caption.items[-1]) == stored_verdict(["many_votes"]).story.moves[-1].in_raft
+    )
 
 
 def test_on_the_page_rules_a_column_selects_the_move_with_its_number(qtbot):

@@ -30,7 +30,7 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     actors: tuple[Address, ...] = ()
     entries: tuple[Entry, ...] = ()
     messages: frozenset[int] | None = None
-    """At a resting point, the ids of the messages that the sentence names. Otherwise, None."""
+    """At a resting caption, the ids of the messages that the sentence names. Otherwise, None."""
     copies: tuple[tuple[Address, int], ...] = ()
     """If no actor has a named entry, the other servers that have it, each with the index of the entry."""
     argument: MajorityArgument | None = None

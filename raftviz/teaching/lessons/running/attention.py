@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.session.moves import rests
@@ -18,17 +18,15 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 SILENCE = Headline("", "")
 
 
-def result_headline(
-    run: LessonRun, point: StagePoint, feedback: AttemptFeedback | None
-) -> Headline:
+def result_headline(run: LessonRun, caption: Caption, feedback: AttemptFeedback | None) -> Headline:
     """Return what the simulator says beside the author's text: what has happened, and how to go on."""
     if run.passages.opened:
         return SILENCE
-    headline = point.headline
+    headline = caption.headline
     is_new = run.session.count > run.current.student_start.count
     is_clue = headline.is_violation and is_new and bool(run.lesson.candidates)
     is_wanted = is_clue or (not (feedback and feedback.is_by_author) and _lacks_words(run))
-    if not (is_wanted and _is_true(point, run)):
+    if not (is_wanted and _is_true(caption, run)):
         headline = SILENCE
     if feedback is None:
         return headline
@@ -38,22 +36,22 @@ def result_headline(
     return Headline(f"{happened} {feedback.advice}".strip(), "", headline.violation)
 
 
-def offers_reasons(run: LessonRun, point: StagePoint) -> bool:
+def offers_reasons(run: LessonRun, caption: Caption) -> bool:
     """Return whether *Why?* follows a sentence. A lesson explains its events itself, unless it is about rules or bugs."""
-    if point.explained is None or point.explained.secrecy.hides_marks:
+    if caption.explained is None or caption.explained.secrecy.hides_marks:
         return False
-    is_clue = point.headline.is_violation and run.session.history.is_bug_hunt
+    is_clue = caption.headline.is_violation and run.session.history.is_bug_hunt
     return (is_clue and run.secrecy.shows_terms) or uses_rules(run.lesson, run.current.step)
 
 
-def _is_true(point: StagePoint, run: LessonRun) -> bool:
-    session, then = run.session, point.explained
+def _is_true(caption: Caption, run: LessonRun) -> bool:
+    session, then = run.session, caption.explained
     if then is None or then.count == session.count:
         return True
     if then.branch is not session.branch or not 0 < then.count < session.count:
         return False
     milestone = session.milestones.at(session.branch, then.count - 1)
-    return is_still_true(point.phrase, milestone, then, session.moment)
+    return is_still_true(caption.phrase, milestone, then, session.moment)
 
 
 def _lacks_words(run: LessonRun) -> bool:

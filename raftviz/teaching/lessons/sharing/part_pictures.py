@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.captions.point import point_at
+from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import DiagramStop, diagram_of, with_diagram
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
@@ -26,9 +26,9 @@ _MOST_MILESTONES = 8
 """If more milestones lead to a result, only the most important ones get a picture."""
 
 
-def resting_picture(session: Session, caption: Text = "") -> PictureSide:
+def resting_picture(session: Session, given_caption: Text = "") -> PictureSide:
     """Return what the window would show of a session."""
-    return _picture(session, session.moment, session.lesson.stop_context(), caption)
+    return _picture(session, session.moment, session.lesson.stop_context(), given_caption)
 
 
 def pictures_before(
@@ -94,9 +94,11 @@ def _context_at(position: WalkPosition) -> StopContext:
 
 
 def _picture(
-    session: Session, moment: Moment, context: StopContext, caption: Text = ""
+    session: Session, moment: Moment, context: StopContext, given_caption: Text = ""
 ) -> PictureSide:
-    point = point_at(moment, session.milestones, context, caption)
+    caption = caption_at(moment, session.milestones, context, given_caption)
     violations = session.checker.violations_at(moment.branch, moment.count)
     shown = () if moment.secrecy.hides_harm_on_stage(moment.count) else violations
-    return PictureSide(moment, shown, point.phrase, point.headline.is_violation, point.subject)
+    return PictureSide(
+        moment, shown, caption.phrase, caption.headline.is_violation, caption.subject
+    )

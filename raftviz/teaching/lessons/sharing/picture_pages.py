@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
@@ -46,11 +46,11 @@ def logs_only(page: PicturePage) -> PicturePage:
 
 
 def _side(cursor: HistoryCursor) -> PictureSide:
-    point = shown_point(cursor, cursor.told_moment)
+    caption = shown_caption(cursor, cursor.told_moment)
     return PictureSide(
         cursor.moment,
         cursor.staged_violations,
-        point.phrase,
-        point.headline.is_violation,
-        point.subject,
+        caption.phrase,
+        caption.headline.is_violation,
+        caption.subject,
     )

@@ -12,8 +12,8 @@ import attrs
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
-from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.events.outcomes import violation_headline
 from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.explain.majorities.argument import MajorityArgument
@@ -192,14 +192,14 @@ class SessionController(SessionSelector):
         return self._explained.moment
 
     @property
-    def point(self) -> StagePoint:
+    def caption(self) -> Caption:
         """The sentence below the stage, and the things that the stage marks for it."""
-        return self._explained.point
+        return self._explained.caption
 
     @property
     def subject_event(self) -> int | None:
         """The number of the event that the headline tells. None if it tells a state or an author's text."""
-        return self.point.event
+        return self.caption.event
 
     def show_argument(self, argument: MajorityArgument | None) -> None:
         """Show two groups of servers with their sentences, until something else happens or is selected."""
@@ -214,14 +214,14 @@ class SessionController(SessionSelector):
         )
 
     @property
-    def caption(self) -> str:
+    def given_caption_text(self) -> str:
         """The text that replaces the sentence below the stage, or an empty text."""
-        return str(self._explained.caption)
+        return str(self._explained.given_caption)
 
     @property
     def given_caption(self) -> Text:
-        """The ``caption`` as ``show_caption`` has received it."""
-        return self._explained.caption
+        """The given caption as ``show_given_caption`` has received it."""
+        return self._explained.given_caption
 
     @property
     def tells_argument(self) -> bool:
@@ -229,7 +229,7 @@ class SessionController(SessionSelector):
         return self._explained.tells_argument
 
     def come_to_rest(self) -> None:
-        """Pause without a command of the user, and show the resting point."""
+        """Pause without a command of the user, and show the resting caption."""
         self.own_session.come_to_rest()
         self.pause()
         self._explained.choose_again()
@@ -255,7 +255,7 @@ class SessionController(SessionSelector):
         # Clear the undo stack without emitting ``edited``, because the new session was not edited.
         with QSignalBlocker(self._undo_stack):
             self._undo_stack.clear()
-        self._explained.forget_points()
+        self._explained.forget_captions()
         self._listed.cache_clear()
         self._listed_in_past.cache_clear()
         self.selected, self._selected_on = None, session.branch
@@ -323,16 +323,16 @@ class SessionController(SessionSelector):
         self.comparing.stop()
         self.select(None)
         (self.session, _, selected), self._covered = self._covered, None
-        self._explained.caption = ""
+        self._explained.given_caption = ""
         self.refresh()
         self.playback_changed.emit()  # Each session has its own speed.
         self.picture_question_changed.emit()
         self.show_status("")
         self.select(selected)
 
-    def show_caption(self, text: Text) -> None:
+    def show_given_caption(self, text: Text) -> None:
         """Replace the sentence below the stage by a text. An empty text restores the sentence."""
-        self._explained.caption = text
+        self._explained.given_caption = text
         self._explained.choose_again()
 
     def _play_frame(self) -> None:
@@ -674,10 +674,10 @@ class SessionController(SessionSelector):
     def _say_violation(self, since: int = 0) -> None:
         """Tell the latest harm from the event ``since`` on, unless the caption, an author or a comparison tells it."""
         session, violations = self.session, harmful(self.session.violations)
-        has_author = self.caption or (session.spoilers.has_author and session.is_at_rest)
+        has_author = self.given_caption_text or (session.spoilers.has_author and session.is_at_rest)
         if not violations or violations[-1].event < since or has_author or self.comparing.beside:
             return
         moment = session.moment
-        if not (self.point.headline.is_violation or moment.secrecy.precedes_raft):
+        if not (self.caption.headline.is_violation or moment.secrecy.precedes_raft):
             told = shown_headline(violation_headline(moment, violations[-1]), moment)
             self.show_status(told.sentence)

@@ -5,13 +5,13 @@ from functools import lru_cache
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from raftviz.core.explain.captions.point import (
-    StagePoint,
-    argument_point,
-    event_point,
-    narrated_point,
-    shown_point,
-    wave_point,
+from raftviz.core.explain.captions.caption import (
+    Caption,
+    argument_caption,
+    event_caption,
+    narrated_caption,
+    shown_caption,
+    wave_caption,
 )
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
@@ -51,13 +51,13 @@ class ExplainedEventFollower(QObject):
         super().__init__(player)
         self._player, self._refresh = player, refresh
         self._held_event = HeldEvent(is_outdated)
-        self.caption: Text = ""
+        self.given_caption: Text = ""
         """A text that replaces the sentence about the event."""
         self._rest: object = None
-        """While raftviz rests, everything on which its point depends."""
-        self._resting_point: StagePoint | None = None
-        self._worded_point = lru_cache(maxsize=1)(
-            lambda wave, violations, _wording: wave_point(wave, violations)
+        """While raftviz rests, everything on which its caption depends."""
+        self._resting_caption: Caption | None = None
+        self._worded_caption = lru_cache(maxsize=1)(
+            lambda wave, violations, _wording: wave_caption(wave, violations)
         )
         self._asked: tuple[MajorityArgument, Moment] | None = None
         """The argument that the user has asked for, and when."""
@@ -76,28 +76,28 @@ class ExplainedEventFollower(QObject):
     @property
     def moment(self) -> Moment:
         """The state of the simulation after the explained event."""
-        return self.point.explained or self._held_moment
+        return self.caption.explained or self._held_moment
 
     @property
-    def point(self) -> StagePoint:
+    def caption(self) -> Caption:
         """The sentence below the stage, and its subject."""
         session = self._player.session
         if self._asked:
-            return argument_point(*self._asked)
+            return argument_caption(*self._asked)
         if self._is_reading:
-            return event_point(session.moment, session.violations)
-        point = self._resting_point or shown_point(
-            session, self._held_moment, self.caption, self._wave_point
+            return event_caption(session.moment, session.violations)
+        caption = self._resting_caption or shown_caption(
+            session, self._held_moment, self.given_caption, self._wave_caption
         )
-        self._resting_point = point if self._rest else None
-        if self._note and not (self.caption or point.headline.is_violation):
-            return narrated_point(point, self._note)
-        if not self.caption and self._is_before_story:
-            opening = paragraph(f"Press Play to watch “{session.title}”.", point.phrase)
-            return StagePoint(Headline(opening, ""), NO_SUBJECT, is_summary=True)
-        if self._waiting and not (self.caption or point.headline.is_violation):
-            return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
-        return point
+        self._resting_caption = caption if self._rest else None
+        if self._note and not (self.given_caption or caption.headline.is_violation):
+            return narrated_caption(caption, self._note)
+        if not self.given_caption and self._is_before_story:
+            opening = paragraph(f"Press Play to watch “{session.title}”.", caption.phrase)
+            return Caption(Headline(opening, ""), NO_SUBJECT, is_summary=True)
+        if self._waiting and not (self.given_caption or caption.headline.is_violation):
+            return Caption(Headline(self._waiting, "§8"), NO_SUBJECT)
+        return caption
 
     @property
     def _is_before_story(self) -> bool:
@@ -110,17 +110,17 @@ class ExplainedEventFollower(QObject):
     @property
     def words_to_read(self) -> int:
         """The number of words for which a hold must last. An author's text does not change at a hold."""
-        if self.caption or not self._player.session.tells_waves:
+        if self.given_caption or not self._player.session.tells_waves:
             return 0
         if self._note:
             return self._note.words
-        return estimated_words(str(self.point.headline.lines[0]))
+        return estimated_words(str(self.caption.headline.lines[0]))
 
-    def _wave_point(self, wave: Wave, violations: Sequence[Violation]) -> StagePoint:
-        """Return the point of a wave. It is kept, because each frame asks for it."""
+    def _wave_caption(self, wave: Wave, violations: Sequence[Violation]) -> Caption:
+        """Return the caption of a wave. It is kept, because each frame asks for it."""
         history = wave.end.history
         wording = wave.end.naming, history.hidden_variants, history.is_bug_hunt
-        return self._worded_point(wave, tuple(violations), wording)
+        return self._worded_caption(wave, tuple(violations), wording)
 
     def _current_note(self) -> CaptionNote | None:
         """Return the scenario's note for this time. During playback, it stays until a later event is told."""
@@ -156,8 +156,8 @@ class ExplainedEventFollower(QObject):
             self.changed.emit()
 
     def choose_again(self) -> None:
-        """Choose the point again, because the progress of a lesson or the caption has changed."""
-        self._resting_point = None
+        """Choose the caption again, because the progress of a lesson or the given caption has changed."""
+        self._resting_caption = None
         self.changed.emit()
 
     @property
@@ -169,8 +169,8 @@ class ExplainedEventFollower(QObject):
     def follow(self) -> None:
         """Choose the event for the displayed time."""
         session, was_reading = self._player.session, self._is_reading
-        if self.caption == DECISION_CAPTION and not session.spoilers.secrecy.hides_cluster:
-            self.caption = ""
+        if self.given_caption == DECISION_CAPTION and not session.spoilers.secrecy.hides_cluster:
+            self.given_caption = ""
         asked = self._asked
         if asked and not argument_lasts(*asked, session.moment):
             self._asked = None
@@ -182,7 +182,7 @@ class ExplainedEventFollower(QObject):
         )
         has_other_rest, self._rest = rest != self._rest, rest
         if has_other_rest:
-            self._resting_point = None
+            self._resting_caption = None
         self._is_reading = not session.milestones.is_near(session.branch, session.count)
         if self._is_reading:
             self._reader.start()
@@ -209,9 +209,9 @@ class ExplainedEventFollower(QObject):
         else:
             session.milestones.read_on(session.branch)
 
-    def forget_points(self) -> None:
+    def forget_captions(self) -> None:
         """Clear the cache, which would keep a closed run in memory."""
-        self._worded_point.cache_clear()
+        self._worded_caption.cache_clear()
 
     def stop(self) -> None:
         """Stop reading in the background."""

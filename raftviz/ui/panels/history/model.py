@@ -2,8 +2,8 @@
 
 from collections.abc import Hashable
 
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.captions.hidden_ideas import shown_chronicle
-from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.history.chronicle import MOST_LINES, Chronicle
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.session.branch_tree import shape_of
@@ -112,15 +112,15 @@ class HistoryModel:
     def _seen_count(self, session: Session) -> int:
         return min(self._reached.get(session.branch, 0), session.moment.known_count)
 
-    def marked_rows(self, session: Session, point: StagePoint | None) -> tuple[list[Row], int]:
-        """Return the rows with a line for the caption's point, and the count that marks this line."""
+    def marked_rows(self, session: Session, caption: Caption | None) -> tuple[list[Row], int]:
+        """Return the rows with a line for the caption, and the count that marks this line."""
         rows = self._rows
-        told = point.explained if point and not self.is_reading else None
-        if not (point and told and told.branch is session.branch and told.count <= session.count):
+        told = caption.explained if caption and not self.is_reading else None
+        if not (caption and told and told.branch is session.branch and told.count <= session.count):
             return rows, session.count
-        shown = point.wave or session.wave_of(told)
+        shown = caption.wave or session.wave_of(told)
         has_seen_more = self._seen_count(session) > session.count
         wave = self.wave(session, told.count - 1) if has_seen_more else shown
         if (marked := line_of(rows, told.count - 1, wave)) >= 0:
             return rows, rows[marked].number + 1
-        return with_news(rows, point, shown), told.count
+        return with_news(rows, caption, shown), told.count

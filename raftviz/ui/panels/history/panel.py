@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction, QContextMenuEvent
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.explain.history.chronicle import MOST_LINES
 from raftviz.core.reference.panel_titles import PanelId, panel_title
@@ -46,13 +46,13 @@ class HistoryView(View):
         super().__init__()
         self._context, self._controller = context, context.controller
         self._branches = context.get(BranchController)
-        self._caption = context.get(CaptionWidget)
+        self._caption_widget = context.get(CaptionWidget)
         self._position: tuple[Branch, int] | None = None
         """The branch and the number of events for which the rows were made."""
         self._model = HistoryModel()
         self._rows: list[Row] = []
         """The rows, which include a line for the caption."""
-        self._marked_point: StagePoint | None = None
+        self._marked_caption: Caption | None = None
         self._omitted: list[str] = []
         self._told_count = 0
         """The last line among this number of events is marked."""
@@ -80,8 +80,8 @@ class HistoryView(View):
 
     def _connect(self, context: AppContext) -> None:
         self._controller.playback_changed.connect(self._follow_playback)
-        self._caption.point_shown.connect(self._follow_caption)
-        self._caption.omitted_changed.connect(self._follow_caption)
+        self._caption_widget.caption_shown.connect(self._follow_caption)
+        self._caption_widget.omitted_changed.connect(self._follow_caption)
         context.arrangement.changed.connect(self._show_heading)
         self._show_heading()
 
@@ -123,16 +123,23 @@ class HistoryView(View):
             self._context.arrangement.enlarge_selection(is_large=session.is_on_whiteboard)
         self._show_rows()
 
-    def _point_to_mark(self, session: Session) -> StagePoint | None:
-        return self._caption.point if session.tells_news and not session.is_time_moving else None
+    def _caption_to_mark(self, session: Session) -> Caption | None:
+        return (
+            self._caption_widget.caption
+            if session.tells_news and not session.is_time_moving
+            else None
+        )
 
     def _mark_caption(self, session: Session) -> None:
-        self._marked_point, self._omitted = self._point_to_mark(session), self._caption.omitted
-        self._rows, self._told_count = self._model.marked_rows(session, self._marked_point)
+        self._marked_caption, self._omitted = (
+            self._caption_to_mark(session),
+            self._caption_widget.omitted,
+        )
+        self._rows, self._told_count = self._model.marked_rows(session, self._marked_caption)
 
     def _show_rows(self) -> None:
         session, rows, count = self._controller.session, self._rows, self._told_count
-        if self._marked_point and self._caption.text_without_room:
+        if self._marked_caption and self._caption_widget.text_without_room:
             rows = with_omitted(rows, count - 1, self._omitted)
         self.empty.setVisible(not rows)
         self.list.setVisible(bool(rows))
@@ -147,9 +154,9 @@ class HistoryView(View):
     def _follow_caption(self) -> None:
         """Mark the event of the caption. A pause can change this event, although the time stays."""
         session = self._controller.session
-        point = self._point_to_mark(session)
-        is_new = point is not self._marked_point or (
-            point and self._omitted != self._caption.omitted
+        caption = self._caption_to_mark(session)
+        is_new = caption is not self._marked_caption or (
+            caption and self._omitted != self._caption_widget.omitted
         )
         if is_new and self._position == (session.branch, session.count):
             self._mark_caption(session)

@@ -6,8 +6,8 @@ from enum import Enum, auto
 
 import attrs
 
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.history.branch_titles import action_words, branch_title
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
@@ -136,9 +136,9 @@ def history_rows(
     return rows
 
 
-def with_news(rows: list[Row], point: StagePoint, wave: Wave | None) -> list[Row]:
+def with_news(rows: list[Row], caption: Caption, wave: Wave | None) -> list[Row]:
     """Add a line for the event or the wave of the caption, if the chronicle omits or folds it."""
-    moment, headline = point.explained, point.headline
+    moment, headline = caption.explained, caption.headline
     if moment is None or moment.last is None or not headline.sentence:
         return rows
     number = moment.count - 1

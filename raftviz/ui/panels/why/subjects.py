@@ -20,11 +20,11 @@ from raftviz.ui.base.session.controller import SessionController
 
 def caption_subject(controller: SessionController) -> Subject | None:
     """Return what the sentence below the stage is about, or None before the first event."""
-    if controller.point.headline.is_violation and (violation := last_violation(controller)):
+    if controller.caption.headline.is_violation and (violation := last_violation(controller)):
         return violation
     event = controller.subject_event
     if event is None:
-        if not controller.caption and waiting_reasons(controller.session.moment):
+        if not controller.given_caption_text and waiting_reasons(controller.session.moment):
             return _waiting_client(controller.session.moment)
         event = controller.explained_moment.count - 1
     return PickedEvent(event) if event >= 0 else None
@@ -48,7 +48,7 @@ def _waiting_client(moment: Moment) -> PickedClient:
 
 def last_violation(controller: SessionController) -> PickedViolation | None:
     """Return the violation that the caption tells, or else the last one before the displayed time."""
-    violations, told = controller.session.violations, controller.point.headline.violation
+    violations, told = controller.session.violations, controller.caption.headline.violation
     if not violations:
         return None
     wanted = told if told and told in violations else violations[-1]

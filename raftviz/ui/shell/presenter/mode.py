@@ -237,7 +237,7 @@ class PresenterMode(QObject):
         # A lesson or a slide leaves no room for larger text in the *Why* band.
         before, self._reasons = self._reasons, 1.0 if has_class else _WHY_SCALE
         if before != self._reasons:
-            window.caption.enlarge(self._reasons / before)
+            window.caption_widget.enlarge(self._reasons / before)
         if show is not self._shown_class:
             self._shown_class = show
             self.use_screens()
@@ -301,7 +301,7 @@ class PresenterMode(QObject):
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):
             overlay.hide()
         self._show_frame(shown=True)
-        window.caption.enlarge(1 / self._reasons)
+        window.caption_widget.enlarge(1 / self._reasons)
         self._reasons, self._shown_class = 1.0, None
         self._wear(None)
         restore(window, *self._before)

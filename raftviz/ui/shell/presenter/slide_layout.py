@@ -5,7 +5,7 @@ from contextlib import ExitStack
 import attrs
 from PySide6.QtCore import QEvent, QObject
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_text import (
     CAPTION_SCALE,
@@ -36,7 +36,7 @@ class SlideLayout(QObject):
         self._controller = controller = window.context.controller
         self._plans = plans = window.context.get(ClassPlans)
         self._lessons = window.context.get(LessonController)
-        self._caption = ""
+        self._given_caption = ""
         self._zoom: float | None = None
         self._text_scale = 1.0
         self._frame: tuple[PreparedSlide, int, SlideFrame] | None = None
@@ -55,7 +55,7 @@ class SlideLayout(QObject):
         )
         for signal in self._signals:
             signal.connect(self._follow)
-        window.caption.point_shown.connect(self._tell_event)
+        window.caption_widget.caption_shown.connect(self._tell_event)
         window.installEventFilter(self)
         plans.show.ended.connect(self._remove)
 
@@ -92,7 +92,7 @@ class SlideLayout(QObject):
         stop = show.stop if show and slide else None
         self._show_mark(show.mark_text if show and self._plans.is_presenting else "")
         if show is None or slide is None or not self._plans.is_presenting:
-            text = SlideText(caption=stop.sentence if stop else "")
+            text = SlideText(given_caption=stop.sentence if stop else "")
             self._leave_hall()
         else:
             text = slide_text(slide, stop, self._frame_of(slide, stop))
@@ -117,9 +117,9 @@ class SlideLayout(QObject):
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
                 window.stage.logs.note_input(by_keys=False)
         if is_aside:  # The other run has its own sentence.
-            self._caption = ""
+            self._given_caption = ""
         else:
-            self._say(text.caption)
+            self._say(text.given_caption)
 
     def _frame_of(self, slide: PreparedSlide, stop: Stop | None) -> SlideFrame:
         number = step_number(slide, stop)
@@ -127,8 +127,8 @@ class SlideLayout(QObject):
             self._frame = slide, number, slide_frame(slide, number)
         return self._frame[2]
 
-    def _tell_event(self, point: StagePoint) -> None:
-        headline = point.headline
+    def _tell_event(self, caption: Caption) -> None:
+        headline = caption.headline
         self._lessons.audience.tell_event(headline.sentence, is_violation=headline.is_violation)
 
     def _show_mark(self, mark: str) -> None:
@@ -136,10 +136,12 @@ class SlideLayout(QObject):
             label.setText(mark)
             label.setVisible(bool(mark))
 
-    def _say(self, caption: str) -> None:
-        if caption != (self._controller.caption if caption else self._caption):
-            self._caption = caption
-            self._controller.show_caption(caption)
+    def _say(self, given_caption: str) -> None:
+        if given_caption != (
+            self._controller.given_caption_text if given_caption else self._given_caption
+        ):
+            self._given_caption = given_caption
+            self._controller.show_given_caption(given_caption)
 
     def _arrange(self, text: SlideText, *, has_band: bool) -> None:
         window = self._window
@@ -162,8 +164,8 @@ class SlideLayout(QObject):
         window, scale = self._window, CAPTION_SCALE * zoom if zoom else 1.0
         ratio = scale / self._text_scale
         self._zoom, self._text_scale = zoom, scale
-        window.caption.set_on_slide(on_slide=zoom is not None)
-        window.caption.enlarge(ratio)
+        window.caption_widget.set_on_slide(on_slide=zoom is not None)
+        window.caption_widget.enlarge(ratio)
         for label in (window.headline, window.slide_mark):
             label.setFont(changed_font(label.font(), ratio))
         window.stage.set_slide_zoom(zoom)

@@ -1,14 +1,14 @@
-"""The caption below the stage, which explains the last event in a headline and a quiet line.
+"""The widget that shows the caption below the stage. It explains the last event in a headline and a quiet line.
 
 The quiet line has the check that has decided and the other sentences, or for a few seconds a hint.
-The caption also names the section of the Raft paper that describes this behavior.
+The widget also names the section of the Raft paper that describes this behavior.
 """
 
 from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.explain.events.outcomes import protection_note, silence
 from raftviz.core.explain.pages.waiting_clients import waiting_note
@@ -70,22 +70,22 @@ class CaptionWidget(QFrame):
     """Emitted when the user clicks the sentence."""
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
-    point_shown = Signal(object)
-    """Emitted with the ``StagePoint`` whose sentence the caption shows."""
+    caption_shown = Signal(object)
+    """Emitted with the ``Caption`` whose sentence the widget shows."""
     steps_wanted = Signal()
     """Emitted when the user clicks the steps."""
     omitted_changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
-        self.point: StagePoint | None = None
+        self.caption: Caption | None = None
         self.omitted: list[str] = []
-        """The sentences for which the caption has no room."""
+        """The sentences for which the widget has no room."""
         self._decision: Decision | None = None
         self._told: Moment | None = None
-        self._has_caption, self._has_reason = False, True
+        self._has_given_caption, self._has_reason = False, True
         self.sentence = ""
-        """The whole text about the event, even if the caption has shortened it."""
+        """The whole text about the event, even if the widget has shortened it."""
         self._lines = NOTHING_SAID, NOTHING_SAID
         self._silence = self._section = ""
         self._is_on_slide = False
@@ -144,7 +144,7 @@ class CaptionWidget(QFrame):
         self._why.hide()
 
     def set_on_slide(self, *, on_slide: bool) -> None:
-        """Set whether the caption has only its sentences, without steps and “Why?”."""
+        """Set whether the widget has only its sentences, without steps and “Why?”."""
         if on_slide != self._is_on_slide:
             self._is_on_slide = on_slide
             self._fit()
@@ -153,7 +153,7 @@ class CaptionWidget(QFrame):
 
     def enlarge(self, times: float) -> None:
         """Multiply the text size by a factor."""
-        # Read all fonts first, because a label can inherit the font of the caption.
+        # Read all fonts first, because a label can inherit the font of the widget.
         fonts = [(widget, widget.font()) for widget in (self, *self.findChildren(QLabel))]
         for widget, font in fonts:
             widget.setFont(changed_font(font, times))
@@ -175,30 +175,30 @@ class CaptionWidget(QFrame):
             self._fit()
         return super().event(event)
 
-    def show_point(self, point: StagePoint) -> None:
-        """Show the sentence of a point. If it tells an event, offer the reasons of this event."""
-        self.point = point
-        told, moment = point.headline, point.explained
-        self._has_caption = moment is None
+    def show_caption(self, caption: Caption) -> None:
+        """Show the sentence of a caption. If it tells an event, offer the reasons of this event."""
+        self.caption = caption
+        told, moment = caption.headline, caption.explained
+        self._has_given_caption = moment is None
         self._has_reason = bool(told.sentence) and not (
-            point.is_summary or (moment and moment.secrecy.hides_explanations)
+            caption.is_summary or (moment and moment.secrecy.hides_explanations)
         )
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
         self._decision = _decision_at(moment, told.reason) if moment else None
-        if moment and self._decision and (event := point.event) is not None:
+        if moment and self._decision and (event := caption.event) is not None:
             server = moment.branch[event].part
             self.steps.prefix = decider_prefix(server, told.phrase, moment.naming)
-        if self._has_caption:
+        if self._has_given_caption:
             self._silence = ""
         self.sentence, self._lines = told.sentence, told.lines
-        self._told = point.newest if told.sentence else None
+        self._told = caption.newest if told.sentence else None
         self._say()
-        self.point_shown.emit(point)
+        self.caption_shown.emit(caption)
 
     @property
     def text_without_room(self) -> str:
-        """The whole text about the event if the caption shows only its beginning. Otherwise, an empty text."""
+        """The whole text about the event if the widget shows only its beginning. Otherwise, an empty text."""
         is_cut = self.isVisible() and self._told and self.omitted
         return f"{self.sentence} {self._silence}".rstrip() if is_cut else ""
 
@@ -221,7 +221,7 @@ class CaptionWidget(QFrame):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Choose again which texts fit into the caption."""
+        """Choose again which texts fit into the widget."""
         super().resizeEvent(event)
         self._name_section(self._section)
         self._arrange()
@@ -229,7 +229,7 @@ class CaptionWidget(QFrame):
     def show_silence(self, moment: Moment) -> None:
         """After the sentence about the event, say why clients wait, or that heartbeats are missing or block an election."""
         silent = ""
-        if not self._has_caption:
+        if not self._has_given_caption:
             silent = silence(moment) or protection_note(moment) or waiting_note(moment)
         if silent != self._silence:
             self._silence = silent
@@ -244,7 +244,7 @@ class CaptionWidget(QFrame):
         """Place the headline, and below it the hint or as much of the quiet line as fits."""
         self._arranged_font = self.rest.font()
         # A teacher's sentence has no age, and needs the whole width.
-        self.age.setHidden(self._is_on_slide and self._has_caption)
+        self.age.setHidden(self._is_on_slide and self._has_given_caption)
         self._links.invalidate()
         # Pictures are taken without an event loop, which would apply the layout.
         if (layout := self.layout()) is not None:
@@ -288,7 +288,9 @@ class CaptionWidget(QFrame):
         if not self.hint.isHidden():
             hint = _height(self.hint, self.hint.text(), area.width())
             area = area.adjusted(0, 0, 0, -min(hint, 2 * self.hint.fontMetrics().height()))
-        is_by_author = self._has_caption and self.point and self.point.phrase == as_phrase(first)
+        is_by_author = (
+            self._has_given_caption and self.caption and self.caption.phrase == as_phrase(first)
+        )
         least = _SMALLEST_OF_AUTHOR if is_by_author else _SMALLEST_OF_EVENT
         for factor in (factor for factor in _SMALLER if factor * self._scale >= least):
             label.setFont(self.headline_font(factor))
@@ -305,7 +307,7 @@ class CaptionWidget(QFrame):
 
     def _place_quiet_line(self, sentences: list[str], area: QRect) -> int:
         """Show the steps, and whole sentences below or beside them. Return the number of these sentences."""
-        steps, point = self.steps, self.point
+        steps, caption = self.steps, self.caption
         has_steps = not self._is_on_slide and area.height() >= self.rest.fontMetrics().height()
         steps.show_decision(self._decision if has_steps else None, self.rest.font(), area.width())
         steps.move(area.topLeft())
@@ -315,9 +317,11 @@ class CaptionWidget(QFrame):
         ]
         if steps.isHidden():
             boxes = [area]
-        elif point and (not point.wave or point.headline.violation or point.headline.argument):
+        elif caption and (
+            not caption.wave or caption.headline.violation or caption.headline.argument
+        ):
             boxes.append(area)  # An explanation is more important than the steps.
-        offers_rest = self._why.text() and not (self._why.isHidden() or self._has_caption)
+        offers_rest = self._why.text() and not (self._why.isHidden() or self._has_given_caption)
         for count in range(len(sentences), 0, -1):
             text = " ".join(sentences[:count]) + (" …" if offers_rest and sentences[count:] else "")
             text = unbroken(text) if self._is_on_slide else text

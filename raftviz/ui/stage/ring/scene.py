@@ -206,7 +206,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
             lane = link_of(plan, link.source, link.target)
             links.append(LinkSign(link.source, link.target, lane, "pointed", plan.token))
     subjects: list[Picked] = [*marks.highlighted]
-    # If a lesson or an explanation highlights servers, these are the subject, except at a resting point.
+    # If a lesson or an explanation highlights servers, these are the subject, except at a resting caption.
     is_resting = ring.subject.messages is not None
     has_highlight = any(isinstance(picked, PickedServer) for picked in subjects)
     if ring.subject.is_outlined and (is_resting or not has_highlight):

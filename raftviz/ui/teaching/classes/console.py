@@ -185,9 +185,11 @@ class Console(QWidget):
     def _show_sentence(self) -> None:
         """Repeat the sentence of the slide, because the teacher faces the class."""
         text = self._lessons.audience.slide_text
-        sentence = str(self._context.controller.caption) or (text.sentence if text else "")
+        sentence = str(self._context.controller.given_caption_text) or (
+            text.sentence if text else ""
+        )
         if self._show.detours.current:
-            sentence = self._context.controller.point.headline.sentence
+            sentence = self._context.controller.caption.headline.sentence
         self.sentence.setText(sentence)
         self.sentence.setVisible(bool(sentence) and not self._show.is_only_title)
 

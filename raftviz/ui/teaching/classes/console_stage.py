@@ -57,7 +57,7 @@ class ConsoleStage(QWidget):
 
     @guarded
     def _show_subject(self) -> None:
-        self.stage.set_subject(self._context.controller.point.subject)
+        self.stage.set_subject(self._context.controller.caption.subject)
 
     @guarded
     def _show_question(self) -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPixmap
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
@@ -199,7 +199,7 @@ def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
         sides = (side,) if prepared.has_cluster else ()
         return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
     picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
-    picture.show_moment(cursor.moment, resting_point(cursor), cursor.staged_violations)
+    picture.show_moment(cursor.moment, resting_caption(cursor), cursor.staged_violations)
     preview = picture.grab().scaledToWidth(
         PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
     )

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import suppress
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.properties.properties import Property
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.undo import Cursor
@@ -81,4 +81,4 @@ def _frame_at(
     violations = (
         found for found in cursor.staged_violations if harms is None or found.property in harms
     )
-    return still_frame(cursor.moment, violations, shown_point(cursor, cursor.told_moment).subject)
+    return still_frame(cursor.moment, violations, shown_caption(cursor, cursor.told_moment).subject)

@@ -79,7 +79,7 @@ class DecisionCard(QWidget):
         )
         self.facts.setVisible(bool(self.facts.text()))
         self.description.hide()
-        controller.show_caption(DECISION_CAPTION)
+        controller.show_given_caption(DECISION_CAPTION)
 
     def _form(self, controller: SessionController, mark: Mark) -> AnswerForm:
         decision = self.decision

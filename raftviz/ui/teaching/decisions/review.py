@@ -42,7 +42,7 @@ def show_review(
     """Show the whole cluster at the decision, and then play its story. The caller must close the player."""
     home, player = context.controller.own_session, StoryPlayer(context, context.window)
     player.put_on_stage(_still_picture(home, decision, start))
-    context.controller.show_caption(UNCOVERED)
+    context.controller.show_given_caption(UNCOVERED)
     player.find(decision_story(home, decision, start, answer), lambda _: player.play())
     return player
 

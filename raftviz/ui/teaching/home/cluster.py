@@ -229,13 +229,13 @@ class HomeCluster(QWidget):
 
     def _show_sentence(self) -> None:
         """Until the user acts, say only whether the cluster runs. Then tell what happens."""
-        point = self.controller.point if self._acted_at else None
-        self.stage.set_subject(point.subject if point else NO_SUBJECT)
+        caption = self.controller.caption if self._acted_at else None
+        self.stage.set_subject(caption.subject if caption else NO_SUBJECT)
         text = "This cluster is running." if self._runs else "This cluster is paused."
-        if point and point.headline.sentence == self._waiting:
+        if caption and caption.headline.sentence == self._waiting:
             text = self._waiting
-        elif point:  # A hold leaves time only for the headline.
-            told = point.headline.lines[0] if self._runs else point.phrase
+        elif caption:  # A hold leaves time only for the headline.
+            told = caption.headline.lines[0] if self._runs else caption.phrase
             text = self._with_waiting(str(told))
         self.sentence.setText(text)
 

@@ -10,7 +10,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.captions.point import StagePoint, event_point, shown_point
+from raftviz.core.explain.captions.caption import Caption, event_caption, shown_caption
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
@@ -60,25 +60,25 @@ class AnimationPicture(QWidget):
         self.resize(*size)
         self.grab()  # This call makes Qt calculate the sizes and positions of the widgets.
 
-    def show_moment(self, moment: Moment, point: StagePoint, violations: list[Violation]) -> None:
-        """Show the cluster at a moment, with the sentence and the subject of a point."""
+    def show_moment(self, moment: Moment, caption: Caption, violations: list[Violation]) -> None:
+        """Show the cluster at a moment, with the sentence and the subject of a caption."""
         self._stage.set_violations(violations)
-        self._stage.set_subject(point.subject)
+        self._stage.set_subject(caption.subject)
         self._stage.show_moment(moment)
-        self._why.show_point(point)
+        self._why.show_caption(caption)
         self._why.show_time(moment)
 
     def paint(
         self,
         moment: Moment,
-        point: StagePoint,
+        caption: Caption,
         violations: list[Violation],
         *,
         is_last: bool = False,
     ) -> "Pixels":
         """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
         self._stage.set_playing(playing=not is_last)
-        self.show_moment(moment, point, violations)
+        self.show_moment(moment, caption, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
         self.render(image, QPoint())
         pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)
@@ -159,10 +159,10 @@ class AnimationExport:
                 held_event.follow(session, number * FRAME_MS / 1_000)
                 explained = held_event.moment(session)
                 if self._tells_waves and session.tells_waves:
-                    point = shown_point(session, explained)
+                    caption = shown_caption(session, explained)
                 else:
-                    point = event_point(explained, session.violations)
+                    caption = event_caption(explained, session.violations)
                 is_last = number == len(self._times)
-                yield picture.paint(session.moment, point, session.violations, is_last=is_last)
+                yield picture.paint(session.moment, caption, session.violations, is_last=is_last)
         finally:
             picture.deleteLater()

@@ -80,13 +80,13 @@ class MessageTracks:
         }
 
     def named(self, subject: SentenceSubject) -> list[int]:
-        """Return the places of the messages that a resting point is about."""
+        """Return the places of the messages that a resting caption is about."""
         return sorted(
             row for number in subject.messages or () for row in self._rows.get(number, ())
         )
 
     def fields(self, subject: SentenceSubject, state: StageState) -> Hashable:
-        """Return the symbol with the fields of the message that a resting point is about, or None."""
+        """Return the symbol with the fields of the message that a resting caption is about, or None."""
         if not subject.messages:
             return None
         moment = state.moment

@@ -12,8 +12,8 @@ from typing import Any
 import attrs
 from PySide6.QtGui import QFont
 
+from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.captions.point import point_at
 from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.properties import FIGURE_3, Violation
@@ -267,9 +267,11 @@ class PageExport:
                         subject = sentences.wave.subject.shown_at(moment)
                         stage.diagram.messages.note_wave(subject, shown)
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
-                    point = point_at(moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT)
-                    rests[moment.count - start.count] = sentences.rest(point) | stage.rest(
-                        point.subject, shown
+                    caption = caption_at(
+                        moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT
+                    )
+                    rests[moment.count - start.count] = sentences.rest(caption) | stage.rest(
+                        caption.subject, shown
                     )
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)

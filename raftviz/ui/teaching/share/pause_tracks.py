@@ -5,7 +5,7 @@ The outlines in a pause are limited to what its sentence names.
 
 from msgspec.structs import replace
 
-from raftviz.core.explain.captions.point import StagePoint, only_named
+from raftviz.core.explain.captions.caption import Caption, only_named
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.session.news import newest_news
@@ -68,7 +68,7 @@ class PauseTracks:
         told: Headline,
         subject: SentenceSubject,
         played: SentenceSubject,
-        wave: StagePoint | None,
+        wave: Caption | None,
     ) -> None:
         """Add a state with the sentence and the subject of its event. In playback, the logs show ``played``."""
         moment = state.moment
@@ -89,7 +89,7 @@ class PauseTracks:
         if wave:
             subject = wave.subject if count else wave.subject.shown_at(moment)
         elif not state.is_whiteboard:
-            subject = only_named(StagePoint(told, subject, moment))
+            subject = only_named(Caption(told, subject, moment))
         self._ages.append(min(count, moment.count - self._news_count))
         self._subjects.note(count, _named_outlines(subject, state))
         has_logs = self._logs_differ and not state.is_whiteboard

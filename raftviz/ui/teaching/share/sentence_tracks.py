@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 
+from raftviz.core.explain.captions.caption import Caption, caption_at
 from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_text
-from raftviz.core.explain.captions.point import StagePoint, point_at
 from raftviz.core.explain.decisions.decision_steps import (
     ARROW,
     Decision,
@@ -78,9 +78,9 @@ class SentenceTracks:
         self._is_visible: list[int] = []
         """0 if an event is no news. Otherwise 1, plus the number of events since the one that its step tells."""
         self._waves = WaveTracks(stretch)
-        self.wave: StagePoint | None = None
-        """The point of the wave up to the last noted moment, if its event belongs to one."""
-        self._points: dict[int, StagePoint | None] = {}
+        self.wave: Caption | None = None
+        """The caption of the wave up to the last noted moment, if its event belongs to one."""
+        self._captions: dict[int, Caption | None] = {}
         """The result of ``WaveTracks.note`` for each prepared count that tells waves."""
         self._wave_steps: dict[int, Decision | None] = {}
         """The decisions of the prepared waves, by the counts of their main events."""
@@ -115,16 +115,16 @@ class SentenceTracks:
         self, moments: Sequence[Moment], violations: Mapping[int, Sequence[Violation]]
     ) -> None:
         """Tell the waves of the next moments. As for the logs, separate loops are faster."""
-        self._points = {
+        self._captions = {
             moment.count: self._waves.note(moment, violations.get(moment.count, ()))
             for moment in moments
             if self._tells_news
             and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
         }
         mains = {
-            main.count: (main, point.headline.reason)
-            for count, point in self._points.items()
-            if point and (main := point.explained) and self._wave_has_steps(count, main)
+            main.count: (main, caption.headline.reason)
+            for count, caption in self._captions.items()
+            if caption and (main := caption.explained) and self._wave_has_steps(count, main)
         }
         # ``notable_decision`` omits heartbeats, but in a wave they are news.
         self._wave_steps = {count: decision_at(*main) for count, main in mains.items()}
@@ -150,8 +150,8 @@ class SentenceTracks:
         if moment.secrecy.hides_conclusions:
             self._secret[moment.secrecy.hides_explanations] = moment
         tells_news = self._tells_news and not moment.network.is_whiteboard
-        tells_waves = moment.count in self._points
-        self.wave = self._points.get(moment.count)
+        tells_waves = moment.count in self._captions
+        self.wave = self._captions.get(moment.count)
         if self.wave:
             told, texts = self._about_wave(self.wave, moment)
         elif not count and tells_news:
@@ -183,9 +183,9 @@ class SentenceTracks:
         self._silence.note(count, self._texts.number(remark) if remark else 0)
         return told
 
-    def rest(self, point: StagePoint) -> dict[str, object]:
-        """Return the event that a resting point tells, and its texts."""
-        told, explained = point.headline, point.explained
+    def rest(self, caption: Caption) -> dict[str, object]:
+        """Return the event that a resting caption tells, and its texts."""
+        told, explained = caption.headline, caption.explained
         lines = [self._texts.number(str(line)) for line in told.lines]
         if explained is None:
             return {"told": 0, "texts": (Notability.ROUTINE, *lines, 0, 0, 0, 0)}
@@ -233,7 +233,7 @@ class SentenceTracks:
         secrecy = moment.secrecy
         last = None if secrecy.hides_explanations else moment.last
         if secrecy.hides_explanations and rests(moment):
-            told = point_at(moment, self._milestones).headline
+            told = caption_at(moment, self._milestones).headline
         elif last is None or has_steps or violated:
             told = moment_headline(moment, violated)
         else:
@@ -250,7 +250,7 @@ class SentenceTracks:
             texts = (*texts[:-2], *self._steps(moment, told))
         return told, texts
 
-    def _about_wave(self, wave: StagePoint, moment: Moment) -> tuple[Headline, _Texts]:
+    def _about_wave(self, wave: Caption, moment: Moment) -> tuple[Headline, _Texts]:
         main = wave.explained or moment
         has_steps = self._wave_has_steps(moment.count, main)
         told, texts = self._numbered(wave.headline, main, has_steps=has_steps)

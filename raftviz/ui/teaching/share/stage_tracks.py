@@ -2,7 +2,7 @@
 
 from collections.abc import Generator, Iterable, Mapping, Sequence
 
-from raftviz.core.explain.captions.point import point_at
+from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.explain.events.subject import SentenceSubject, milestone_subject, subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import motion_us
@@ -70,7 +70,7 @@ class StageTracks:
         return self._logs.kinds | self.diagram.kinds
 
     def rest(self, subject: SentenceSubject, state: StageState) -> dict[str, object]:
-        """Return what the stage marks and draws at a resting point whose moment has been noted."""
+        """Return what the stage marks and draws at a resting caption whose moment has been noted."""
         return {
             "subject": outlined(self._shown(subject), state),
             "groups": self.diagram.groups(subject, state),
@@ -96,8 +96,8 @@ class StageTracks:
             if self.is_quiet:
                 state = quieted(state)
             if state.is_whiteboard and rests(moment):
-                point = point_at(moment, self._stretch.cursor.milestones)
-                self._told_subject = subject = point.subject
+                caption = caption_at(moment, self._stretch.cursor.milestones)
+                self._told_subject = subject = caption.subject
             elif self._told_subject is None:
                 told = self._stretch.cursor.milestones.told_moment(moment)
                 self._told_subject = subject = subject_of(told, violated)
@@ -120,7 +120,7 @@ class StageTracks:
 def outlined(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:
     """Return the actors of a subject, and the first and the last index of its entries, unless they are deleted.
 
-    A resting point instead lists the server and the index of each marked entry.
+    A resting caption instead lists the server and the index of each marked entry.
     """
     if not subject.is_outlined:
         return ((),)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from raftviz.core.explain.captions.point import StagePoint, wave_point
+from raftviz.core.explain.captions.caption import Caption, wave_caption
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.news import age_us, newest_news
 from raftviz.core.session.stretch import Stretch
@@ -34,8 +34,8 @@ class WaveTracks:
             "isCurrent": self._is_current,
         }
 
-    def note(self, moment: Moment, violated: Sequence[Violation]) -> StagePoint | None:
-        """Return the point of the wave up to this moment, or None if its event is no news."""
+    def note(self, moment: Moment, violated: Sequence[Violation]) -> Caption | None:
+        """Return the caption of the wave up to this moment, or None if its event is no news."""
         wave, count = self._wave_until(moment), moment.count - self._start
         if wave is None:
             return None
@@ -43,11 +43,11 @@ class WaveTracks:
             previous = max(0, self._numbers[-1] + 1 - self._start)
             self._to_next[previous] = count - previous
         self._numbers = wave.numbers
-        point = wave_point(wave, violated)
-        main = point.explained or moment
+        caption = wave_caption(wave, violated)
+        main = caption.explained or moment
         self._since_main[count] = min(count, moment.count - main.count)
-        self._is_current[count] = int(not age_us(point.newest or moment, moment))
-        return point
+        self._is_current[count] = int(not age_us(caption.newest or moment, moment))
+        return caption
 
     def _wave_until(self, moment: Moment) -> Wave | None:
         if moment.count == self._start:

@@ -5,7 +5,7 @@ from itertools import groupby
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.holds import SILENT_HOLD_S
 from raftviz.core.session.linked_cursors import LinkedCursors
@@ -45,7 +45,7 @@ class Watcher:
                 self.held[session.count] = session.milestones.newest(
                     session.branch, session.count
                 ).kind
-            self.headlines.append(str(self.controller.point.headline.lines[0]))
+            self.headlines.append(str(self.controller.caption.headline.lines[0]))
             self.controller.tick()
 
     @property
@@ -114,7 +114,7 @@ def test_a_hold_shows_what_a_step_shows(watcher):
             while stepper.count < session.count:
                 stepper.step_whole()
             assert stepper.cursor == session.cursor
-            assert watcher.controller.point == shown_point(stepper, stepper.told_moment)
+            assert watcher.controller.caption == shown_caption(stepper, stepper.told_moment)
     assert len(watcher.held) == 5
 
 
@@ -128,9 +128,9 @@ def test_an_action_in_a_hold_is_told_at_once_and_creates_no_branch(watcher):
 
 def test_a_pause_in_a_hold_keeps_the_caption_and_play_moves_at_once(watcher):
     watcher.watch(2.5, WRITE)
-    point, cursor = watcher.controller.point, watcher.session.cursor
+    caption, cursor = watcher.controller.caption, watcher.session.cursor
     watcher.controller.pause()
-    assert watcher.controller.point == point
+    assert watcher.controller.caption == caption
     watcher.controller.play()
     watcher.watch(FRAME_S)
     assert watcher.session.cursor != cursor

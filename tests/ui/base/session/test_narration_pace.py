@@ -19,7 +19,7 @@ def captions(controller: SessionController) -> set[str]:
     if beside := controller.comparing.beside:
         notes = (side.narration.latest_note(side.moment) for side in beside.cursors)
         return {note.mark.note for note in notes if note}
-    return {controller.point.headline.sentence}
+    return {controller.caption.headline.sentence}
 
 
 @pytest.mark.long
@@ -51,13 +51,13 @@ def test_each_note_can_be_read_before_play_pauses_on_the_last_one(name: str) -> 
 def test_a_scenario_opens_with_its_title_and_says_how_to_begin() -> None:
     controller = SessionController(shipped("split-vote"), lambda: 0.0)
     controller.home()
-    assert controller.point.headline.sentence.startswith("Press Play to watch “A split vote”.")
+    assert controller.caption.headline.sentence.startswith("Press Play to watch “A split vote”.")
 
 
 @pytest.mark.usefixtures("qapp")
 def test_the_last_note_offers_no_reason_of_another_event() -> None:
-    controller, caption = SessionController(shipped("split-vote"), lambda: 0.0), CaptionWidget()
+    controller, widget = SessionController(shipped("split-vote"), lambda: 0.0), CaptionWidget()
     controller.end()
-    caption.show_point(controller.point)
-    assert caption.sentence.endswith("The split vote has only cost time.")
-    assert not any("Why?" in label.text() for label in caption.findChildren(QLabel))
+    widget.show_caption(controller.caption)
+    assert widget.sentence.endswith("The split vote has only cost time.")
+    assert not any("Why?" in label.text() for label in widget.findChildren(QLabel))

@@ -9,8 +9,8 @@ class Widgets:
     def __init__(self):
         self.views, self.shown = ViewUpdates(), []
 
-    def show_caption(self):
-        if not self.views.postpone(self.show_caption, UpdateOrder.CAPTION):
+    def show_given_caption(self):
+        if not self.views.postpone(self.show_given_caption, UpdateOrder.CAPTION):
             self.shown.append("caption")
             self.show_result()
 
@@ -24,8 +24,8 @@ def test_nested_batches_perform_each_update_once_and_in_order():
     with widgets.views.batch():
         with widgets.views.batch():
             widgets.show_result()
-            widgets.show_caption()
-        widgets.show_caption()
+            widgets.show_given_caption()
+        widgets.show_given_caption()
     assert widgets.shown == ["caption", "result"]
 
 
@@ -34,7 +34,7 @@ def test_an_error_in_a_batch_loses_no_update():
 
     def fail():
         with widgets.views.batch():
-            widgets.show_caption()
+            widgets.show_given_caption()
             raise KeyError
 
     with pytest.raises(KeyError):

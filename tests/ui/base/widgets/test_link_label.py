@@ -51,7 +51,7 @@ def test_links_in_a_hidden_panel_follow_the_theme_when_it_is_shown(person: Perso
 
 @pytest.mark.slow
 def test_links_below_the_mouse_follow_the_theme(person: Person) -> None:
-    label = person.window.caption.findChildren(GlossaryLabel)[0]
+    label = person.window.caption_widget.findChildren(GlossaryLabel)[0]
     label.say("S1 is the leader.")
     middle = QPointF(label.rect().center())
     QApplication.sendEvent(label, QEnterEvent(middle, middle, middle))

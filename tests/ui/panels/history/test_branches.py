@@ -196,7 +196,7 @@ def test_an_action_in_the_past_shows_how_to_compare_the_branches(person: Person)
     person.window.controller.seek(ms(300))
     person.click_server(2)
     person.press("K")
-    note = person.window.caption.hint
+    note = person.window.caption_widget.hint
     assert HOW_TO_COMPARE in note.text()
     person.press("=")
     assert person.window.compare.showing

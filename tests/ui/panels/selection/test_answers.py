@@ -122,7 +122,7 @@ def test_a_mistake_keeps_the_whiteboard_and_hides_its_answers(person):
 
 def test_why_not_shows_two_majorities(person):
     panel(person).follow_link("server:2")
-    argument = person.window.controller.point.subject.argument
+    argument = person.window.controller.caption.subject.argument
     assert [group.servers for group in argument.groups] == [{1, 3}, {1, 2}]
 
 
@@ -182,9 +182,9 @@ def test_show_me_adds_no_branch_to_the_run(person):
 
 def test_show_me_tells_each_move(person):
     panel(person).follow_link("elect:3")
-    assert person.window.controller.caption == "These moves show how S3 can win."
+    assert person.window.controller.given_caption_text == "These moves show how S3 can win."
     panel(person).player.show(at_end=True)
-    assert person.window.controller.caption.startswith("S3 wins")
+    assert person.window.controller.given_caption_text.startswith("S3 wins")
 
 
 def test_an_example_can_become_a_branch_of_the_run(person):

@@ -47,7 +47,7 @@ def rule_label(person: Person) -> QLabel:
 
 
 def click_steps(person: Person) -> None:
-    band = person.window.caption
+    band = person.window.caption_widget
     QTest.mouseClick(band, Qt.MouseButton.LeftButton, pos=band.steps.geometry().center())
 
 

@@ -8,7 +8,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.outcomes import moment_headline, silence
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.session.notability import Notability, notability
@@ -218,7 +218,7 @@ class TestWaysToOpen:
         person.wait(5.0, frames=50)
         explained = person.window.controller.explained_moment.count - 1
         assert explained < person.session.count - 1
-        click(person.window.caption)
+        click(person.window.caption_widget)
         assert not person.session.playback.playing
         assert why_page(person).subject == PickedEvent(explained)
 
@@ -232,7 +232,7 @@ class TestWaysToOpen:
 
     @pytest.mark.slow
     def test_the_band_shows_the_last_milestone_while_paused(self, person: Person) -> None:
-        band = person.window.caption
+        band = person.window.caption_widget
         person.press("Space")
         play_past_the_win(person)
         person.press("Space")
@@ -240,7 +240,7 @@ class TestWaysToOpen:
         assert told.count < person.session.count
         assert band.accessibleDescription().startswith(moment_headline(told, []).sentence)
         person.press("Alt+Shift+Right")
-        stepped = shown_point(person.session, person.session.moment).headline
+        stepped = shown_caption(person.session, person.session.moment).headline
         assert band.accessibleDescription().startswith(stepped.sentence)
 
     @pytest.mark.slow
@@ -252,14 +252,14 @@ class TestWaysToOpen:
         person.window.controller.dispatch(Crash(leader))
         while person.state.flights:
             person.press("Alt+Shift+Right")
-        announced = person.window.caption.accessibleDescription()
+        announced = person.window.caption_widget.accessibleDescription()
         assert announced.endswith(silence(person.session.moment))
         assert f"No heartbeats from S{leader}" in announced
 
     def test_enter_on_the_band_opens_the_explanation(self, person: Person) -> None:
         person.press("Alt+Shift+Right")
-        person.window.caption.setFocus()
-        QTest.keyClick(person.window.caption, Qt.Key.Key_Return)
+        person.window.caption_widget.setFocus()
+        QTest.keyClick(person.window.caption_widget, Qt.Key.Key_Return)
         assert why_page(person).subject == PickedEvent(0)
 
     @pytest.mark.slow
@@ -378,7 +378,7 @@ class TestWaysToOpen:
             Violation(ELECTION_SAFETY, 0, number, 0, "Two lead.", frozenset({1, 2}), 11)
         )
         person.window.controller.refresh()
-        click(person.window.caption)
+        click(person.window.caption_widget)
         assert why_page(person).subject == PickedViolation(0)
         assert {11, number} <= {
             at for told in why_page(person).answer.sentences for at in told.events

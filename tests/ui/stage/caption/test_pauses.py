@@ -6,7 +6,7 @@ from random import Random
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us, is_news, told_news
@@ -61,18 +61,18 @@ def test_only_what_the_present_sentence_names_has_an_outline():
     for milestone in session.milestones.between(session.branch, 0, session.count):
         for later_us in (0, ms(3)):
             session.seek(session.branch[milestone.number].time_us + later_us)
-            point = shown_point(session, session.told_moment)
-            frame = still_frame(session.moment, (), point.subject)
+            caption = shown_caption(session, session.told_moment)
+            frame = still_frame(session.moment, (), caption.subject)
             table = logs_table(frame.state, frame.subject)
             grid = grid_for(table, LogsRoom(1200, 700))
-            named = () if age_us(point.explained, session.moment) else point.phrase.entries
+            named = () if age_us(caption.explained, session.moment) else caption.phrase.entries
             cells = (grid.cell(index, at) for index in named for at in grid.places.visible)
             marked = {piece.box for piece in subject_marks(table, grid)}
-            if not age_us(point.explained, session.moment):
-                marked -= {grid.card(table.place_of(server)) for server in point.phrase.servers}
+            if not age_us(caption.explained, session.moment):
+                marked -= {grid.card(table.place_of(server)) for server in caption.phrase.servers}
             assert marked <= {cell.grown(OUTLINE, OUTLINE) for cell in cells if cell}
             if frame.subject.is_outlined:
-                assert {*frame.subject.actors} <= point.phrase.servers | point.phrase.clients
+                assert {*frame.subject.actors} <= caption.phrase.servers | caption.phrase.clients
             outlines += len(marked)
     assert outlines
 
@@ -94,7 +94,7 @@ def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
         elif way == "action":
             controller.dispatch(Crash(5))
         QApplication.processEvents()
-        told = person.window.caption.point.explained.count
+        told = person.window.caption_widget.caption.explained.count
         wave = wave_at(person.session.told_moment, until=len(person.session.branch))
         assert {listed.rows[listed.present_row].number, told - 1} <= {*wave.numbers}
         box = listed.visualItemRect(listed.item(listed.present_row))
@@ -112,9 +112,9 @@ def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
 def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_window):
     person = shared_window.open(long_run())
     person.window.controller.seek(ms(20))
-    caption = person.window.caption
-    assert caption.sentence.startswith("S2, S3")
-    assert caption.steps.text.startswith(f"S{caption.point.explained.last.part}: ")
+    widget = person.window.caption_widget
+    assert widget.sentence.startswith("S2, S3")
+    assert widget.steps.text.startswith(f"S{widget.caption.explained.last.part}: ")
 
 
 @pytest.mark.parametrize(("servers", "is_named"), [(2, False), (3, True)])
@@ -122,31 +122,31 @@ def test_the_steps_name_the_first_server_only_if_others_act(shared_window, serve
     scenario = f"cluster {servers} seed=3 disk=0ms\ntimeout S1\nat 19ms"
     person = shared_window.open(session_of(scenario))
     person.window.controller.seek(ms(19))
-    caption = person.window.caption
-    assert (caption.point.phrase.subject, caption.point.explained.last.part) == (2, 2)
-    assert caption.steps.text.startswith("S2: ") == is_named
+    widget = person.window.caption_widget
+    assert (widget.caption.phrase.subject, widget.caption.explained.last.part) == (2, 2)
+    assert widget.steps.text.startswith("S2: ") == is_named
 
 
 def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
     person = shared_window.open(long_run())
-    caption = person.window.caption
+    widget = person.window.caption_widget
     overwrite = next(row for row in rows(person) if "deleted" in row.text)
     person.window.controller.show_event(overwrite.number)
-    size = caption.size()
-    caption.resize(240, size.height())
-    caption.asked.emit()
-    caption.resize(size)
+    size = widget.size()
+    widget.resize(240, size.height())
+    widget.asked.emit()
+    widget.resize(size)
     assert "never committed" in why_page(person).spoken_text
 
 
 def test_the_line_of_a_wave_has_the_sentences_without_room(shared_window):
     person = shared_window.open(long_run())
-    caption = person.window.caption
+    widget = person.window.caption_widget
     number = next(row.number for row in rows(person) if "deleted" in row.text)
     person.window.controller.show_event(number)
-    size = caption.size()
-    caption.resize(240, size.height())
-    omitted, row = caption.omitted, next(row for row in rows(person) if row.number == number)
-    caption.resize(size)
+    size = widget.size()
+    widget.resize(240, size.height())
+    omitted, row = widget.omitted, next(row for row in rows(person) if row.number == number)
+    widget.resize(size)
     assert row.note
     assert all(sentence in row.text + row.note for sentence in omitted)

@@ -5,7 +5,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.captions.point import StagePoint, event_point
+from raftviz.core.explain.captions.caption import Caption, event_caption
 from raftviz.core.explain.decisions.decision_steps import Decision, decision_at
 from raftviz.core.explain.events.outcomes import Headline, moment_headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
@@ -40,7 +40,7 @@ def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot
     qtbot.addWidget(band)
     band.resize(240, 80)
     band.show()
-    band.show_point(event_point(moments[longest], []))
+    band.show_caption(event_caption(moments[longest], []))
     assert sentences[longest] not in texts(band)
     band.resize(1_400, 80)
     assert sentences[longest] in texts(band)
@@ -50,7 +50,7 @@ def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
     band = CaptionWidget()
     qtbot.addWidget(band)
     seen = world(until_ms=400)
-    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+    band.show_caption(event_caption(Moment(seen.history, seen.branch, 0, 0), []))
     band.resize(700, 80)
     band.show()
     before = texts(band)
@@ -64,7 +64,7 @@ def band_with(qtbot: QtBot, text: Text) -> CaptionWidget:
     qtbot.addWidget(band := CaptionWidget())
     band.resize(1_400, 80)
     band.show()
-    band.show_point(StagePoint(Headline(text, ""), NO_SUBJECT))
+    band.show_caption(Caption(Headline(text, ""), NO_SUBJECT))
     return band
 
 
@@ -114,7 +114,7 @@ def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
     seen = world(until_ms=400)
     band.resize(1_400, 80)
     band.show()
-    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+    band.show_caption(event_caption(Moment(seen.history, seen.branch, 0, 0), []))
     assert "Why? §5.2" in texts(band)
     band.enlarge(4)
     band.resize(500, 80)
@@ -134,7 +134,7 @@ def band_with_refusal(qtbot: QtBot, width: int) -> tuple[CaptionWidget, Decision
     qtbot.addWidget(band)
     band.resize(width, 80)
     band.show()
-    band.show_point(event_point(moment, []))
+    band.show_caption(event_caption(moment, []))
     return band, decision_at(moment)
 
 
@@ -147,7 +147,7 @@ def test_the_steps_stand_below_the_sentence_and_reach_screen_readers(qtbot: QtBo
 def test_the_steps_do_not_change_the_height(qtbot: QtBot) -> None:
     band, _ = band_with_refusal(qtbot, 1_400)
     height, seen = band.height(), world()
-    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+    band.show_caption(event_caption(Moment(seen.history, seen.branch, 0, 0), []))
     assert (band.height(), band.steps.text) == (height, "")
 
 
@@ -162,7 +162,7 @@ def test_the_texts_keep_their_size_at_every_width(qtbot: QtBot) -> None:
 
 def test_the_steps_stay_inside_below_a_long_headline(qtbot: QtBot) -> None:
     band, _ = band_with_refusal(qtbot, 1_400)
-    band.show_point(StagePoint(Headline("word " * 200, ""), NO_SUBJECT, band.point.explained))
+    band.show_caption(Caption(Headline("word " * 200, ""), NO_SUBJECT, band.caption.explained))
     assert band.steps.isHidden() or band.rect().contains(band.steps.geometry())
 
 
@@ -187,7 +187,7 @@ def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
 def test_the_caption_says_that_a_follower_protects_its_leader(qtbot: QtBot) -> None:
     band, end = CaptionWidget(), sticky_run().end
     qtbot.addWidget(band)
-    band.show_point(event_point(end, []))
+    band.show_caption(event_caption(end, []))
     band.show_silence(end)
     assert (note := str(blocked_election(end)))
     assert note in band.accessibleDescription()
@@ -199,7 +199,7 @@ def test_the_headline_keeps_its_place_when_a_hint_comes(qtbot: QtBot) -> None:
     band.resize(3_000, band.height())
     band.show()
     seen = world(until_ms=500)
-    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+    band.show_caption(event_caption(Moment(seen.history, seen.branch, 0, 0), []))
     top = band.headline.y()
     band.show_hint("Click a server.")
     assert band.headline.y() == top

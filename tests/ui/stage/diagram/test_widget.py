@@ -15,7 +15,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.cli.run_source import RunSource
 from raftviz.core.changes.change import ChangeKind
-from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.captions.caption import event_caption
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
@@ -85,7 +85,7 @@ def takes(view: DiagramView, key: Qt.Key) -> bool:
 def test_a_click_on_a_mark_shows_the_caption_of_its_event(view: DiagramView) -> None:
     click(view, win(view).box.at(0.5, 0.5))
     after = moment_after(election().end, win(view).item.mark.number + 1)
-    assert view.row_text == str(event_point(after, ()).phrase)
+    assert view.row_text == str(event_caption(after, ()).phrase)
 
 
 def test_a_click_on_a_token_or_on_words_selects_their_owner(view: DiagramView) -> None:

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.violation_notes import NOTES
@@ -169,7 +169,7 @@ def test_the_server_that_has_kept_an_entry_has_no_red_note():
 
 
 def test_a_harm_has_no_dark_outline():
-    assert not resting_point(stale_count()).subject.is_outlined
+    assert not resting_caption(stale_count()).subject.is_outlined
 
 
 def test_the_sentence_keeps_a_hidden_bug_secret():
@@ -243,7 +243,7 @@ def test_the_sentence_of_a_move_with_two_violations_tells_the_red_one():
 def test_a_move_tells_a_deletion_and_not_the_disk_write_after_it():
     moves = f"{COMMITTED}; elect S5; elect S5 with S3 S4; request x=B to S5; copy S5 -> S3"
     session = board(moves, "5\nvariant no_log_check")
-    assert resting_point(session).headline.violation.property is COMMITTED_ENTRIES_KEPT
+    assert resting_caption(session).headline.violation.property is COMMITTED_ENTRIES_KEPT
 
 
 def test_a_note_stops_calling_an_entry_unsaved_when_it_is_on_disk():

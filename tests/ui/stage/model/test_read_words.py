@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Request
@@ -35,5 +35,5 @@ def test_a_client_says_what_it_has_read(settings, commands, status):
 
 
 def test_the_caption_says_what_a_read_has_counted():
-    point = resting_point(served(FIRST_CLUSTER, "book Ann", "get"))
-    assert "read returned “1 seat sold”" in point.headline.sentence
+    caption = resting_caption(served(FIRST_CLUSTER, "book Ann", "get"))
+    assert "read returned “1 seat sold”" in caption.headline.sentence

@@ -108,14 +108,14 @@ class TestSteps:
         while person.state.flights:
             person.session.step()
         person.press("Right")
-        assert QUIET in person.window.caption.hint.text()
+        assert QUIET in person.window.caption_widget.hint.text()
 
     def test_the_last_step_does_not_deny_the_messages_in_flight(self, person: Person) -> None:
         person.session.advance_to(ms(2000))
         while not person.state.flights:
             person.session.step()
         person.press("Right")
-        assert ONLY_ROUTINE in person.window.caption.hint.text()
+        assert ONLY_ROUTINE in person.window.caption_widget.hint.text()
 
 
 class TestGoTo:

@@ -1,4 +1,4 @@
-"""Compares the lines and texts of a resting picture with its point, without painting them."""
+"""Compares the lines and texts of a resting picture with its caption, without painting them."""
 
 from collections.abc import Iterator
 from functools import cache, cached_property, lru_cache
@@ -9,7 +9,7 @@ from typing import NamedTuple
 import attrs
 from PySide6.QtGui import QFont, QFontMetricsF
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.findings.receipts import receipts_at, with_torn_tickets
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us
@@ -74,7 +74,7 @@ class SeenPicture:
     """A stage at rest."""
 
     name: str
-    point: StagePoint
+    caption: Caption
     state: StageState
     ring: ClusterPicture
     grid: LogGrid
@@ -85,9 +85,9 @@ class SeenPicture:
     @property
     def needs_outlines(self) -> bool:
         """Whether a visible sentence tells the present event. A harm is red instead."""
-        moment, number = self.state.moment, self.point.subject.number
+        moment, number = self.state.moment, self.caption.subject.number
         is_old = 0 <= number < moment.count and age_us(moment_after(moment, number + 1), moment)
-        return self.has_outlines and not is_old and not self.point.headline.is_violation
+        return self.has_outlines and not is_old and not self.caption.headline.is_violation
 
     @cached_property
     def in_ring(self) -> list[tuple[shapes.Shape, Appearance]]:
@@ -120,9 +120,9 @@ class SeenPicture:
 
 def faults(seen: SeenPicture) -> Iterator[tuple[str, str]]:
     """Yield the kind of each fault of a picture, and the thing that has this fault."""
-    if not seen.point.phrase:
-        yield "no point", ""
-    if seen.point.headline.is_violation and not seen.state.violations:
+    if not seen.caption.phrase:
+        yield "no caption", ""
+    if seen.caption.headline.is_violation and not seen.state.violations:
         yield "red", "the sentence"
     for check in (_named_actors, _named_entries, _red_in_ring, _red_in_logs, text_faults):
         yield from check(seen)
@@ -135,14 +135,14 @@ def text_faults(seen: SeenPicture) -> Iterator[tuple[str, str]]:
 
 
 def _named_actors(seen):
-    phrase, secrecy = seen.point.phrase, seen.state.moment.secrecy
+    phrase, secrecy = seen.caption.phrase, seen.state.moment.secrecy
     for actor in sorted(phrase.servers | phrase.clients):
         picked = PickedServer(actor) if actor > 0 else PickedClient(actor)
         is_drawn, is_marked = seen.ring.sign(picked), picked in seen.ring.subjects
         # Two majorities mark their servers by areas, and outline only the server in both.
         is_marked |= seen.ring.groups is not None
         # Over a tear, the areas are left out.
-        is_marked |= bool(seen.ring.sides and seen.point.subject.argument)
+        is_marked |= bool(seen.ring.sides and seen.caption.subject.argument)
         would_hint = secrecy.hides_explanations or actor in secrecy.unmarked_servers
         if not is_drawn:
             yield "not visible", str(picked)
@@ -151,7 +151,7 @@ def _named_actors(seen):
 
 
 def _named_entries(seen):
-    moment, phrase = seen.state.moment, seen.point.phrase
+    moment, phrase = seen.state.moment, seen.caption.phrase
     logs = {host.id: shown_log(host) for host in moment.state.hosts.values()}
     # A server that decides does not see the other logs.
     for index in () if moment.secrecy.viewpoint else sorted(phrase.entries):

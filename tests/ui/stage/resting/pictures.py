@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.exercises.rounds import round_lesson
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
@@ -32,7 +32,7 @@ def picture_in(window, name) -> SeenPicture:
     stage = window.stage
     return SeenPicture(
         name,
-        window.controller.point,
+        window.controller.caption,
         attrs.evolve(stage._state, moment=stage._moment),
         stage.canvas.picture,
         stage.logs.grid,
@@ -54,15 +54,15 @@ def pictures_of_round(
     yield _at_rest(f"{name}-right", home)
     found = result_of(find_consequence(home.checker, start, decision, tempting_answer(decision)))
     session = of_decision(home, start, decision, found).run
-    for scene, caption in enumerate(session.phrases):
+    for scene, given_caption in enumerate(session.phrases):
         session.finish(scene)
-        yield _at_rest(f"{name}-scene-{scene + 1}", session, caption)
+        yield _at_rest(f"{name}-scene-{scene + 1}", session, given_caption)
 
 
-def _at_rest(name, session, caption="") -> SeenPicture:
-    point = resting_point(session, caption)
-    frame = still_frame(session.moment, session.violations, point.subject)
+def _at_rest(name, session, given_caption="") -> SeenPicture:
+    caption = resting_caption(session, given_caption)
+    frame = still_frame(session.moment, session.violations, caption.subject)
     table = logs_table(frame.state, frame.subject)
     grid = grid_for(table, LogsRoom(_AREAS.logs.w, _AREAS.logs.h))
     ring = cluster_picture(frame, (_AREAS.ring.w, _AREAS.ring.h))
-    return SeenPicture(name, point, frame.state, ring, grid, logs_pieces(table, grid))
+    return SeenPicture(name, caption, frame.state, ring, grid, logs_pieces(table, grid))

@@ -1,4 +1,4 @@
-"""Wherever a round comes to rest, the stage marks its point, and can be read.
+"""Wherever a round comes to rest, the stage marks its caption, and can be read.
 
 Each picture must mark what its sentence names, and have no overlaps.
 """
@@ -25,7 +25,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]
 
 def check(pictures):
     found = {
-        seen.name: [(*fault, str(seen.point.phrase)) for fault in faults(seen)] for seen in pictures
+        seen.name: [(*fault, str(seen.caption.phrase)) for fault in faults(seen)]
+        for seen in pictures
     }
     assert found
     assert not (faulty := [f"{name}: {own}" for name, own in found.items() if own]), "\n".join(
@@ -35,12 +36,12 @@ def check(pictures):
 
 @pytest.mark.long
 @pytest.mark.parametrize("first", range(0, runs(500, 3000), 100))
-def test_each_resting_picture_of_a_round_shows_its_point(first):
+def test_each_resting_picture_of_a_round_shows_its_caption(first):
     check(seen for number in range(first, first + 100) for seen in pictures_of_round(number))
 
 
 @pytest.mark.long
-def test_each_resting_picture_of_a_round_beyond_figure_2_shows_its_point():
+def test_each_resting_picture_of_a_round_beyond_figure_2_shows_its_caption():
     numbers = range(runs(132, 800))
     check(seen for number in numbers for seen in pictures_of_round(number, topics=FURTHER_TOPICS))
 
@@ -57,7 +58,7 @@ def pictures_on_the_ring(number):
 
 
 @pytest.mark.long
-def test_each_resting_picture_of_a_round_in_a_stored_test_shows_its_point():
+def test_each_resting_picture_of_a_round_in_a_stored_test_shows_its_caption():
     check(seen for number in range(runs(44, 500)) for seen in pictures_on_the_ring(number))
 
 

@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtCore import QPointF
 from PySide6.QtGui import QPainterPath, QPainterPathStroker
 
-from raftviz.core.explain.captions.point import point_at
+from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGroup
 from raftviz.raft.sentences import say
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -84,7 +84,7 @@ def test_all_shared_servers_are_named_or_none(second, named):
 
 def test_the_ring_draws_the_groups_of_the_sentence():
     session = board(REFUSED)
-    subject = point_at(session.moment, session.milestones).subject
+    subject = caption_at(session.moment, session.milestones).subject
     picture = cluster_picture(still_frame(session.moment, (), subject), SIZE)
     assert "in both, have x=B, S5 would need" in [
         shape.about for shape, *_ in shapes.whole(picture)
@@ -93,7 +93,7 @@ def test_the_ring_draws_the_groups_of_the_sentence():
 
 def test_the_ring_omits_groups_that_are_outdated():
     session = board(REFUSED)
-    subject = point_at(session.moment, session.milestones).subject
+    subject = caption_at(session.moment, session.milestones).subject
     play(session, "elect S3 with S1 S4; copy S3 -> S4")
     assert cluster_picture(still_frame(session.moment, (), subject), SIZE).groups is None
 

@@ -4,7 +4,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.captions.point import wave_point
+from raftviz.core.explain.captions.caption import wave_caption
 from raftviz.core.explain.events.subject import SentenceSubject, subject_of
 from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.session.selection import PickedServer
@@ -153,7 +153,7 @@ def test_a_lost_message_leaves_a_cross_while_the_sentence_is_about_it():
 def test_each_loss_of_a_wave_has_a_cross_even_if_the_wave_ends_with_an_arrival():
     seen = played("cluster 4\nloss 100% for S2\nloss 100% for S3\ntimeout S1\nrun 19ms").world
     *_, wave = filter(None, map(wave_at, every_moment(seen)))
-    subject = wave_point(wave, ()).subject.shown_at(now(seen))
+    subject = wave_caption(wave, ()).subject.shown_at(now(seen))
     assert len(picture(seen, subject=subject).losses) == 2
 
 

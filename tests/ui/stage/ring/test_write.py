@@ -44,7 +44,7 @@ def test_a_cut_off_leader_gets_the_booking_once(cut_off):
 def test_the_caption_says_why_the_passenger_waits(cut_off):
     note = waiting_note(cut_off.session.moment)
     assert note
-    assert note in cut_off.window.caption.accessibleDescription()
+    assert note in cut_off.window.caption_widget.accessibleDescription()
 
 
 def test_a_step_without_news_says_why_the_passenger_waits(cut_off):
@@ -53,12 +53,12 @@ def test_a_step_without_news_says_why_the_passenger_waits(cut_off):
     while before != cut_off.session.cursor:
         before = cut_off.session.cursor
         cut_off.window.controller.step_whole()
-    assert cut_off.window.caption.sentence == waiting_note(cut_off.session.moment) != ""
+    assert cut_off.window.caption_widget.sentence == waiting_note(cut_off.session.moment) != ""
 
 
 def test_old_news_gives_way_to_the_waiting_passenger(cut_off):
     run(cut_off)
-    assert cut_off.window.caption.sentence == waiting_note(cut_off.session.moment) != ""
+    assert cut_off.window.caption_widget.sentence == waiting_note(cut_off.session.moment) != ""
 
 
 def test_a_narrow_passenger_names_the_server(cut_off):

@@ -100,7 +100,7 @@ class TestOnSlides:
         choose(person.window, f"{ANOTHER_RULE}…", SUPPOSITIONS[LONGEST_LOG].capitalize())
         assert what_if_question(LONGEST_LOG) in projected(person)
         person.wait(25, frames=100)
-        assert stored_verdict([LONGEST_LOG]).reason in person.window.controller.caption
+        assert stored_verdict([LONGEST_LOG]).reason in person.window.controller.given_caption_text
         person.press("Esc")
         assert show.stop is stop
 

@@ -42,7 +42,7 @@ def test_a_sentence_beside_a_figure_names_an_entry_by_its_term(person: Person) -
     detours = present_slide(person, FIGURE).detours
     detours.perform(Copy(1, (2,)))
     detours.rest()
-    sentence = person.window.controller.point.headline.sentence
+    sentence = person.window.controller.caption.headline.sentence
     assert "entry 3 (t4)" in sentence
     assert "x=" not in sentence
 

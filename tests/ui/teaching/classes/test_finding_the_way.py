@@ -90,7 +90,7 @@ def seen(person: Person) -> object:
     texts = (
         detours.title,
         detours.last_words,
-        controller.caption,
+        controller.given_caption_text,
         person.window.presenter.prompt.text,
     )
     parts = detours.revealed, bool(detours.player.endings), controller.undo_stack.canUndo()

@@ -193,7 +193,7 @@ class TestSpotlightOnAFigure:
 
 @pytest.mark.usefixtures("one_screen")
 def test_the_caption_has_its_usual_size_after_a_talk(person: Person) -> None:
-    caption = person.window.caption
+    caption = person.window.caption_widget
     before = caption.headline_font().pointSizeF()
     present(person, "figure-8", 0)
     press(person, "present")
@@ -301,7 +301,7 @@ class TestIncludedPlans:
     @pytest.mark.usefixtures("discards_window")
     def test_a_what_if_tells_a_harm_without_the_name_of_its_property(self, person: Person) -> None:
         present_slide(person, "Why servers must agree", -1).detours.begin()
-        assert person.window.controller.point.headline.is_violation
+        assert person.window.controller.caption.headline.is_violation
         assert "violated" not in projected(person)
         assert faults(person) == []
 
@@ -312,18 +312,18 @@ class TestIncludedPlans:
         for action in "variant-on read_unconfirmed", "request get to S1 from C1":
             controller.dispatch(act_from_text(action, 3))
         controller.travel(person.session.go_to_end)
-        assert projected(person).count(controller.point.headline.sentence) == 1
-        assert controller.point.headline.is_violation
+        assert projected(person).count(controller.caption.headline.sentence) == 1
+        assert controller.caption.headline.is_violation
         assert not person.status
 
     def test_no_empty_age_narrows_the_sentence_of_a_teacher(self, person: Person) -> None:
         present_slide(person, "A stale read", -1)
-        assert person.window.caption.age.isHidden()
+        assert person.window.caption_widget.age.isHidden()
 
     def test_a_text_that_is_too_long_loses_whole_sentences(self, person: Person) -> None:
         present_slide(person, "A leader sends heartbeats").detours.begin()
-        person.window.controller.show_caption("S1 copies an entry to S2. " * 40)
-        text = person.window.caption.headline.text()
+        person.window.controller.show_given_caption("S1 copies an entry to S2. " * 40)
+        text = person.window.caption_widget.headline.text()
         assert 0 < text.count("S1") == text.count("S2.") < 40
 
     @pytest.mark.parametrize("plan", PLANS)
@@ -372,7 +372,7 @@ class TestIncludedPlans:
         finish_search(show)
         show.wrong_answer.player.show_stop(0)
         while show.wrong_answer.player.endings is None:
-            assert person.window.caption.isVisible()
+            assert person.window.caption_widget.isVisible()
             assert faults(person) == []
             press(person, "present-next")
 
@@ -389,7 +389,7 @@ def fix_sizes(person: Person) -> None:
     font.setPixelSize(13)
     stage.logs.setFont(font)
     width = 880 if text.has_column else 1330
-    stage.setFixedSize(width, 515 if window.caption.isVisible() else 625)
+    stage.setFixedSize(width, 515 if window.caption_widget.isVisible() else 625)
     QApplication.processEvents()
 
 
@@ -403,13 +403,13 @@ def faults(person: Person) -> list[str]:
         drawings += [draw_look(piece.look, piece.box, LIGHT, typeface) for piece in pieces]
     texts = [part.text for drawing in drawings for part in drawing if isinstance(part, Label)]
     # The screen reader gets the caption before it is fitted to the font.
-    whole = window.caption.accessibleDescription() * window.caption.isVisible()
+    whole = window.caption_widget.accessibleDescription() * window.caption_widget.isVisible()
     # An ellipsis alone is no shortened text. It stands for the older values of a state machine.
     found = [text for text in (*texts, whole) if "…" in text and text != "…"]
     words = " ".join((*texts, whole, projected(person)))
     found += [kind.title for kind in BY_NAME.values() if kind.title in words]
     found += spoken_faults(stage)
     # The teacher's text must fit. A generated text can lose each sentence but its first.
-    needed = whole if window.controller.caption else whole.partition(". ")[0]
+    needed = whole if window.controller.given_caption_text else whole.partition(". ")[0]
     lines = textwrap.wrap(needed, stage.width() // PIXELS_PER_LETTER)
     return found + ["more than three lines"] * (len(lines) > 3)

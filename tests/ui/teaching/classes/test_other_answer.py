@@ -136,7 +136,7 @@ def test_an_open_question_offers_all_answers_and_stays_open(person: Person, tmp_
     right, believed, odd = other_answer(show).choose()
     for offer, words in ((right, RIGHT), (believed, "Suppose"), (odd, "“No”")):
         offer.choose()
-        assert words in person.window.controller.caption
+        assert words in person.window.controller.given_caption_text
     press(person, "leave-mode")
     assert show.stop.state.is_asking
 
@@ -160,7 +160,7 @@ def test_after_the_answer_a_story_says_that_it_goes_back(person: Person, tmp_pat
     show = reveal(person, tmp_path, deciding("RequestVote S3 -> S2") + PAGED)
     press(person, "present-next")
     finish_search(show)
-    assert person.window.controller.caption.startswith("We go back, and suppose")
+    assert person.window.controller.given_caption_text.startswith("We go back, and suppose")
 
 
 def show_endings(person: Person, folder: Path, slide: str = DECISION) -> SlideShow:

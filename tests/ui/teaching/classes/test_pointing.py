@@ -107,7 +107,7 @@ def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None
 def test_the_sentence_of_a_what_if_replaces_the_question(person: Person, voting) -> None:
     take(person, 2, "Crash")
     assert voting.detours.current
-    assert person.window.controller.point.headline.sentence in projected(person)
+    assert person.window.controller.caption.headline.sentence in projected(person)
 
 
 def test_page_up_takes_back_the_action_before_it_returns(person: Person, show) -> None:

@@ -60,4 +60,4 @@ def test_the_projector_shows_the_stage_again_on_the_next_slide(
     show.open(2)
     qtbot.waitUntil(lambda: show.number == 2, timeout=60_000)
     assert person.window.stage.isVisible()
-    assert person.window.caption.isVisibleTo(person.window.below_stage)
+    assert person.window.caption_widget.isVisibleTo(person.window.below_stage)

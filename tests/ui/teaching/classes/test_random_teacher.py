@@ -36,7 +36,7 @@ def slide_state(person: Person) -> tuple[object, ...]:
         session.cursor,
         len(session.history.branches),
         window.controller.selected,
-        window.controller.caption,
+        window.controller.given_caption_text,
         window.lessons.audience.slide_text,
         window.stage.size(),
     )

@@ -52,7 +52,7 @@ def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_ed
 def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, slide) -> None:
     detours = present_slide(person, slide).detours
     show_change(detours, "commit_any_term")
-    assert WITHOUT_NO_OP in person.window.controller.caption
+    assert WITHOUT_NO_OP in person.window.controller.given_caption_text
     for change in ("no_log_check", "always_saves"):
         show_change(detours, change)
         options = detours.current.history.settings.options

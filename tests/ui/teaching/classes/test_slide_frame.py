@@ -80,7 +80,7 @@ def test_the_picture_and_the_text_keep_their_places_and_sizes(person: Person, tm
 def test_a_stop_without_a_text_tells_its_event_in_the_column(person: Person, tmp_path: Path):
     ask(person, tmp_path, LATE_QUESTION, presents=True)
     assert "S1 won" in projected(person)
-    assert not person.window.caption.isVisible()
+    assert not person.window.caption_widget.isVisible()
 
 
 def test_the_answers_keep_their_places_through_the_vote(person: Person, tmp_path: Path):

@@ -58,7 +58,7 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
     window = person.window
     assert "MINE" in projected(person)
     assert window.lessons.run.current.question.facts[0] not in projected(person)
-    assert not window.caption.isVisible()
+    assert not window.caption_widget.isVisible()
     assert not window.panels["lessons"].view.buttons.isVisible()
 
 
@@ -88,11 +88,11 @@ def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_p
 @pytest.mark.long
 def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path: Path):
     window = person.window
-    size = window.caption.font().pointSizeF()
+    size = window.caption_widget.font().pointSizeF()
     ask(person, tmp_path, DECISION, presents=True)
     press(person, "present")
-    assert window.caption.isVisible()
-    assert window.caption.font().pointSizeF() == pytest.approx(size)
+    assert window.caption_widget.isVisible()
+    assert window.caption_widget.font().pointSizeF() == pytest.approx(size)
     assert window.panels["lessons"].view.buttons.isVisible()
     assert not window.stage.logs.grid.room.fits_contents
 

@@ -53,7 +53,7 @@ def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: Sli
     dialog.row.select(dialog.edits.draft.kept[0])
     dialog.row.card.sentence.setPlainText("Mine.")
     dialog.submit()
-    assert (len(show.shown.stops), person.window.controller.caption) == (4, "Mine.")
+    assert (len(show.shown.stops), person.window.controller.given_caption_text) == (4, "Mine.")
     plans.history.undo()
     assert len(show.shown.stops) == 5
 

@@ -274,7 +274,7 @@ def test_the_caption_is_as_large_as_on_the_projector(person):
     person.window.filing.let_go()
     press(person, "present")
     resize(person, 1280, 720)
-    assert size == pytest.approx(person.window.caption.headline_font().pointSizeF(), 0.01)
+    assert size == pytest.approx(person.window.caption_widget.headline_font().pointSizeF(), 0.01)
 
 
 @pytest.mark.long

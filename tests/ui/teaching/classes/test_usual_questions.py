@@ -46,7 +46,7 @@ class TestAtAnOpenQuestion:
         type_at(person.window.canvas, "11")
         person.wait(20, frames=200)
         assert isinstance(person.session.moment.last.event, Lost)
-        assert GOING_BACK in person.window.controller.caption
+        assert GOING_BACK in person.window.controller.given_caption_text
 
     def test_one_escape_returns_from_nested_questions_to_the_votes(
         self, person: Person, show
@@ -77,7 +77,7 @@ class TestAtAnOpenQuestion:
     @pytest.mark.usefixtures("show")
     def test_half_of_a_fresh_cluster_elects_no_leader(self, person: Person) -> None:
         ask(person, *FOUR)
-        assert person.window.controller.caption == size_sentence(4)
+        assert person.window.controller.given_caption_text == size_sentence(4)
         for action in (Partition(((1, 2),)), Crash(1), Elect(3, (4,))):
             person.window.controller.dispatch(action)
         person.window.controller.finish_move()
@@ -91,7 +91,7 @@ class TestAtAnOpenQuestion:
         ask(person, *FOUR)
         ask(person, "A story…", "Two candidates start at once")
         person.wait(20, frames=200)
-        assert "2 to 2" in person.window.controller.caption
+        assert "2 to 2" in person.window.controller.given_caption_text
         assert leader_of(person.state.hosts)
 
     def test_an_incident_continues_the_previous_one(self, person: Person, show) -> None:
@@ -118,7 +118,10 @@ class TestAtAnOpenQuestion:
 @pytest.mark.usefixtures("shipped")
 def test_what_is_safe_names_the_passengers(person: Person) -> None:
     present_slide(person, "Reserve: A booking without a majority").detours.toggle_answer("safety")
-    assert person.window.controller.caption == "Ann's booking is safe. Bob's booking can be lost."
+    assert (
+        person.window.controller.given_caption_text
+        == "Ann's booking is safe. Bob's booking can be lost."
+    )
 
 
 @pytest.mark.usefixtures("shipped", "one_screen")
@@ -162,7 +165,7 @@ def test_sliders_lose_a_message_of_their_own_run(person: Person) -> None:
 def test_the_running_clock_replaces_the_first_sentence(person: Person) -> None:
     ask_at_sliders(person, *FOUR)
     person.window.class_plans.show.detours.toggle_clock()
-    assert not person.window.controller.caption
+    assert not person.window.controller.given_caption_text
 
 
 @pytest.mark.usefixtures("shipped")
@@ -174,7 +177,7 @@ def test_an_incident_continues_the_run_of_sliders(person: Person) -> None:
 @pytest.mark.usefixtures("shipped")
 def test_a_story_at_sliders_first_says_where_it_begins(person: Person) -> None:
     ask_at_sliders(person, *OUTAGE)
-    assert (person.window.controller.caption, person.session.playback.playing) == (
+    assert (person.window.controller.given_caption_text, person.session.playback.playing) == (
         FROM_THE_START,
         False,
     )

@@ -154,7 +154,7 @@ class TestOnOneScreen:
         detours = present_part_c(person).detours
         click(person, "winners")
         assert not detours.answers.fates
-        assert "safe" not in person.window.controller.caption
+        assert "safe" not in person.window.controller.given_caption_text
         click(person, "safety")
         click(person, "winners")
         assert detours.answers.fates

@@ -150,7 +150,7 @@ def test_a_review_plays_up_to_the_harm_and_both_endings(person: Person) -> None:
 def test_the_caption_tells_the_scene_that_plays(person: Person) -> None:
     watch_wrong_vote(person)
     person.wait(1.2, frames=12)
-    assert person.window.controller.caption.startswith("You vote for S3.")
+    assert person.window.controller.given_caption_text.startswith("You vote for S3.")
 
 
 def test_the_caption_knows_which_servers_a_scene_names(person: Person) -> None:
@@ -182,7 +182,7 @@ def test_a_review_leaves_no_trace(person: Person) -> None:
     person.window.context.modes.leave()
     assert person.session is own
     assert (own.cursor, own.history.branches, own.checker.violations) == before
-    assert (controller.undo_stack.count(), controller.caption) == (edits, "")
+    assert (controller.undo_stack.count(), controller.given_caption_text) == (edits, "")
 
 
 def test_undo_during_a_review_returns_to_the_question(person: Person) -> None:
@@ -237,7 +237,7 @@ def test_a_review_plays_the_harm_of_another_past(shared_window: SharedWindow) ->
     person = shared_window.open(Session(checker.history, checker))
     review = show_review(person.window.context, decision, start, NO)
     review.finish_search()
-    assert "But suppose that the requests" in str(person.window.controller.caption)
+    assert "But suppose that the requests" in str(person.window.controller.given_caption_text)
     assert not review.has_begun
     review.play()
     play(person)

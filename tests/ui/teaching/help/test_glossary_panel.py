@@ -100,7 +100,7 @@ class TestLinks:
         self, person: Person
     ) -> None:
         asked: list[bool] = []
-        band = person.window.caption
+        band = person.window.caption_widget
         band.asked.connect(asked.append)
         [reason] = [
             label for label in band.findChildren(GlossaryLabel) if "heartbeat" in label.words
@@ -112,7 +112,7 @@ class TestLinks:
         assert not asked
 
     def test_text_without_the_pointer_over_it_is_plain(self, person: Person) -> None:
-        for label in person.window.caption.findChildren(GlossaryLabel):
+        for label in person.window.caption_widget.findChildren(GlossaryLabel):
             QApplication.sendEvent(label, QEvent(QEvent.Type.Leave))
             assert label.textFormat() is Qt.TextFormat.PlainText
             assert label.text() == label.words

@@ -186,4 +186,4 @@ def test_the_explanation_of_a_harm_names_a_bug_as_soon_as_it_is_revealed(shared_
         controller.refresh()
         page = ask_why(causality, session.moment, PickedViolation(0), session.violations)
         assert (title in repr(page)) is not is_hidden
-        assert title not in str(controller.point.phrase)
+        assert title not in str(controller.caption.phrase)

@@ -83,11 +83,11 @@ at 400ms
 """
 
 
-def caption_lines(caption) -> tuple[str, str, str]:
+def caption_lines(widget) -> tuple[str, str, str]:
     """Return the headline of the window's caption, its steps and all other sentences."""
-    line = caption._decision.line if caption._decision else ""
-    first, others = caption.point.headline.lines
-    return str(first), line and caption.steps.prefix + line, f"{others} {caption._silence}".strip()
+    line = widget._decision.line if widget._decision else ""
+    first, others = widget.caption.headline.lines
+    return str(first), line and widget.steps.prefix + line, f"{others} {widget._silence}".strip()
 
 
 def value_at(track, count: int):

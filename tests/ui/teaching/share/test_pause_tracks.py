@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.model.cards.focus import focus_of
@@ -29,7 +29,7 @@ def test_each_event_has_the_outlines_of_the_window(pane):
     session = session_of(REPAIR)
     for number in range(len(session.branch)):
         session.seek_event(number)
-        subject, state = shown_point(session, session.moment).subject, stage_state(session.moment)
+        subject, state = shown_caption(session, session.moment).subject, stage_state(session.moment)
         places = [
             [server, index]
             for server, host in state.cluster.hosts.items()
@@ -45,4 +45,4 @@ def test_the_page_of_a_period_begins_with_the_newest_news(tmp_path):
     data = block_of(write_page(tmp_path / "end.html", whole(session, ms(275), ms(285))), "data")
     session.seek(ms(275))
     lines = [data["texts"][track[0]] for track in data["slides"][0]["panes"][0]["events"][2:4]]
-    assert lines == [*map(str, shown_point(session, session.told_moment).headline.lines)]
+    assert lines == [*map(str, shown_caption(session, session.told_moment).headline.lines)]

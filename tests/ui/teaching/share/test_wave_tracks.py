@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.caption.widget import CaptionWidget
@@ -60,27 +60,27 @@ def test_a_page_has_the_stops_of_the_window(exported):
 
 def test_each_event_has_the_lines_and_the_outlined_servers_of_the_window(exported, qtbot):
     session, stretch, pane, texts = exported
-    qtbot.addWidget(caption := CaptionWidget())
+    qtbot.addWidget(widget := CaptionWidget())
     for count in range(1, len(stretch) + 1):
         session.seek_event(stretch.start.count + count - 1)
-        point = shown_point(session, session.told_moment)
-        caption.show_point(point)
-        caption.show_silence(session.moment)
+        caption = shown_caption(session, session.told_moment)
+        widget.show_caption(caption)
+        widget.show_silence(session.moment)
         sentence, others, _, _, check, outcome = (
             texts[track[count]] for track in pane["events"][2:]
         )
         remark = texts[value_at(pane["silence"], count)]
-        first, second, rest = caption_lines(caption)
+        first, second, rest = caption_lines(widget)
         line = check + outcome
         assert (sentence, f"{others} {remark}".strip()) == (first, rest), count
         # A page has no second line for a heartbeat without news.
         assert line == second or not (line or session.is_news(session.moment)), count
-        outlined = [*point.subject.actors] if point.subject.is_outlined else []
+        outlined = [*caption.subject.actors] if caption.subject.is_outlined else []
         assert value_at(pane["subjects"], count)[0] == outlined, count
 
 
 def test_an_animation_tells_all_votes_of_a_wave(tmp_path, monkeypatch):
-    monkeypatch.setattr(AnimationPicture, "paint", lambda _, __, point, *___, **____: point)
+    monkeypatch.setattr(AnimationPicture, "paint", lambda _, __, caption, *___, **____: caption)
     export = AnimationExport(session_of(ELECTION), [ms(19)], tmp_path / "a.gif", LIGHT)
-    (point,) = export.frames()
-    assert point.subject.actors == (2, 3, 4, 5)
+    (caption,) = export.frames()
+    assert caption.subject.actors == (2, 3, 4, 5)

@@ -8,7 +8,7 @@ from PySide6.QtGui import QColor, QPainter, QPixmap
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
 from shiboken6 import delete
 
-from raftviz.core.explain.captions.point import StagePoint, shown_point
+from raftviz.core.explain.captions.caption import Caption, shown_caption
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_text import CAPTION_SCALE, SlideText, slide_text, step_number
@@ -51,14 +51,14 @@ class HallView:
     question: str
 
 
-def _usual_sentence(text: SlideText, point: StagePoint) -> str:
+def _usual_sentence(text: SlideText, caption: Caption) -> str:
     prose = (without_markup(block.text) for block in text.blocks if isinstance(block, Prose))
-    event = point.headline.sentence if text.tells_events or not text.is_beside else ""
+    event = caption.headline.sentence if text.tells_events or not text.is_beside else ""
     remark = ""
     if text.explains and text.asked and text.step:
         is_open = text.step.question is not None
         remark = " ".join(text.asked.brief_facts) if is_open else without_markup(text.asked.because)
-    return text.caption or text.sentence or " ".join(prose) or remark or event
+    return text.given_caption or text.sentence or " ".join(prose) or remark or event
 
 
 class HallPicture(QFrame):
@@ -75,20 +75,20 @@ class HallPicture(QFrame):
         self._font_scale = scale / word_scale()
         self._widgets = StepWidgets(context.get(LessonController), context.controller)
         self._widgets.theme = self._theme
-        self._stages, self._caption = (Stage(), Stage()), CaptionWidget()
+        self._stages, self._caption_widget = (Stage(), Stage()), CaptionWidget()
         for stage in self._stages:
             stage.set_theme(self._theme)
             stage.set_text_scale(scale)
             stage.set_slide_zoom(1.0)
             stage.logs.setFont(changed_font(self.font(), self._font_scale))
-        self._caption.hide_link()
-        self._caption.set_on_slide(on_slide=True)
+        self._caption_widget.hide_link()
+        self._caption_widget.set_on_slide(on_slide=True)
         self._drawing = QLabel(alignment=Qt.AlignmentFlag.AlignCenter)
         pictures = row_layout(None, *self._stages, self._drawing)
-        self._layout = column_layout(self, (pictures, 1), self._caption)
+        self._layout = column_layout(self, (pictures, 1), self._caption_widget)
         self.setFixedSize(HALL_SIZE)
         self.ensurePolished()  # The style sheet would restore the earlier fonts.
-        self._caption.enlarge(CAPTION_SCALE * self._font_scale)
+        self._caption_widget.enlarge(CAPTION_SCALE * self._font_scale)
         self._level = context.controller.level
         self._outlines: SlideOutlines | None = None
         self._measured: tuple[tuple[object, ...], ColumnSizes] | None = None
@@ -111,13 +111,13 @@ class HallPicture(QFrame):
             session.compared.seek(session.compared.simulate_until(session.time_us))
         has_small_cards = bool(outline and outline.has_small_cards)
         text = attrs.evolve(slide_text(slide, stop), has_small_cards=has_small_cards)
-        point = shown_point(session, session.told_moment, text.caption)
-        picture = yield from self._painting(slide, text, point, outline)
+        caption = shown_caption(session, session.told_moment, text.given_caption)
+        picture = yield from self._painting(slide, text, caption, outline)
         question = without_markup(slide_question(text.asked)) if text.asked else ""
-        return HallView(picture, stop.sentence or _usual_sentence(text, point), question)
+        return HallView(picture, stop.sentence or _usual_sentence(text, caption), question)
 
     def _painting(
-        self, slide: PreparedSlide, text: SlideText, point: StagePoint, outline: SlideOutline | None
+        self, slide: PreparedSlide, text: SlideText, caption: Caption, outline: SlideOutline | None
     ) -> Generator[None, None, QPixmap]:
         is_alone = text.hides_picture or not slide.has_cluster
         share = text.column_share * text.has_column
@@ -125,9 +125,9 @@ class HallPicture(QFrame):
         self._layout.setContentsMargins(8, 8, self.width() - width + 8, 8)
         self._show_picture(slide, outline, QSize(width, self.height()))
         if slide.session.compared is None:
-            self._stages[0].set_subject(point.subject)
-        self._caption.setHidden(text.is_beside or is_alone)
-        self._caption.show_point(point)
+            self._stages[0].set_subject(caption.subject)
+        self._caption_widget.setHidden(text.is_beside or is_alone)
+        self._caption_widget.show_caption(caption)
         self._layout.activate()
         yield
         if not text.has_column:
@@ -143,7 +143,7 @@ class HallPicture(QFrame):
             for sample in samples:
                 delete(sample)
             yield
-        column = self._column(slide, text, point.headline.sentence)
+        column = self._column(slide, text, caption.headline.sentence)
         column.arrange(room, self._measured[1])
         column.setGeometry(width + _MARGIN, _MARGIN, room.width(), room.height())
         column.show()

@@ -99,7 +99,7 @@ class Detours(QObject):
         """Runs while a whiteboard plays, because it has no clock."""
         self.pace.timeout.connect(self._step_if_shown)
         self._standstill: tuple[Cursor, str] | None = None
-        self._caption: Text = ""
+        self._given_caption: Text = ""
         """The caption of the slide during a detour."""
         self._origin = self._controller.session
         self._shown: Session | None = None
@@ -210,14 +210,14 @@ class Detours(QObject):
         controller = self._controller
         session.playback.speed = controller.session.playback.speed
         if not self.current:
-            self._caption = controller.given_caption
+            self._given_caption = controller.given_caption
             self.leaving_slide.emit()
             self._origin = controller.session
         self._shown, self._title, self.revealed, self._solved = session, title, frozenset(), None
         self._solver.stop()
         self.answers = self._way_back = None
         controller.show_aside(session)
-        controller.show_caption(sentence)
+        controller.show_given_caption(sentence)
         self._modes.enter(Mode(BACK, lambda: self.current is session, self.leave), has_hint=True)
         self.begun.emit()
         self.changed.emit()
@@ -270,7 +270,7 @@ class Detours(QObject):
     def _place(self) -> object:
         """Identifies the stop of the talk. A question and its answer can have the same cursor."""
         session, run = self._controller.session, self._lessons.run
-        stop = session.cursor, run.state.place if run else (), self._controller.caption
+        stop = session.cursor, run.state.place if run else (), self._controller.given_caption_text
         return session, stop, session.playback.playing, self.is_presented(), self.player.story
 
     @property
@@ -316,7 +316,7 @@ class Detours(QObject):
 
     def _clear_sentence(self) -> None:
         if isinstance(self.current, Detour) and not self.revealed:
-            self._controller.show_caption("")
+            self._controller.show_given_caption("")
 
     def undo(self) -> None:
         """Undo the last action, without a message for the class."""
@@ -334,7 +334,7 @@ class Detours(QObject):
             self._controller.leave_aside()
         else:
             self._controller.show_aside(self._origin)
-        self._controller.show_caption(self._caption)
+        self._controller.show_given_caption(self._given_caption)
         self.left.emit()
         self.changed.emit()
         return True
@@ -436,5 +436,5 @@ class Detours(QObject):
     def _show(self, answers: PositionAnswers | None, forecast: str) -> None:
         self.answers = answers
         if self.current:
-            self._controller.show_caption(generated_caption(forecast))
+            self._controller.show_given_caption(generated_caption(forecast))
         self.changed.emit()

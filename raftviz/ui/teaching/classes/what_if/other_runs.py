@@ -114,7 +114,7 @@ def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) 
     show.detours.perform(Drop(selector_of(sent.flight)))
     if sent.flight.cause < now.count and not is_flying:
         loss = f"{GOING_BACK} {capitalized(sent.words)} is lost."
-        context.controller.show_caption(generated_caption(loss))
+        context.controller.show_given_caption(generated_caption(loss))
 
 
 def prepared_stories(context: AppContext, show: SlideShow) -> WhatIfOffer:

@@ -7,7 +7,7 @@ Among all tools, it only tells the result of an attempt.
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QFrame
 
-from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -40,7 +40,7 @@ class ResultLine(QFrame):
         self._controller = controller = context.controller
         self._lessons = lessons = context.get(LessonController)
         self._status, self._planner = context.window.statusBar(), context.get(Stage).canvas.planner
-        self._caption = context.get(CaptionWidget)
+        self._caption_widget = context.get(CaptionWidget)
         self._is_quiet = False
         self._noticed_at: object = None
         """The picture to which the notice belongs."""
@@ -50,7 +50,7 @@ class ResultLine(QFrame):
         tip = "Go back to a moment from which you can finish the task."
         self.retry = push_button("Try again", lessons.tasks.try_again, tip=tip)
         self.why = link_button(
-            "Why?", self._caption.asked.emit, tip="Show the causes of this event."
+            "Why?", self._caption_widget.asked.emit, tip="Show the causes of this event."
         )
         self.why.setProperty("accent", "true")
         self._buttons = row_layout(None, self.retry, None, self.why, margins=0)
@@ -60,7 +60,7 @@ class ResultLine(QFrame):
         for signal in (
             controller.state_changed,
             controller.playback_changed,
-            self._caption.point_shown,
+            self._caption_widget.caption_shown,
             lessons.changed,
             lessons.tasks.changed,
             lessons.active.view.focus_changed,
@@ -84,13 +84,17 @@ class ResultLine(QFrame):
     def _refresh(self) -> None:
         if self._controller.views.postpone(self._refresh, UpdateOrder.RESULT):
             return
-        run, feedback, point = self._lessons.run, self._lessons.tasks.feedback, self._caption.point
+        run, feedback, caption = (
+            self._lessons.run,
+            self._lessons.tasks.feedback,
+            self._caption_widget.caption,
+        )
         headline, offers_why = attention.SILENCE, False
-        if run is None or point is None or not self._lessons.active.view.is_focused:
+        if run is None or caption is None or not self._lessons.active.view.is_focused:
             text = feedback.sentence if feedback else ""
         elif not (text := self._notice()) and not self._is_quiet:
-            headline = self._result(run, point)
-            text, offers_why = headline.sentence.strip(), attention.offers_reasons(run, point)
+            headline = self._result(run, caption)
+            text, offers_why = headline.sentence.strip(), attention.offers_reasons(run, caption)
         if text != self.text:
             set_plain(self.label, text)
         if self.label.property("harm") != headline.is_violation:
@@ -99,10 +103,10 @@ class ResultLine(QFrame):
         self.why.setVisible(offers_why)
         self.setVisible(bool(text) or not self.retry.isHidden())
 
-    def _result(self, run: LessonRun, point: StagePoint) -> Headline:
+    def _result(self, run: LessonRun, caption: Caption) -> Headline:
         controller = self._controller
         if controller.session is run.session and not controller.tells_argument:
-            return attention.result_headline(run, point, self._lessons.tasks.feedback)
+            return attention.result_headline(run, caption, self._lessons.tasks.feedback)
         story, trips = controller.session, self._lessons.side_trips
         if trips.is_away and not (trips.against_raft or controller.tells_argument):
             return attention.SILENCE  # The card of the answer tells the story.
@@ -112,7 +116,7 @@ class ResultLine(QFrame):
             scene = story.scene
             if scene >= 0 and not story.has_shown(scene):  # A sentence waits for its picture.
                 return Headline(story.texts[scene - 1], "") if scene else attention.SILENCE
-        return point.headline
+        return caption.headline
 
     # Notices
 

@@ -496,12 +496,12 @@ def test_a_violation_does_not_stop_the_playback_before_the_answer_is_known(
 ) -> None:
     file.write_text(HEAD + VIOLATION_AFTER_ANSWER, encoding="utf-8")
     person.window.lessons.open(str(file))
-    points = []
-    person.window.caption.point_shown.connect(points.append)
+    captions = []
+    person.window.caption_widget.caption_shown.connect(captions.append)
     give_answer(place, "Yes")
     play(person)
     assert person.session.violations
-    assert any(point.headline.is_violation for point in points)
+    assert any(caption.headline.is_violation for caption in captions)
     assert not person.status
     assert "S1 did not crash." in words(place)
 
@@ -552,7 +552,7 @@ def test_what_the_lesson_does_after_an_answer_follows_its_explanation(
     assert runs(person, 1)
     click(place.buttons.on)
     assert not runs(person, 1)
-    assert person.window.caption.accessibleDescription().startswith("S1 crashed")
+    assert person.window.caption_widget.accessibleDescription().startswith("S1 crashed")
 
 
 def test_the_speed_of_a_step_ends_with_the_step(person: Person) -> None:

@@ -148,9 +148,9 @@ def test_what_if_is_offered_when_it_can_answer_no_open_question(window):
 
 
 def test_the_caption_does_not_repeat_the_card(window):
-    assert window.controller.caption == "You see only what your server knows."
+    assert window.controller.given_caption_text == "You see only what your server knows."
     decide(window, NO)
-    assert not window.controller.caption
+    assert not window.controller.given_caption_text
 
 
 def test_closing_the_lesson_removes_the_question_from_the_stage(window):

@@ -74,7 +74,7 @@ def test_symbols_on_top_of_each_other_are_noticed(failed_checks, monkeypatch):
         pieces = window.stage.logs.pieces
         monkeypatch.setattr(window.stage.logs, "pieces", lambda: pieces() * 2)
 
-    assert failed_checks(spoil=spoil) == {checks.StageShowsItsPoint}
+    assert failed_checks(spoil=spoil) == {checks.StageShowsItsCaption}
 
 
 @pytest.mark.long

@@ -15,7 +15,7 @@ from tests.ui.stage.resting.spoken_check import spoken_faults
 from tests.ui.teaching.lessons.walk.lesson_walk import WalkCheck
 
 
-class StageShowsItsPoint(WalkCheck):
+class StageShowsItsCaption(WalkCheck):
     def at_rest(self, picture):
         if self.window.home.is_shown:
             yield "the home page covers the lesson"
@@ -25,7 +25,7 @@ class StageShowsItsPoint(WalkCheck):
                 yield "the diagram lacks its beginning"
         elif stage.isVisible():
             seen = picture_in(self.window, picture.name)
-            yield from (f"{kind}: {thing} ({seen.point.phrase})" for kind, thing in faults(seen))
+            yield from (f"{kind}: {thing} ({seen.caption.phrase})" for kind, thing in faults(seen))
 
 
 class NothingHiddenIsSpoken(WalkCheck):
@@ -169,7 +169,7 @@ class AllStepsAreStored(WalkCheck):
 
 
 CHECKS = (
-    StageShowsItsPoint,
+    StageShowsItsCaption,
     NothingHiddenIsSpoken,
     WordsPointAtWhatIsDrawn,
     WholeTextsHoldAndFit,

@@ -39,21 +39,21 @@ def after_task(shared_window, tmp_path):
 @pytest.mark.long
 def test_a_finished_task_marks_no_unrelated_message(after_task):
     assert after_task.session.moment.state.flights
-    assert after_task.point.subject.messages == set()
+    assert after_task.caption.subject.messages == set()
 
 
-def test_a_picture_has_the_point_of_the_window(after_task):
+def test_a_picture_has_the_caption_of_the_window(after_task):
     (side,) = shown_page(after_task.session)
-    assert (side.phrase, side.subject) == (after_task.point.phrase, after_task.point.subject)
+    assert (side.phrase, side.subject) == (after_task.caption.phrase, after_task.caption.subject)
 
 
 def test_own_steps_back_to_the_same_place_end_the_rest(after_task):
     after_task.step_back()
     after_task.step()
-    assert after_task.point.subject.messages is None
+    assert after_task.caption.subject.messages is None
 
 
 def test_an_own_pause_ends_the_rest(after_task):
     after_task.toggle()
     after_task.toggle()
-    assert after_task.point.subject.messages is None
+    assert after_task.caption.subject.messages is None

@@ -1,8 +1,8 @@
-"""Tests of the sentence, the marks and the messages of a resting point."""
+"""Tests of the sentence, the marks and the messages of a resting caption."""
 
 import attrs
 
-from raftviz.core.explain.captions.point import point_at, resting_point, shown_point
+from raftviz.core.explain.captions.caption import caption_at, resting_caption, shown_caption
 from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.explain.wordings.entry_words import entries_words
@@ -29,58 +29,58 @@ def after_write() -> Session:
 
 def test_a_disk_write_gives_way_to_its_cause():
     session = after_write()
-    point = point_at(session.moment, session.milestones, StopContext(session.count - 1))
-    assert point.subject.number == session.moment.last.cause
+    caption = caption_at(session.moment, session.milestones, StopContext(session.count - 1))
+    assert caption.subject.number == session.moment.last.cause
 
 
-def test_a_disk_write_is_the_point_of_a_step_about_it():
+def test_a_disk_write_is_the_caption_of_a_step_about_it():
     session = after_write()
-    point = point_at(
+    caption = caption_at(
         session.moment, session.milestones, StopContext(session.count - 1, is_named=True)
     )
-    assert point.subject.number == session.count - 1
+    assert caption.subject.number == session.count - 1
 
 
-def test_a_setting_is_not_the_point():
-    assert ACTION_LABEL not in resting_point(after(f"{ELECTED}\nloss 10%")).phrase.walk()
+def test_a_setting_is_not_the_caption():
+    assert ACTION_LABEL not in resting_caption(after(f"{ELECTED}\nloss 10%")).phrase.walk()
 
 
 def test_a_win_marks_its_voters_and_no_message():
     session = after(ELECTED)
-    point = resting_point(session)
+    caption = resting_caption(session)
     assert session.moment.state.flights
-    assert {*point.subject.actors} == point.phrase.servers > {1}
-    assert point.subject.messages == set()
+    assert {*caption.subject.actors} == caption.phrase.servers > {1}
+    assert caption.subject.messages == set()
 
 
 def test_a_win_is_no_longer_true_after_a_crash():
     session = after(ELECTED)
-    point = resting_point(session)
+    caption = resting_caption(session)
     session.dispatch(Crash(1))
-    assert not is_still_true(point.phrase, None, point.explained, session.moment)
+    assert not is_still_true(caption.phrase, None, caption.explained, session.moment)
 
 
 def test_a_caption_marks_only_what_it_names():
-    point = resting_point(after(ELECTED), say("{server} waits.", server=mention(3)))
-    assert point.subject.actors == (3,)
+    caption = resting_caption(after(ELECTED), say("{server} waits.", server=mention(3)))
+    assert caption.subject.actors == (3,)
 
 
 def test_a_move_on_the_whiteboard_marks_what_its_result_names():
     session = after("whiteboard on\nelect S1")
-    point = shown_point(session, session.moment)
-    assert {*point.subject.actors} == point.phrase.servers != set()
+    caption = shown_caption(session, session.moment)
+    assert {*caption.subject.actors} == caption.phrase.servers != set()
 
 
 def test_a_question_on_the_whiteboard_rests_on_a_fact_instead_of_an_action():
     session = after("whiteboard on\nelect S1 with S2\ncut S1 <-> S3")
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION)
-    assert ACTION_LABEL not in point_at(moment, session.milestones).phrase.walk()
+    assert ACTION_LABEL not in caption_at(moment, session.milestones).phrase.walk()
 
 
 def test_a_question_on_the_whiteboard_rests_on_servers_instead_of_a_client():
     session = after("whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2 S3")
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION.only_facts)
-    assert "C1" not in str(point_at(moment, session.milestones).phrase)
+    assert "C1" not in str(caption_at(moment, session.milestones).phrase)
 
 
 def test_a_question_on_the_whiteboard_tells_no_move_from_before_a_hidden_violation():
@@ -89,18 +89,18 @@ def test_a_question_on_the_whiteboard_tells_no_move_from_before_a_hidden_violati
         "request x=1 to S1\nrequest x=2 to S2"
     )
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION.only_facts)
-    assert str(point_at(moment, session.milestones).phrase) == "S2 is the leader of term 2."
+    assert str(caption_at(moment, session.milestones).phrase) == "S2 is the leader of term 2."
 
 
 def test_a_win_names_the_vote_that_it_did_not_wait_for():
     session = after(f"{ELECTED}\nuntil S2.term == 1 and S3.term == 1")
-    assert resting_point(session).phrase.servers == {1, 2, 3}
+    assert resting_caption(session).phrase.servers == {1, 2, 3}
 
 
 def test_a_win_names_the_late_vote_during_a_question():
     session = after(f"{ELECTED}\nuntil S2.term == 1 and S3.term == 1")
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION)
-    assert "did not wait for the vote of" in str(point_at(moment, session.milestones).phrase)
+    assert "did not wait for the vote of" in str(caption_at(moment, session.milestones).phrase)
 
 
 def test_a_win_does_not_list_the_own_vote_of_a_removed_server():
@@ -109,14 +109,14 @@ def test_a_win_does_not_list_the_own_vote_of_a_removed_server():
     session.step_to(lambda record: any(why.reason is WIN_ELECTION for why in record.because))
     assert (
         "of S2, a majority. Its own vote does not count."
-        in resting_point(session).headline.sentence
+        in resting_caption(session).headline.sentence
     )
 
 
 def test_the_sentence_of_a_pipelined_request_names_the_request_that_it_continues():
     writes = "request x=1 to S1\nrequest y=2 to S1\nuntil S1.last_log_index == 3"
     session = after(f"{ELECTED}\nrun 100ms\n{writes}", "pipeline=2 latency=20ms disk=0ms")
-    named = [session.moment.state.flights[id_] for id_ in resting_point(session).subject.messages]
+    named = [session.moment.state.flights[id_] for id_ in resting_caption(session).subject.messages]
     assert sorted(flight.message.entries[-1].index for flight in named) == [2, 2]
 
 
@@ -130,14 +130,14 @@ def test_the_whiteboard_has_no_names_of_clients():
         "whiteboard on\nelect S1 with S2\nrequest x=1 to S1\ncopy S1 -> S2\nrequest get x to S3",
         "reads=local",
     )
-    sentence = resting_point(session).headline.sentence
+    sentence = resting_caption(session).headline.sentence
     assert "A client read" in sentence
     assert "C1" not in sentence
 
 
 def test_a_read_does_not_mark_the_earlier_write_of_its_client():
     booked = COMMITTED.replace("x=A", "book Ann")
-    point = resting_point(
+    caption = resting_caption(
         board(f"{booked}; request get to S1 from C1", "5 machine=seats reads=local")
     )
-    assert (point.phrase.clients, point.subject.entries) == ({-1}, ())
+    assert (caption.phrase.clients, caption.subject.entries) == ({-1}, ())

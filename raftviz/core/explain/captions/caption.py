@@ -1,11 +1,11 @@
 """The sentence below the stage, with the things that it names.
 
 If a user pauses or steps, the sentence tells whatever happens at this instant. If raftviz stops by itself, it
-stops on a *resting point*: the most important sentence that is still true. The stage then outlines what
-this sentence names. A point never decides what the stage draws.
+stops on a *resting caption*: the most important sentence that is still true. The stage then outlines what
+this sentence names. A caption never decides what the stage draws.
 
 If the user pauses outside lessons and slides, the sentence tells the wave of the ``newest_news``. *History* and
-the outlines take their event from the same ``StagePoint``.
+the outlines take their event from the same ``Caption``.
 
 If your code pauses the playback, for example after a finished task, call ``come_to_rest``. The window then
 describes an event such as a won election instead of the last heartbeat.
@@ -59,7 +59,7 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import Mention, Phrase, Text, paragraph, say
 
 _MOST_MILESTONES = 12
-"""If none of this number of the latest milestones is still true, the point describes the state."""
+"""If none of this number of the latest milestones is still true, the caption describes the state."""
 
 _MOST_ENTRIES = 50
 """The command of a client is searched among this number of the last entries."""
@@ -72,13 +72,13 @@ _MOST_CAUSES = 3
 
 
 @attrs.frozen
-class StagePoint:
+class Caption:
     """The sentence below the stage, and the things that the stage marks for it."""
 
     headline: Headline
     subject: SentenceSubject
     explained: Moment | None = None
-    """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
+    """The moment after the event that the sentence tells, unless it is a given caption or describes the state."""
     wave: Wave | None = None
     """The wave that it tells, as far as this wave is displayed."""
     is_summary: bool = False
@@ -103,50 +103,50 @@ class StagePoint:
         return self.explained
 
 
-def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoint:
+def event_caption(explained: Moment, violations: Sequence[Violation]) -> Caption:
     """Return the sentence about the last event before a moment."""
     told = shown_headline(moment_headline(explained, violations), explained)
     subject = subject_of(explained, violations)
-    return StagePoint(told, subject if told.phrase else subject.unmarked(), explained)
+    return Caption(told, subject if told.phrase else subject.unmarked(), explained)
 
 
-def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
+def wave_caption(wave: Wave, violations: Sequence[Violation]) -> Caption:
     """Return the sentence about all that a wave has done. It outlines the servers of its headline."""
     end, told = wave.end, wave_headline(wave)
     is_violating = any(violation.event == end.count - 1 for violation in violations)
     is_harm = is_violating or blamed_event(end) is not None
     explained = end if is_harm else moment_after(end, told.events[-1] + 1)
-    point = _told_wave(told, explained, wave, violations)
-    if point.subject.is_outlined and blamed_event(explained) is None:
-        point = attrs.evolve(point, subject=replace(point.subject, wave=wave.numbers))
+    caption = _told_wave(told, explained, wave, violations)
+    if caption.subject.is_outlined and blamed_event(explained) is None:
+        caption = attrs.evolve(caption, subject=replace(caption.subject, wave=wave.numbers))
     losses = tuple(number for number in wave.numbers if isinstance(end.branch[number].event, Lost))
-    return attrs.evolve(point, subject=replace(point.subject, losses=losses), wave=wave)
+    return attrs.evolve(caption, subject=replace(caption.subject, losses=losses), wave=wave)
 
 
 def _told_wave(
     told: Headline, explained: Moment, wave: Wave, violations: Sequence[Violation]
-) -> StagePoint:
+) -> Caption:
     if blamed_event(explained) is not None:
-        point = event_point(explained, violations)
-        return attrs.evolve(point, subject=only_named(point))
+        caption = event_caption(explained, violations)
+        return attrs.evolve(caption, subject=only_named(caption))
     end = wave.end
     records = [end.branch[number] for number in told.events]
     parts = {record.part for record in records if not isinstance(record.event, Lost)}
     told = shown_headline(told, explained)
     if violation_since(explained.count - 1, explained, violations):
-        point = event_point(explained, violations)
-        main = point.headline
-        if main.violation:  # The harm comes first, because a narrow caption omits the end.
+        caption = event_caption(explained, violations)
+        main = caption.headline
+        if main.violation:  # The harm comes first, because a narrow widget omits the end.
             if tells_lost_entry(main.violation):
                 told = shown_headline(Headline(text_after_loss(wave), ""), explained)
             phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
-            return StagePoint(attrs.evolve(main, phrase=phrase), only_named(point), explained)
+            return Caption(attrs.evolve(main, phrase=phrase), only_named(caption), explained)
     if refusal_argument(wave.last_decision, None):  # Only the last refusal may settle the election.
-        point = event_point(wave.last_decision, violations)
-        if argument := point.headline.argument:
-            phrase = paragraph(told.phrase, point.phrase)
+        caption = event_caption(wave.last_decision, violations)
+        if argument := caption.headline.argument:
+            phrase = paragraph(told.phrase, caption.phrase)
             told = attrs.evolve(told, phrase=phrase, section=argument.section, argument=argument)
-            return StagePoint(told, replace(point.subject, number=explained.count - 1), explained)
+            return Caption(told, replace(caption.subject, number=explained.count - 1), explained)
     actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
     indexes = {index for first in told.phrase.items[:1] for index in first.entries}
     servers = (actor for actor in actors if actor > 0 and indexes)
@@ -158,121 +158,130 @@ def _told_wave(
     subject = SentenceSubject(
         explained.count - 1, (*actors,), named, named_indexes=frozenset(indexes)
     )
-    return StagePoint(told, subject, explained)
+    return Caption(told, subject, explained)
 
 
-def argument_point(argument: MajorityArgument, moment: Moment) -> StagePoint:
-    """Return the point of an argument that the user has asked for."""
+def argument_caption(argument: MajorityArgument, moment: Moment) -> Caption:
+    """Return the caption of an argument that the user has asked for."""
     told = Headline(argument.phrase, argument.section, argument=argument)
-    return StagePoint(told, argument_subject(argument, moment))
+    return Caption(told, argument_subject(argument, moment))
 
 
-def narrated_point(point: StagePoint, note: CaptionNote) -> StagePoint:
-    """Replace the words of a point by a scenario's note. An ending is not about a single event."""
+def narrated_caption(caption: Caption, note: CaptionNote) -> Caption:
+    """Replace the words of a caption by a scenario's note. An ending is not about a single event."""
     if note.end_us is not None:
-        return StagePoint(Headline(note.phrase, ""), point.subject.unmarked(), is_summary=True)
-    return attrs.evolve(point, headline=attrs.evolve(point.headline, phrase=note.phrase))
+        return Caption(Headline(note.phrase, ""), caption.subject.unmarked(), is_summary=True)
+    return attrs.evolve(caption, headline=attrs.evolve(caption.headline, phrase=note.phrase))
 
 
-def shown_point(
+def shown_caption(
     cursor: HistoryCursor,
     explained: Moment,
-    caption: Text = "",
-    point_of_wave: Callable[[Wave, Sequence[Violation]], StagePoint] = wave_point,
-) -> StagePoint:
-    """Return the resting point if raftviz has stopped here, or else the point of the ``explained`` event."""
+    given_caption: Text = "",
+    caption_of_wave: Callable[[Wave, Sequence[Violation]], Caption] = wave_caption,
+) -> Caption:
+    """Return the resting caption if raftviz has stopped here, or else the caption of the ``explained`` event."""
     if cursor.is_at_rest or rests(cursor.moment):
-        return resting_point(cursor, caption)
-    if caption:
-        point = _caption_point(caption, cursor.moment, explained, cursor.violations)
-        point = attrs.evolve(point, subject=_with_named(point, cursor.moment))
+        return resting_caption(cursor, given_caption)
+    if given_caption:
+        caption = _from_given_caption(given_caption, cursor.moment, explained, cursor.violations)
+        caption = attrs.evolve(caption, subject=_with_named(caption, cursor.moment))
     elif wave := cursor.wave_of(explained):
-        point = point_of_wave(wave, cursor.violations)
+        caption = caption_of_wave(wave, cursor.violations)
     else:
-        point = event_point(explained, cursor.violations)
+        caption = event_caption(explained, cursor.violations)
         if cursor.tells_news:
-            point = attrs.evolve(point, subject=only_named(point))
-    argument = point.subject.argument or shown_majorities(cursor.moment)
-    return attrs.evolve(point, subject=replace(point.subject, argument=argument))
+            caption = attrs.evolve(caption, subject=only_named(caption))
+    argument = caption.subject.argument or shown_majorities(cursor.moment)
+    return attrs.evolve(caption, subject=replace(caption.subject, argument=argument))
 
 
-def resting_point(cursor: HistoryCursor, caption: Text = "") -> StagePoint:
-    """Return the point of the displayed position. A ``caption`` replaces the sentence about an event."""
-    return point_at(
-        cursor.moment, cursor.milestones, cursor.lesson.stop_context(), caption, cursor.violations
+def resting_caption(cursor: HistoryCursor, given_caption: Text = "") -> Caption:
+    """Return the caption of the displayed position. A ``given_caption`` replaces the sentence about an event."""
+    return caption_at(
+        cursor.moment,
+        cursor.milestones,
+        cursor.lesson.stop_context(),
+        given_caption,
+        cursor.violations,
     )
 
 
-def point_at(
+def caption_at(
     moment: Moment,
     milestones: Milestones,
     context: StopContext = NO_STOP_CONTEXT,
-    caption: Text = "",
+    given_caption: Text = "",
     shown: Sequence[Violation] | None = None,
-) -> StagePoint:
-    """Return the resting point of a moment. If the stage omits some violations, ``shown`` has the others."""
+) -> Caption:
+    """Return the resting caption of a moment. If the stage omits some violations, ``shown`` has the others."""
     secrecy = moment.secrecy
     if shown is None:
         shown = milestones.checker.violations_at(moment.branch, moment.count)
     violations = [] if secrecy.hides_harm else shown
     if secrecy.hides_cluster or not moment.count:
-        point = event_point(moment, violations)
+        caption = event_caption(moment, violations)
     elif moment.network.is_whiteboard and not secrecy.hides_explanations:
         # The sentence tells a whole move, and not its last event.
-        point = event_point(moment, violations)
-        subject = argument_subject(point.headline.argument, moment)
+        caption = event_caption(moment, violations)
+        subject = argument_subject(caption.headline.argument, moment)
         number = explained_count(moment) - 1
         if isinstance(moment.branch[number].event, Lost):  # The stage marks it with a cross.
             subject = replace(subject, number=number)
-        if point.headline.is_violation:  # Red marks what this sentence is about.
+        if caption.headline.is_violation:  # Red marks what this sentence is about.
             subject = subject.unmarked()
-        point = attrs.evolve(point, subject=subject)
+        caption = attrs.evolve(caption, subject=subject)
     else:
-        points = _true_points(moment, milestones, violations, context)
-        point = next(points, None) or state_point(moment)
-    argument = point.subject.argument or shown_majorities(moment)
-    if caption:
-        point = _caption_point(caption, moment, point.explained or moment, violations)
-    messages = {secrecy.viewpoint.flight_id} if secrecy.viewpoint else point.phrase.messages
-    subject = replace(_with_named(point, moment), messages=frozenset(messages), argument=argument)
-    return attrs.evolve(point, subject=subject)
+        captions = _true_captions(moment, milestones, violations, context)
+        caption = next(captions, None) or state_caption(moment)
+    argument = caption.subject.argument or shown_majorities(moment)
+    if given_caption:
+        caption = _from_given_caption(
+            given_caption, moment, caption.explained or moment, violations
+        )
+    messages = {secrecy.viewpoint.flight_id} if secrecy.viewpoint else caption.phrase.messages
+    subject = replace(_with_named(caption, moment), messages=frozenset(messages), argument=argument)
+    return attrs.evolve(caption, subject=subject)
 
 
 # Choose the sentence
 
 
-def _true_points(
+def _true_captions(
     moment: Moment, milestones: Milestones, violations: Sequence[Violation], context: StopContext
-) -> Iterator[StagePoint]:
+) -> Iterator[Caption]:
     """Yield the sentences that are worth a stop and still true, the best one first."""
     for number in _events(moment, milestones, violations, context):
         explained = moment_after(moment, number + 1)
-        point, milestone = event_point(explained, violations), milestones.at(moment.branch, number)
-        is_wanted = point.headline.violation is not None or (
+        caption, milestone = (
+            event_caption(explained, violations),
+            milestones.at(moment.branch, number),
+        )
+        is_wanted = caption.headline.violation is not None or (
             context.is_named and number == context.event
         )
         if not is_wanted:
             record = moment.branch[number]
             is_write = isinstance(record.event, Wrote) and not record.event.failed
             is_idle = milestone is None and (is_write or is_minor(record))
-            if is_idle or ACTION_LABEL in point.phrase.walk():
+            if is_idle or ACTION_LABEL in caption.phrase.walk():
                 continue
         if (
-            milestone and not point.phrase
+            milestone and not caption.phrase
         ):  # The short sentence needs fewer ideas that a lesson hides.
             short = Headline(milestone_words(milestone, explained).sentence, "")
-            point = attrs.evolve(point, headline=shown_headline(short, explained))
-        if (argument := point.subject.argument) and not argument.holds_in(moment.state):
+            caption = attrs.evolve(caption, headline=shown_headline(short, explained))
+        if (argument := caption.subject.argument) and not argument.holds_in(moment.state):
             continue
-        if point.phrase and is_still_true(point.phrase, milestone, explained, moment):
-            yield _completed(point, milestone, explained, moment) if milestone else point
+        if caption.phrase and is_still_true(caption.phrase, milestone, explained, moment):
+            yield _completed(caption, milestone, explained, moment) if milestone else caption
 
 
 def _completed(
-    point: StagePoint, milestone: Milestone, explained: Moment, moment: Moment
-) -> StagePoint:
+    caption: Caption, milestone: Milestone, explained: Moment, moment: Moment
+) -> Caption:
     """Add the late votes to the sentence about a win, and the pipelining to that about a new entry."""
-    phrase = point.phrase
+    phrase = caption.phrase
     if phrase.kind == MilestoneKind.WIN.name:
         phrase = milestone_words(milestone, moment).whole.of_kind(phrase.kind)
     elif milestone.kind is MilestoneKind.WIN and moment.secrecy.hides_explanations:
@@ -285,16 +294,16 @@ def _completed(
         if ahead:
             told_ahead = Phrase((words,), mention=Mention("message", ahead))
             phrase = paragraph(phrase, told_ahead).of_kind(phrase.kind)
-    if phrase is point.phrase:
-        return point
-    told = attrs.evolve(point.headline, phrase=phrase)
-    return attrs.evolve(point, headline=shown_headline(told, explained))
+    if phrase is caption.phrase:
+        return caption
+    told = attrs.evolve(caption.headline, phrase=phrase)
+    return attrs.evolve(caption, headline=shown_headline(told, explained))
 
 
 def _events(
     moment: Moment, milestones: Milestones, violations: Sequence[Violation], context: StopContext
 ) -> Iterator[int]:
-    """Yield the numbers of the events that a resting point can tell, the most important one first."""
+    """Yield the numbers of the events that a resting caption can tell, the most important one first."""
     branch, last = moment.branch, moment.count - 1
     recent = milestones.told_between(branch, 0, moment.count)[::-1]
     if moment.secrecy.hides_explanations:
@@ -322,7 +331,7 @@ def _events(
     yield from (milestone.number for milestone in recent[:_MOST_MILESTONES])
 
 
-def state_point(moment: Moment) -> StagePoint:
+def state_caption(moment: Moment) -> Caption:
     """Say which server leads, because no event describes the picture."""
     if leader := leader_of(moment.state.hosts):
         phrase = say(
@@ -334,15 +343,15 @@ def state_point(moment: Moment) -> StagePoint:
         phrase = say("No running server is known to be the <leader>.")
     else:
         phrase = say("The cluster has no <leader>.")
-    return StagePoint(shown_headline(Headline(phrase, ""), moment), NO_SUBJECT)
+    return Caption(shown_headline(Headline(phrase, ""), moment), NO_SUBJECT)
 
 
-def _caption_point(
-    caption: Text, moment: Moment, explained: Moment, violations: Sequence[Violation]
-) -> StagePoint:
-    """Return the point of a given text. What plain words name is unknown, so they get no outline."""
+def _from_given_caption(
+    given_caption: Text, moment: Moment, explained: Moment, violations: Sequence[Violation]
+) -> Caption:
+    """Return the caption of a given text. What plain words name is unknown, so they get no outline."""
     violations = harmful(violations)
-    told = Headline(caption, "", violations[-1] if violations else None)
+    told = Headline(given_caption, "", violations[-1] if violations else None)
     subject = subject_of(explained)
     if violations:
         subject = harm_subject(moment, violations[-1])
@@ -354,16 +363,16 @@ def _caption_point(
         entries = tuple(entry for entry in subject.entries if entry.index in phrase.entries)
         subject = replace(subject, entries=entries)
     is_named = has_names and not violations
-    return StagePoint(told, subject if is_named else subject.unmarked())
+    return Caption(told, subject if is_named else subject.unmarked())
 
 
 # Find the things that the sentence names
 
 
-def only_named(point: StagePoint) -> SentenceSubject:
+def only_named(caption: Caption) -> SentenceSubject:
     """Limit the outlines to what the sentence names. A reported mistake keeps the marks of its report."""
-    subject, phrase = point.subject, point.phrase
-    if subject.argument or (point.explained and blamed_event(point.explained) is not None):
+    subject, phrase = caption.subject, caption.phrase
+    if subject.argument or (caption.explained and blamed_event(caption.explained) is not None):
         return subject
     if not {*subject.actors} <= phrase.servers | phrase.clients:
         # A sentence about a response can name only its sender.
@@ -372,9 +381,9 @@ def only_named(point: StagePoint) -> SentenceSubject:
     return replace(subject, named_indexes=frozenset(phrase.entries))
 
 
-def _with_named(point: StagePoint, moment: Moment) -> SentenceSubject:
+def _with_named(caption: Caption, moment: Moment) -> SentenceSubject:
     """Add all that the sentence names to its subject. While a question is asked, a mark would be a hint."""
-    subject, phrase, secrecy = point.subject, point.phrase, moment.secrecy
+    subject, phrase, secrecy = caption.subject, caption.phrase, moment.secrecy
     if secrecy.hides_marks or subject.argument:
         return subject
     present = moment.state.hosts.keys() | moment.state.clients.keys()
