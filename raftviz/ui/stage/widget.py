@@ -243,7 +243,7 @@ class Stage(QWidget):
         if self.diagram is None or self._moment is None:
             return
         self.diagram.setGeometry(self.rect())
-        self.diagram.bug_words = self._state.setting.bug_words if self._state else ()
+        self.diagram.bug_words = self._state.backdrop.bug_words if self._state else ()
         self.diagram.show_moment(self._moment, self._violations, self._slide_zoom)
         # Tab must not reach covered cards. On a slide, they keep the focus for the keys of the talk.
         is_covered = is_shown and not self._moment.staging.is_slide

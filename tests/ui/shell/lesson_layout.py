@@ -46,7 +46,7 @@ def sentences_outside_column(window: MainWindow):
     if not window.stage.isVisible():
         return
     state, table = window.stage._state, window.logs.table
-    secrecy, badge = state.moment.secrecy, state.setting.bug_words
+    secrecy, badge = state.moment.secrecy, state.backdrop.bug_words
     if badge[1:] and not (state.kept.has(("bugs",)) or "bugs" in secrecy.given):
         yield badge[0]
     for note in (row.note for row in table.rows if row.note):

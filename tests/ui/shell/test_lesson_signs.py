@@ -67,7 +67,7 @@ def window_with(shared_window, tmp_path):
     ("moves", "words"), [(BUG, WRONG_RULE), ('variant-on "wins: votes >= 4"', CHANGED_RULE)]
 )
 def test_the_front_matter_shows_the_badge_without_a_title(window_with, moves, words):
-    assert window_with(moves, "show: bugs").stage._state.setting.bug_words == (words,)
+    assert window_with(moves, "show: bugs").stage._state.backdrop.bug_words == (words,)
 
 
 def test_a_diagram_has_the_badge_of_the_ring(window_with):

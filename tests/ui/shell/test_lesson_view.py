@@ -35,7 +35,7 @@ def test_a_lesson_shows_no_menus_no_toolbar_and_no_other_panel(person: Person) -
 def test_the_first_step_of_the_course_has_no_badge_for_its_bug(person: Person) -> None:
     view_of(person, "why-agree")
     assert person.session.moment.variants
-    assert not person.window.stage._state.setting.bug_words
+    assert not person.window.stage._state.backdrop.bug_words
 
 
 @slow

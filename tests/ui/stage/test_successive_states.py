@@ -27,7 +27,7 @@ def test_a_state_does_not_depend_on_the_previous_one(seed):
 def test_the_backdrop_is_used_again_after_a_message():
     first, second = moments(led_by())[-2:]
     before = stage_state(first)
-    assert stage_state(second, before=before).setting is before.setting
+    assert stage_state(second, before=before).backdrop is before.backdrop
 
 
 def test_the_trajectories_of_successive_states_calculate_no_state_again(monkeypatch):
@@ -41,5 +41,5 @@ def test_the_trajectories_of_successive_states_calculate_no_state_again(monkeypa
 def test_lost_messages_do_not_make_the_ring_forget_how_its_order_came_about():
     start = "cluster 5\ntimeout S1\nrun 50ms\npartition S1 S3\nrun 1ms\npartition S1 S4\n"
     early, late = (stage_state(now(played(f"{start}run {span}").world)) for span in ("1ms", "1s"))
-    assert early.setting.regrouping
-    assert late.setting == early.setting
+    assert early.backdrop.regrouping
+    assert late.backdrop == early.backdrop

@@ -114,7 +114,7 @@ class _BurstReplay:
                 return None
         before, self._state = self._state, self._state_at(count)
         self._hosts = dict(self._state.cluster.hosts)
-        old, new = before.setting.network, self._state.setting.network
+        old, new = before.backdrop.network, self._state.backdrop.network
         if old is not new and old != new:
             self._changed = None
         return ring_occupants(self._state)
@@ -138,7 +138,7 @@ class _BurstReplay:
         moment, outline = self._state.moment, self._state.outline
         for state in self._finder.states:
             # A slide can have changed the clients of a state, and a page the badge of its bugs.
-            network = state.setting.network
+            network = state.backdrop.network
             is_plain = not (outline or state.violations or network.all_variants)
             if state.moment.count == count and is_plain and network is state.cluster.network:
                 return state

@@ -101,7 +101,7 @@ def message_state(
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, start, scale = (flight.source, flight.target), 0.0, 1.0
     # A cut lane ends at the barrier, which the message reaches when it is lost.
-    is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)
+    is_cut = sent.lost_why == "cut" and state.backdrop.network.is_cut(*link)
     if is_cut and sent.lost_us is not None:
         scale = 1 / max(0.01, sent.position(sent.lost_us))
     if has_passed := sent.lost_us is None and _is_torn(state, *link):
@@ -133,11 +133,11 @@ def message_state(
 
 def _is_torn(state: StageState, source: Address, target: Address) -> bool:
     """Return whether the tear of a real partition runs between two servers."""
-    setting = state.setting
-    if not setting.ring_groups or setting.is_planned or min(source, target) < 0:
+    backdrop = state.backdrop
+    if not backdrop.ring_groups or backdrop.is_planned or min(source, target) < 0:
         return False
-    are_apart = setting.side_number(source) != setting.side_number(target)
-    return are_apart and setting.network.is_cut(source, target)
+    are_apart = backdrop.side_number(source) != backdrop.side_number(target)
+    return are_apart and backdrop.network.is_cut(source, target)
 
 
 def faint_messages(state: StageState, subject: SentenceSubject) -> set[int]:

@@ -86,15 +86,15 @@ class RingState(NamedTuple):
 
 def ring_occupants(state: StageState) -> RingOccupants:
     """Return all that needs a place in the ring. An outline without room for the badge does not apply."""
-    setting, outline = state.setting, state.outline
+    backdrop, outline = state.backdrop, state.outline
     return RingOccupants(
         tuple(state.cluster.hosts),
         state.clients,
-        setting.ring_groups,
-        setting.order,
-        setting.bug_words,
+        backdrop.ring_groups,
+        backdrop.order,
+        backdrop.bug_words,
         state.moment.staging.labels,
-        outline if outline and (outline.badge or not setting.bug_words) else None,
+        outline if outline and (outline.badge or not backdrop.bug_words) else None,
         _row(state),
     )
 
@@ -121,28 +121,28 @@ def _row(state: StageState) -> ClientRow:
 
 def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> RingState:
     """Return what the ring shows while a sentence has this subject."""
-    setting, hosts, argument = state.setting, state.cluster.hosts.values(), subject.argument
+    backdrop, hosts, argument = state.backdrop, state.cluster.hosts.values(), subject.argument
     faulty = tuple(_faulty_links(state))
     return RingState(
         ring_occupants(state),
         state.servers,
-        tuple([timer_of(state.moment, host, setting.around) for host in hosts]),
+        tuple([timer_of(state.moment, host, backdrop.around) for host in hosts]),
         _own_server(state),
         shown_clients(state, subject.actors),
-        tuple([(side, setting.side_number(side.servers[0])) for side in state.sides]),
-        setting.regrouping,
+        tuple([(side, backdrop.side_number(side.servers[0])) for side in state.sides]),
+        backdrop.regrouping,
         faulty,
         tuple(_idle_links(state, faulty)),
         state.tallies,
         argument if argument and shows_groups(state, argument) else voter_tints(state),
         subject,
-        setting.is_planned,
+        backdrop.is_planned,
     )
 
 
 def shows_groups(state: StageState, argument: MajorityArgument) -> bool:
     """Return whether the ring has the groups of an argument. Over a tear, an author must ask for them."""
-    has_room = not state.setting.ring_groups or "majorities" in state.details
+    has_room = not state.backdrop.ring_groups or "majorities" in state.details
     return has_room and argument.holds_in(state.cluster)
 
 
@@ -154,11 +154,11 @@ def voter_tints(state: StageState) -> MajorityArgument | None:
     moment, hosts = state.moment, state.cluster.hosts
     viewpoint = moment.secrecy.viewpoint
     known = [hosts[viewpoint.server]] if viewpoint else hosts.values()
-    members = members_of(known, state.setting.around.cluster.configuration)
+    members = members_of(known, state.backdrop.around.cluster.configuration)
     old, new = members.old_voters, members.configuration.voters
     # The tints of another list end with its commit, which a question can ask for.
     is_told = members.configuration.outgoing or moment.secrecy.shows_known_commits
-    if not (old and is_told) or state.setting.ring_groups or not {*old, *new} <= {*hosts}:
+    if not (old and is_told) or state.backdrop.ring_groups or not {*old, *new} <= {*hosts}:
         return None
     return voter_groups(old, new, moment.naming) if len(hosts) <= _MOST_TINTED else None
 
@@ -194,7 +194,7 @@ def _idle_links(state: StageState, faulty: Collection[FaultyLink]) -> Iterator[I
         return
     crashed = {server.id for server in state.servers if server.status is Status.CRASHED}
     drawn = [{link.source, link.target} for link in faulty]
-    for side in state.setting.ring_groups or [tuple(state.cluster.hosts)]:
+    for side in state.backdrop.ring_groups or [tuple(state.cluster.hosts)]:
         for low, high in combinations(sorted(side), 2):
             if {low, high} not in drawn:
                 yield IdleLink(low, high, low in crashed or high in crashed)
@@ -202,7 +202,11 @@ def _idle_links(state: StageState, faulty: Collection[FaultyLink]) -> Iterator[I
 
 def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
     """Yield the links that are cut or slow, except those between two sides."""
-    network, real, groups = state.setting.network, state.cluster.network, state.setting.ring_groups
+    network, real, groups = (
+        state.backdrop.network,
+        state.cluster.network,
+        state.backdrop.ring_groups,
+    )
     if not (network.cuts or network.own_qualities or (network.groups and not groups)):
         return
 

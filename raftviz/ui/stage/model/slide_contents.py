@@ -37,8 +37,8 @@ def slide_contents(
 
 
 def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> RingOutline:
-    split = [state for state in states if state.setting.ring_groups]
-    groups = split[-1].setting.ring_groups if split else ()
+    split = [state for state in states if state.backdrop.ring_groups]
+    groups = split[-1].backdrop.ring_groups if split else ()
     # A later contact replaces an earlier one, and a contact during the partition replaces all others.
     clients = [client for state in (*states, *split) for client in state.clients]
     contacts = {client.id: client.contact for client in clients if not client.is_idle}
@@ -47,7 +47,7 @@ def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> Ring
         () if has_bystanders else tuple(contacts.items()),
         tuple({client.id for client in clients if client.is_broken and not client.is_passenger}),
         groups,
-        max(("".join(state.setting.bug_words[:1]) for state in states), key=len),
+        max(("".join(state.backdrop.bug_words[:1]) for state in states), key=len),
         has_bystanders,
     )
 

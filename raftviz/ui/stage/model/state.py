@@ -3,7 +3,7 @@
 ``stage_state`` calculates the whole state from the moment, so the result never depends on the way to this
 moment. A page needs the state after every event, and keeps the parts whose inputs an event has not changed.
 
-If you give the stage a new input, compare it in ``_keeps_setting``, or pages will reuse outdated drawings.
+If you give the stage a new input, compare it in ``_keeps_backdrop``, or pages will reuse outdated drawings.
 A view must calculate its whole content after each event, or use a cache whose key has all inputs.
 ``tests/ui/shell/test_way_to_a_moment.py`` checks this.
 """
@@ -103,7 +103,7 @@ class StageState:
 
     moment: Moment
     cluster: State
-    setting: StageBackdrop
+    backdrop: StageBackdrop
     servers: tuple[ServerState, ...]
     clients: tuple[ClientState, ...]
     sides: tuple[SideState, ...]
@@ -121,7 +121,7 @@ class StageState:
     @property
     def details(self) -> Details:
         """The details that the stage shows."""
-        return self.setting.around.details
+        return self.backdrop.around.details
 
     @cached_property
     def whiteboard_election(self) -> ShownElection | None:
@@ -131,7 +131,7 @@ class StageState:
     @property
     def is_whiteboard(self) -> bool:
         """Whether rows fill the stage. To plan a partition, the user gets the ring."""
-        return self.setting.network.is_whiteboard
+        return self.backdrop.network.is_whiteboard
 
     @property
     def network_view(self) -> Literal["shown", "hidden", "unknown"]:
@@ -144,27 +144,29 @@ class StageState:
     @property
     def kept(self) -> KeptDetails:
         """The details that stay although they no longer matter."""
-        return self.setting.kept_at(self.moment, self.cluster)
+        return self.backdrop.kept_at(self.moment, self.cluster)
 
     def tells(self, detail: DetailId) -> bool:
         """Return whether a note is wanted in any case. In a lesson, the author must quote it."""
-        return not self.setting.is_quiet or self.kept.has(detail)
+        return not self.backdrop.is_quiet or self.kept.has(detail)
 
 
 def quieted(state: StageState) -> StageState:
     """Return the state for a lesson, whose column tells events and bugs. Only an author adds their titles."""
-    secrecy, badge = state.moment.secrecy, state.setting.bug_words
+    secrecy, badge = state.moment.secrecy, state.backdrop.bug_words
     if badge and not state.kept.has(("bugs",)):
         titles = badge[:-1] if secrecy.features("bugs") else ()
         badge = *titles, lesson_badge(state.moment)
-    return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=badge, is_quiet=True))
+    return attrs.evolve(
+        state, backdrop=attrs.evolve(state.backdrop, bug_words=badge, is_quiet=True)
+    )
 
 
 def without_bug_badge(state: StageState) -> StageState:
     """Return a state that does not say that bugs are enabled, unless an author asks for the badge."""
-    if not state.setting.bug_words or state.moment.secrecy.features("bugs"):
+    if not state.backdrop.bug_words or state.moment.secrecy.features("bugs"):
         return state
-    return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
+    return attrs.evolve(state, backdrop=attrs.evolve(state.backdrop, bug_words=()))
 
 
 def outlined(state: StageState, ring: RingOutline | None) -> StageState:
@@ -230,23 +232,25 @@ def stage_state(
         harm = _with_rivals(harm, moment)
     cluster = _shown_part(whole, secrecy.shown_details)
     network, hosts = preview or cluster.network, cluster.hosts
-    if before and _keeps_setting(before, moment, network, harm):
-        setting = before.setting
+    if before and _keeps_backdrop(before, moment, network, harm):
+        backdrop = before.backdrop
         servers, tallies = _after_event(before, moment, cluster)
         clients = (
-            _clients(moment, cluster, setting) if harm or _has_client(moment) else before.clients
+            _clients(moment, cluster, backdrop) if harm or _has_client(moment) else before.clients
         )
-        sides = before.sides if _keeps_sides(moment, setting) else _sides(moment, cluster, setting)
+        sides = (
+            before.sides if _keeps_sides(moment, backdrop) else _sides(moment, cluster, backdrop)
+        )
     else:
-        setting = _setting(moment, tuple(hosts), network, harm)
-        servers = _servers(moment, cluster, setting.around)
+        backdrop = _backdrop(moment, tuple(hosts), network, harm)
+        servers = _servers(moment, cluster, backdrop.around)
         tallies = tuple(tallies_at(moment, hosts.values()))
-        clients = _clients(moment, cluster, setting)
-        sides = _sides(moment, cluster, setting)
+        clients = _clients(moment, cluster, backdrop)
+        sides = _sides(moment, cluster, backdrop)
     return StageState(
         moment,
         cluster,
-        setting,
+        backdrop,
         servers,
         clients,
         sides,
@@ -276,8 +280,8 @@ def _shown_part(state: State, details: Details) -> State:
     )
 
 
-def _keeps_setting(before: StageState, moment: Moment, network: Network, harm: Harm) -> bool:
-    """Return whether a moment directly follows a state, and all inputs of ``_setting`` are the same."""
+def _keeps_backdrop(before: StageState, moment: Moment, network: Network, harm: Harm) -> bool:
+    """Return whether a moment directly follows a state, and all inputs of ``_backdrop`` are the same."""
     earlier, last = before.moment, moment.last
     if not last or moment.secrecy.hides_cluster:
         return False
@@ -291,10 +295,12 @@ def _keeps_setting(before: StageState, moment: Moment, network: Network, harm: H
         moment.staging,
         harm,
     )
-    return is_same and network is before.setting.network and type(last.event) is not ActionPerformed
+    return (
+        is_same and network is before.backdrop.network and type(last.event) is not ActionPerformed
+    )
 
 
-def _setting(
+def _backdrop(
     moment: Moment, servers: tuple[int, ...], network: Network, harm: Harm
 ) -> StageBackdrop:
     cluster = cluster_at(moment)
@@ -330,9 +336,9 @@ def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[Serv
     return tuple(servers)
 
 
-def _clients(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[ClientState, ...]:
-    kept = setting.kept_at(moment, cluster)
-    return client_states(moment, setting.around.harm, lambda client: kept.has(("client", client)))
+def _clients(moment: Moment, cluster: State, backdrop: StageBackdrop) -> tuple[ClientState, ...]:
+    kept = backdrop.kept_at(moment, cluster)
+    return client_states(moment, backdrop.around.harm, lambda client: kept.has(("client", client)))
 
 
 def _has_client(moment: Moment) -> bool:
@@ -351,7 +357,7 @@ def _after_event(
     before: StageState, moment: Moment, cluster: State
 ) -> tuple[tuple[ServerState, ...], tuple[Tally, ...]]:
     """Return the servers and the tallies. Of an unchanged server, only a new crown and a full tally expire."""
-    last, hosts, around = moment.branch[moment.count - 1], cluster.hosts, before.setting.around
+    last, hosts, around = moment.branch[moment.count - 1], cluster.hosts, before.backdrop.around
     changed = set() if last.keeps_server else {last.part}
     changed.update([shown.id for shown in before.servers if shown.election])
     servers = [
@@ -364,32 +370,32 @@ def _after_event(
     return tuple(servers), tuple(sorted(tallies))
 
 
-def _keeps_sides(moment: Moment, setting: StageBackdrop) -> bool:
+def _keeps_sides(moment: Moment, backdrop: StageBackdrop) -> bool:
     """Return whether the last event neither changed a server nor ended a flight that had passed the barrier."""
-    if not setting.groups:
+    if not backdrop.groups:
         return True
     last = moment.branch[moment.count - 1]
     if isinstance(last.event, Lost):
         return last.event.flight.lost_why == "cut"
     if isinstance(last.event, Delivered) and (source := last.event.flight.source) > 0:
-        is_outside = setting.network.is_cut(source, last.part)
+        is_outside = backdrop.network.is_cut(source, last.part)
         if is_outside or not moment.state.hosts[source].is_up:
             return False
-    return last.keeps_server and setting.network is moment.network
+    return last.keeps_server and backdrop.network is moment.network
 
 
-def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[SideState, ...]:
-    if not setting.groups:
+def _sides(moment: Moment, cluster: State, backdrop: StageBackdrop) -> tuple[SideState, ...]:
+    if not backdrop.groups:
         return ()
     sides = partition_sides(
         cluster.hosts,
-        setting.network,
+        backdrop.network,
         cluster_at(moment),
         known_variants(moment),
         limits_protection=moment.history.settings.limits_protection,
     )
-    is_hidden = setting.is_planned or not moment.secrecy.shows_commit_hints
+    is_hidden = backdrop.is_planned or not moment.secrecy.shows_commit_hints
     is_hidden |= has_own_rule(moment, Counted.VOTES) or has_own_rule(moment, Counted.COPIES)
     return side_states(
-        moment, cluster, setting.network, setting.groups, sides, hides_conclusions=is_hidden
+        moment, cluster, backdrop.network, backdrop.groups, sides, hides_conclusions=is_hidden
     )

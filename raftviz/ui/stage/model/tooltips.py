@@ -156,7 +156,7 @@ def _server_lines(state: StageState, host: Host, time_us: float) -> Iterator[Tex
             yield f"election timeout in {_ms_text(host.timer_us - time_us)}"
         elif state.details >= {"heartbeats", "roles"}:
             yield f"next heartbeat in {_ms_text(host.timer_us - time_us)}"
-            if timer := timer_of(state.moment, host, state.setting.around):
+            if timer := timer_of(state.moment, host, state.backdrop.around):
                 yield f"checks for a majority in {_ms_text(timer[1] - time_us)}"
     if host.backlog:
         wait = "waits" if len(host.backlog) == 1 else "wait"

@@ -67,7 +67,7 @@ class TrafficTracker:
         self._finder, finder.states = finder, (state, finder.states[0])
         if has_words and cluster.hosts is not self._hosts:
             self._hosts, self._terms = cluster.hosts, [*map(shown_term, cluster.hosts.values())]
-        basis = run, state.setting, self._terms if has_words else None
+        basis = run, state.backdrop, self._terms if has_words else None
         flights, old = self._flights if basis == self._basis else {}, self._messages
 
         def described(flight: Flight) -> MessageState:
@@ -85,7 +85,7 @@ class TrafficTracker:
 
     def sent_in(self, last: Record, state: StageState) -> list[MessageState] | None:
         """Return the messages of the last event, without words. If others have changed, too, return None."""
-        if self._basis != (_run_of(state), state.setting, None):
+        if self._basis != (_run_of(state), state.backdrop, None):
             return None
         if not last.flights:
             return []

@@ -82,7 +82,7 @@ class DiagramTracks:
         for count, state, subject in steps:
             # Most events change only timers and messages.
             cluster = state.cluster
-            inputs = state.setting, state.sides, state.servers, state.clients
+            inputs = state.backdrop, state.sides, state.servers, state.clients
             if self._plan is None or inputs != self._inputs:
                 self._inputs, self._plan = inputs, self._note_layers(count, state)
             around = (state.servers, waiting_links(state.clients)) if state.tallies else ()
@@ -121,10 +121,10 @@ class DiagramTracks:
         """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         network = state.network_view, *[server.status for server in state.servers]
-        ground = plan, state.setting, state.sides, network, state.clients if plan.sides else ()
+        ground = plan, state.backdrop, state.sides, network, state.clients if plan.sides else ()
         self._note("ground", count, ground, self._ground, state)
         self._note("sideWords", count, ground, self._side_words, state)
-        self._note("glides", count, (plan, state.setting), self._glide, state)
+        self._note("glides", count, (plan, state.backdrop), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers), self._servers, state)
         return plan
@@ -134,7 +134,7 @@ class DiagramTracks:
         for server, host in self._hosts.items():
             # An option can start the timer of a leader without changing the leader.
             if before.get(server) is not host or type(host.server.role) is Leader:
-                if timer := timer_of(state.moment, host, state.setting.around):
+                if timer := timer_of(state.moment, host, state.backdrop.around):
                     start_us, end_us = timer
                     timer = start_us - self._start.time_us, end_us - start_us
                 self._timers[server].note(count, timer)
@@ -164,7 +164,7 @@ class DiagramTracks:
 
     def _glide(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Return the start of the last glide, and then from where each server has come."""
-        if (regrouping := state.setting.regrouping) is None:
+        if (regrouping := state.backdrop.regrouping) is None:
             return ()
         before = signs.layout_of(
             ring_occupants(state), self._size, self._text_scale, regrouping.before

@@ -133,7 +133,13 @@ class LogTracks:
         # Separate loops are faster, because the code of each one stays in the processor's cache.
         tables, before = {}, self._table
         for count, state, subject in steps:
-            basis = state.setting, state.moment.secrecy, state.clients, state.named_tallies, subject
+            basis = (
+                state.backdrop,
+                state.moment.secrecy,
+                state.clients,
+                state.named_tallies,
+                subject,
+            )
             is_same, self._basis = basis == self._basis, basis
             if is_same and before and _survives_event(before, state):
                 continue

@@ -51,7 +51,7 @@ def test_an_author_can_keep_the_bug_secret():
 
 
 def test_an_author_can_show_the_badge_before_the_text_mentions_a_bug():
-    assert without_bug_badge(state_with(given=frozenset({"bugs"}))).setting.bug_words
+    assert without_bug_badge(state_with(given=frozenset({"bugs"}))).backdrop.bug_words
 
 
 @pytest.mark.parametrize("fits_contents", [False, True])

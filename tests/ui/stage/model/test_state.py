@@ -29,9 +29,9 @@ def state_of(world: World, secrecy: Secrecy = NO_SECRETS) -> StageState:
 
 
 def shown(state: StageState) -> tuple[object, ...]:
-    setting = state.setting
+    backdrop = state.backdrop
     parts = state.servers, state.clients, state.sides
-    return *parts, setting.groups, setting.regrouping, setting.bug_words, setting.around
+    return *parts, backdrop.groups, backdrop.regrouping, backdrop.bug_words, backdrop.around
 
 
 def moments_of_two_branches(servers: int, secrecy: Secrecy) -> list[Moment]:
@@ -97,7 +97,7 @@ def test_a_side_can_hide_whether_it_can_commit(secrecy: Secrecy) -> None:
 def test_another_change_of_the_network_does_not_regroup_the_servers() -> None:
     world = a_world()
     do(world, "partition S1 S3", "loss 10%")
-    regrouping = state_of(world).setting.regrouping
+    regrouping = state_of(world).backdrop.regrouping
     assert (regrouping.start.number, regrouping.before) == (0, (1, 2, 3, 4, 5))
 
 
@@ -145,7 +145,7 @@ def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     state = state_of(led_by())
     known = msgspec.structs.asdict(state.cluster.hosts[2])
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
-    around = state.setting.around
+    around = state.backdrop.around
     assert server_state(state.moment, host, around).words != state.servers[1].words
 
 
@@ -193,7 +193,7 @@ def test_hidden_roles_make_all_servers_look_alike() -> None:
 
 
 def badge_of(*changes: str) -> tuple[str, ...]:
-    return stage_state(Session.of_settings(Settings(variants=changes)).moment).setting.bug_words
+    return stage_state(Session.of_settings(Settings(variants=changes)).moment).backdrop.bug_words
 
 
 def test_the_badge_names_a_written_condition_by_its_text() -> None:

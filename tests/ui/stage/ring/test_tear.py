@@ -33,7 +33,7 @@ def after(*actions):
 
 
 def order_after(*actions):
-    return stage_state(after(*actions)).setting.order
+    return stage_state(after(*actions)).backdrop.order
 
 
 def random_groups(count, most):

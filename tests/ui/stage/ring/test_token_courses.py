@@ -55,7 +55,7 @@ def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_on_a_whole_network(
         seen, scene = run(seed, 3 + seed % 5 if up_to_seven else None), RingPictures()
         for frame in frames(seen, sorted(Random(seed).sample(range(seen.time_us), 40))):
             boxes = [sign.box for sign in scene.picture(frame, size).tokens]
-            if boxes and not frame.state.setting.network.cuts:
+            if boxes and not frame.state.backdrop.network.cuts:
                 overlaps.append(any(box.touches(other) for box, other in combinations(boxes, 2)))
     assert len(overlaps) > 500
     assert sum(overlaps) <= 0.02 * len(overlaps)

@@ -67,7 +67,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         host.status is CRASHED,
         host.id in state.harm.servers,
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,
-        side=0 if state.setting.is_planned else state.setting.side_number(host.id),
+        side=0 if state.backdrop.is_planned else state.backdrop.side_number(host.id),
         form=_form(shown),
     )
 

@@ -138,7 +138,7 @@ def _names_commit_index(state: StageState) -> bool:
 
 def uses_facts(state: StageState) -> bool:
     """Return whether a run reserves the line for facts at all its times, so that heights stay the same."""
-    moment, around = state.moment, state.setting.around
+    moment, around = state.moment, state.backdrop.around
     if "indexes" in state.details or _names_commit_index(state):
         return True
     if moment.secrecy.hides_cluster:
@@ -176,7 +176,7 @@ def cards_with_members(state: StageState) -> frozenset[int]:
         return frozenset()
     if secrecy.hides_conclusions or state.harm.servers or state.kept.has(("members",)):
         return frozenset(hosts)
-    first = state.setting.around.cluster.configuration
+    first = state.backdrop.around.cluster.configuration
     if are_members_settled(state.moment, hosts, first):
         return frozenset()
     agreeing = [host for host in agreeing_servers(hosts, first) if not has_unrecorded_members(host)]
@@ -185,7 +185,7 @@ def cards_with_members(state: StageState) -> frozenset[int]:
 
 
 def _facts(state: StageState, host: Host) -> Iterator[str]:
-    server, around = host.server, state.setting.around
+    server, around = host.server, state.backdrop.around
     if host.disk.bad_bits:
         yield DAMAGED_DISK
     if host.id in cards_with_members(state):

@@ -71,7 +71,7 @@ def read_flag(state: StageState, host: Host) -> ReadFlag | None:
         return None
     if not (reads := waiting_reads(server)):
         return (
-            _answered(state, host) if state.setting.around.cluster.options.reads != "log" else None
+            _answered(state, host) if state.backdrop.around.cluster.options.reads != "log" else None
         )
     flag = _flag(state, reads[0], server)
     if secrecy.viewpoint and secrecy.viewpoint.decision == READ:

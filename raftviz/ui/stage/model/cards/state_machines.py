@@ -64,7 +64,7 @@ def is_machine_topic(state: StageState) -> bool:
     secrecy = state.moment.secrecy
     if state.harm.values or (secrecy.features("values") and secrecy.shows("values")):
         return True
-    has_reads = state.setting.around.cluster.options.reads != "log"
+    has_reads = state.backdrop.around.cluster.options.reads != "log"
     return has_reads and secrecy.shows_read_values
 
 

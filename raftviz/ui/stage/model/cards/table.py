@@ -271,7 +271,7 @@ class RowBuilder:
         with_members = cards_with_members(state)
         has_machine_facts = has_values or shows_sessions(state)
         secrets = moment.secrecy, moment.staging, moment.hides_bug, moment.history.is_bug_hunt
-        shared = moment.branch, moment.naming, secrets, state.setting, has_values, with_members
+        shared = moment.branch, moment.naming, secrets, state.backdrop, has_values, with_members
         # The note of a recording can also depend on the last event.
         if shared != self._shared or moment.history.is_recording:
             self._shared, self._last = shared, {}
@@ -376,7 +376,7 @@ def logs_table(
         if request and "log_checks" in state.details
         else None,
         faults="   ·   ".join(_faults(state)),
-        bug_words=state.setting.bug_words,
+        bug_words=state.backdrop.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
         committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=moment.secrecy.says_commits_hidden,
@@ -589,8 +589,8 @@ def _chosen_leader(
 
 
 def _faults(state: StageState) -> Iterator[str]:
-    name, setting = state.moment.naming.name, state.setting
-    if setting.groups:
-        yield "Partition: " + " | ".join(" ".join(map(name, group)) for group in setting.groups)
-    if cuts := sorted(setting.network.cuts):
+    name, backdrop = state.moment.naming.name, state.backdrop
+    if backdrop.groups:
+        yield "Partition: " + " | ".join(" ".join(map(name, group)) for group in backdrop.groups)
+    if cuts := sorted(backdrop.network.cuts):
         yield "Cut: " + ", ".join(f"{name(source)} → {name(target)}" for source, target in cuts)

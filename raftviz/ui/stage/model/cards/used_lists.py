@@ -21,7 +21,7 @@ class UsedList(NotePart):
 
 def used_list(state: StageState, host: Host) -> str:
     """Return the list that a server uses. If it is unknown, return only words."""
-    cluster, log = state.setting.around.cluster, shown_log(host)
+    cluster, log = state.backdrop.around.cluster, shown_log(host)
     words, *shorter = member_wordings(state.moment, host, cluster)
     members = members_known_to(host, cluster.configuration)
     if members is None or has_unrecorded_members(host):

@@ -194,7 +194,7 @@ def lagging_learners(state: StageState, leader: Server) -> list[int]:
     # A new leader has no confirmation yet, even from a learner whose card shows a longer log.
     return [
         server
-        for server in state.setting.around.cluster.configuration_of(leader).joining
+        for server in state.backdrop.around.cluster.configuration_of(leader).joining
         if server in hosts and role.match_index.get(server, 0) < change.until
         if shown_log(hosts[server]).last_common_index(leader.log) < change.until
     ]
@@ -205,7 +205,7 @@ def skipped_followers(state: StageState, leader: Server) -> list[int]:
 
     On the whiteboard, the user sends the entries. In lessons and on slides, the author explains.
     """
-    if state.is_whiteboard or state.setting.is_quiet or state.has_brief_notes:
+    if state.is_whiteboard or state.backdrop.is_quiet or state.has_brief_notes:
         return []
     role = leader.as_leader
     return [
@@ -218,7 +218,7 @@ def skipped_followers(state: StageState, leader: Server) -> list[int]:
 
 def _is_delay_visible(state: StageState, leader: int, follower: int, index: int) -> bool:
     """Return whether a fault, a disk or a message shows why a follower has not confirmed an index."""
-    host, setting = state.cluster.hosts.get(follower), state.setting
+    host, backdrop = state.cluster.hosts.get(follower), state.backdrop
     if host is None or not host.is_up or host.disk.writes:
         return True
     links = (leader, follower), (follower, leader)
@@ -229,8 +229,8 @@ def _is_delay_visible(state: StageState, leader: int, follower: int, index: int)
                     return True
                 case AppendEntriesResponse() as it if not it.success or it.match_index >= index:
                     return True
-    is_apart = any((leader in group) != (follower in group) for group in setting.groups)
-    return is_apart or any(link in setting.network.cuts for link in links)
+    is_apart = any((leader in group) != (follower in group) for group in backdrop.groups)
+    return is_apart or any(link in backdrop.network.cuts for link in links)
 
 
 def _follower_words(state: StageState, leader: Server) -> Iterator[str]:

@@ -41,7 +41,7 @@ def test_the_rows_keep_their_order_in_a_partition():
     world = led_by()
     do(world, "partition S1 S3")
     moment = now(world)
-    order = [*stage_state(moment).setting.order]
+    order = [*stage_state(moment).backdrop.order]
     assert [row.server for row in table_at(moment).rows] == sorted(order) != order
 
 

@@ -123,7 +123,7 @@ class WrongRuleIsAnnounced(WalkCheck):
             return
         moment, step = stage._state.moment, self.window.lessons.run.current.step
         is_asked = step.predictions and "bugs" in moment.secrecy.withheld_by_step
-        if moment.variants and not (stage._state.setting.bug_words or is_asked):
+        if moment.variants and not (stage._state.backdrop.bug_words or is_asked):
             yield "no badge tells of the wrong rule: write “show: bugs” in the front matter, and do not hide “bugs”"
 
 
