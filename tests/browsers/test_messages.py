@@ -35,7 +35,7 @@ def messages_of_window(session) -> list[str]:
     """Return the descriptions of the tokens and the dots in the ring."""
     picture = cluster_picture(frame_of(session), PARTS.ring[2:], TEXT_SCALE)
     return sorted(
-        f"Says: {sign.face.words}" if sign.face.words else TITLES[kind_of(sign.way.look)]
+        f"Says: {sign.face.words}" if sign.face.words else TITLES[kind_of(sign.trajectory.look)]
         for sign in picture.messages
     )
 

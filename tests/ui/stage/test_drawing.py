@@ -124,7 +124,7 @@ def misplaced_tokens(diagram: ClusterPicture) -> Iterator[str]:
     """Describe each token that covers a server, or is not on a visible lane from its sender."""
     plan = diagram.plan
     for sign in diagram.tokens:
-        look, lane = sign.way.look, sign.lane
+        look, lane = sign.trajectory.look, sign.lane
         drawn = next((sign for sign in diagram.lanes if sign.lane == lane), None)
         if (
             not lane.meets(sign.box)  # It can swerve around an oncoming token.

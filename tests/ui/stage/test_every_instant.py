@@ -105,7 +105,7 @@ def drawn_at(stage, moment, *, playing=False):
 
 def drawn_facts(drawn):
     for sign in drawn.ring.messages:
-        yield "message", sign.id, sign.way.look.source, sign.way.look.target
+        yield "message", sign.id, sign.trajectory.look.source, sign.trajectory.look.target
     for sign in drawn.ring.servers:
         face = sign.face
         term = next((int(line.strip("term ")) for line in face.lines if line[-1].isdigit()), None)
@@ -220,7 +220,7 @@ def test_the_check_notices_a_token_of_the_wrong_size(stage):
     of_all = SentenceSubject(messages=frozenset(moment.state.flights))
     assert token_faults(ring, moment, of_all)
     assert token_faults(replace(ring, tokens=ring.tokens[:8]), moment, subject)
-    with_words = tuple(attrs.evolve(sign, face=sign.way.look.token) for sign in ring.tokens)
+    with_words = tuple(attrs.evolve(sign, face=sign.trajectory.look.token) for sign in ring.tokens)
     assert token_faults(replace(ring, tokens=with_words), moment, subject)
 
 

@@ -132,7 +132,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     yield from (sign for sign in ring.sides if sign.side.can_commit is not None)
     yield from (state for state in state.servers if state.is_broken)
     yield from (
-        text for sign in ring.tokens if (text := sign.way.look.words.text).startswith("no:")
+        text for sign in ring.tokens if (text := sign.trajectory.look.words.text).startswith("no:")
     )
     table = logs_table(state, frame.subject)
     # Sizes, tooltips and spoken texts of the committed log all come from this value.

@@ -28,7 +28,7 @@ from numpy.typing import NDArray
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Way
+from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Trajectory
 from raftviz.ui.stage.ring.passing import Passer, Values, asides, oncoming_pairs, presence
 
 _FASTEST = 3
@@ -63,68 +63,81 @@ _Table = NDArray[np.uint8]
 
 
 def best_course(
-    way: Way, others: Sequence[Way], before: Way | None, time_us: float, weights: Pairs
-) -> tuple[Way, Pairs]:
+    trajectory: Trajectory,
+    others: Sequence[Trajectory],
+    before: Trajectory | None,
+    time_us: float,
+    weights: Pairs,
+) -> tuple[Trajectory, Pairs]:
     """Return the trajectory that avoids the others best, and in how many steps it still meets each token.
 
     A dot avoids only tokens. A token avoids dots if it can.
     """
-    (first, last), now = way.look.stretch, round(way.part(time_us) * STEPS)
+    (first, last), now = trajectory.look.stretch, round(trajectory.part(time_us) * STEPS)
     costs, by_tokens = np.zeros(_AHEAD.shape), {}
-    swerving = _taken_with_swerves(way, others, time_us) if way.look.has_nose else {}
+    swerving = _taken_with_swerves(trajectory, others, time_us) if trajectory.look.has_nose else {}
     for other in others:
-        noses = way.look.has_nose + other.look.has_nose
+        noses = trajectory.look.has_nose + other.look.has_nose
         taken = swerving.get(other.flight_id)
-        if taken is None and noses and not _will_pass(way, other):
-            taken = _taken(way, other, time_us)
+        if taken is None and noses and not _will_pass(trajectory, other):
+            taken = _taken(trajectory, other, time_us)
         if taken is not None:
-            pair = frozenset((way.flight_id, other.flight_id))
+            pair = frozenset((trajectory.flight_id, other.flight_id))
             costs += taken * (_TOKEN_COST * (1.0 + weights[pair]) if noses == 2 else _DOT_COST)
             if noses == 2:
                 by_tokens[pair] = taken
     if not costs.trace() and not (before and by_tokens):
-        return way, Pairs()
-    if not way.rate:
+        return trajectory, Pairs()
+    if not trajectory.rate:
         # The rest of the course is for the time after the release.
         place = int((costs[now] + _AHEAD[now] ** 2).argmin())
         path = [max(place, min(step, place + 2 * (step - now - 1))) for step in _UNDISTURBED]
     elif before:
         # A visible token completes the step that it has begun.
-        now, lead = ceil(way.part(time_us) * STEPS), before.part(time_us) - way.part(time_us)
+        now, lead = (
+            ceil(trajectory.part(time_us) * STEPS),
+            before.part(time_us) - trajectory.part(time_us),
+        )
         past = [before.place_at(step / STEPS + lead) - first for step in range(now + 1)]
         places = [min(max(round(at / (last - first or 1) * STEPS), 0), STEPS) for at in past]
         path = _path(costs, places)
     else:
         path = _path(costs)
-    way = replace(way, course=tuple([first + (last - first) * at / STEPS for at in path]))
-    rest = slice(now, None if way.rate else now + 1)
+    trajectory = replace(
+        trajectory, course=tuple([first + (last - first) * at / STEPS for at in path])
+    )
+    rest = slice(now, None if trajectory.rate else now + 1)
     cells = _PLACES[rest], np.array(path[rest])
     met = Pairs(
         {pair: int(np.count_nonzero(taken[cells] > _TOUCH)) for pair, taken in by_tokens.items()}
     )
-    return way, +met
+    return trajectory, +met
 
 
-def _will_pass(way: Way, other: Way) -> bool:
+def _will_pass(trajectory: Trajectory, other: Trajectory) -> bool:
     """Return whether two messages swerve around each other (see ``passing.py``), so that neither has to wait."""
-    link = way.look.source, way.look.target
+    link = trajectory.look.source, trajectory.look.target
     is_oncoming = min(link) > 0 and link == (other.look.target, other.look.source)
-    return is_oncoming and bool(way.rate or other.rate)
+    return is_oncoming and bool(trajectory.rate or other.rate)
 
 
-def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict[int, _Table]:
+def _taken_with_swerves(
+    trajectory: Trajectory, others: Sequence[Trajectory], time_us: float
+) -> dict[int, _Table]:
     """Return the places that other tokens take, by their ids, if any tokens swerve.
 
     A place is also taken if it makes an oncoming token swerve into a third one, or onto a tally.
     """
     tokens = [other for other in others if other.look.has_nose]
-    if not (pairs := oncoming_pairs([way, *tokens])):
+    if not (pairs := oncoming_pairs([trajectory, *tokens])):
         return {}
-    passers = {other.flight_id: _passer(way, other, time_us) for other in tokens}
-    xs, ys = _points(way.look.lane, *way.look.stretch, STEPS).T
-    own_parts = _parts(way, way, time_us)[0][:, None]
-    passers[way.flight_id] = Passer(way.look.token, xs, ys, presence(way, own_parts))
-    widest: dict[Way, Values] = {}
+    passers = {other.flight_id: _passer(trajectory, other, time_us) for other in tokens}
+    xs, ys = _points(trajectory.look.lane, *trajectory.look.stretch, STEPS).T
+    own_parts = _parts(trajectory, trajectory, time_us)[0][:, None]
+    passers[trajectory.flight_id] = Passer(
+        trajectory.look.token, xs, ys, presence(trajectory, own_parts)
+    )
+    widest: dict[Trajectory, Values] = {}
     for one, other in pairs:
         direction = one.look.lane.direction(0.5)
         both = asides(passers[one.flight_id], passers[other.flight_id], *direction)
@@ -133,16 +146,18 @@ def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict
     for token, aside in widest.items():
         (dx, dy), at = token.look.lane.direction(0.5), passers[token.flight_id]
         passers[token.flight_id] = at._replace(x=at.x - dy * aside, y=at.y + dx * aside)
-    oncoming = [other for other in tokens if _will_pass(way, other)]
+    oncoming = [other for other in tokens if _will_pass(trajectory, other)]
     taken = {}
     for other in oncoming:
-        depths = [_depth_in_barred(token, passers[token.flight_id]) for token in (way, other)]
-        own, at = passers[way.flight_id], passers[other.flight_id]
+        depths = [
+            _depth_in_barred(token, passers[token.flight_id]) for token in (trajectory, other)
+        ]
+        own, at = passers[trajectory.flight_id], passers[other.flight_id]
         wide, high = own.face.half_w + at.face.half_w, own.face.half_h + at.face.half_h
         meeting = np.minimum(wide - abs(own.x - at.x), high - abs(own.y - at.y)) + _GAP
         depths.append(meeting * (meeting > _GAP - 1) * (at.presence > 0))
         taken[other.flight_id] = _table(np.maximum.reduce(depths))
-    ends = {way.look.source, way.look.target}
+    ends = {trajectory.look.source, trajectory.look.target}
     thirds = [other for other in tokens if {other.look.source, other.look.target} != ends]
     if not thirds:
         return taken
@@ -151,20 +166,22 @@ def _taken_with_swerves(way: Way, others: Sequence[Way], time_us: float) -> dict
     x, y, presences = (np.array([at[field] for at in third]) for field in (1, 2, 3))
     wide, high = np.array([(at.face.half_w, at.face.half_h) for at in third]).T[..., None, None]
     depths = []
-    for token in (way, *oncoming):
+    for token in (trajectory, *oncoming):
         at = passers[token.flight_id]
         depth = np.minimum(
             wide + at.face.half_w - abs(at.x - x), high + at.face.half_h - abs(at.y - y)
         )
-        depths.append((depth + _GAP) * ((presences > 0) & ((at.presence > 0) | (token is way))))
+        depths.append(
+            (depth + _GAP) * ((presences > 0) & ((at.presence > 0) | (token is trajectory)))
+        )
     tables = _table(np.maximum.reduce(depths))
     return taken | {other.flight_id: table for other, table in zip(thirds, tables, strict=True)}
 
 
-def _depth_in_barred(way: Way, at: Passer) -> NDArray[np.float64]:
+def _depth_in_barred(trajectory: Trajectory, at: Passer) -> NDArray[np.float64]:
     """Return by how many pixels a token covers the place of a crown or a tally."""
     deepest = np.zeros(_AHEAD.shape)
-    for box in way.look.barred:
+    for box in trajectory.look.barred:
         (x, y), wide, high = (
             box.at(0.5, 0.5),
             box.w / 2 + at.face.half_w,
@@ -175,9 +192,9 @@ def _depth_in_barred(way: Way, at: Passer) -> NDArray[np.float64]:
 
 
 @lru_cache(maxsize=256)
-def _passer(way: Way, other: Way, time_us: float) -> Passer:
+def _passer(trajectory: Trajectory, other: Trajectory, time_us: float) -> Passer:
     """Return another token in each step of a flight. Its values are columns."""
-    parts, gain = _parts(way, other, time_us)
+    parts, gain = _parts(trajectory, other, time_us)
     course = other.course or other.look.stretch
     places = np.interp(parts * (len(course) - 1), _PLACES[: len(course)], course)
     points = _points(other.look.lane, 0.0, 1.0, _SAMPLES)[np.rint(places * _SAMPLES).astype(int)]
@@ -187,33 +204,35 @@ def _passer(way: Way, other: Way, time_us: float) -> Passer:
     return Passer(other.look.token, points[:, :1], points[:, 1:], weights[:, None])
 
 
-def _parts(way: Way, other: Way, time_us: float) -> tuple[NDArray[np.float64], float]:
+def _parts(
+    trajectory: Trajectory, other: Trajectory, time_us: float
+) -> tuple[NDArray[np.float64], float]:
     """Return the completed fraction of another flight in each step of this one, and its gain in a step."""
     start, gain = other.part(time_us), 0.0
-    if way.rate:
-        start_us = way.since_us - way.progress / way.rate
+    if trajectory.rate:
+        start_us = trajectory.since_us - trajectory.progress / trajectory.rate
         start = other.progress + other.rate * (start_us - other.since_us)
-        gain = other.rate / way.rate / STEPS
+        gain = other.rate / trajectory.rate / STEPS
     return start + gain * _PLACES, gain
 
 
 @lru_cache(maxsize=256)  # While tokens take turns, most of their neighbors keep their courses.
-def _taken(way: Way, other: Way, time_us: float) -> _Table | None:
+def _taken(trajectory: Trajectory, other: Trajectory, time_us: float) -> _Table | None:
     """Return the places that another token takes in each step. On the same lane, tokens keep their order."""
-    look, face, lane = way.look, other.look.token, other.look.lane
+    look, face, lane = trajectory.look, other.look.token, other.look.lane
     reach = look.token.half_w + face.half_w + _GAP, look.token.half_h + face.half_h + _GAP
     if (covered := _covered(look.lane, look.stretch, lane, *reach)) is None:
         return None
-    (parts, gain), course = _parts(way, other, time_us), other.course or other.look.stretch
+    (parts, gain), course = _parts(trajectory, other, time_us), other.course or other.look.stretch
     around = (parts + gain * _AROUND) * (len(course) - 1)
     places = np.interp(around, _PLACES[: len(course)], course)
     rows = covered.take(np.rint(places * _SAMPLES).astype(int), axis=0)
     taken: _Table = np.maximum(rows[0], rows[1])
     taken[abs(parts - 0.5) > 0.5 + gain] = 0
-    if not way.rate or lane != look.lane:
+    if not trajectory.rate or lane != look.lane:
         return taken
     # Of two tokens that start together, the faster one is ahead, or else the one that was sent first.
-    tie = 1e-9 if (way.rate, other.flight_id) < (other.rate, way.flight_id) else -1e-9
+    tie = 1e-9 if (trajectory.rate, other.flight_id) < (other.rate, trajectory.flight_id) else -1e-9
     from_there = np.maximum.accumulate(taken, 1)
     up_to_there = np.maximum.accumulate(taken[:, ::-1], 1)[:, ::-1]
     return np.where((parts + tie >= _PARTS)[:, None], from_there, up_to_there)

@@ -14,7 +14,7 @@ from raftviz.ui.stage.model.messages import faint_messages, lost_message, subjec
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
-from raftviz.ui.stage.ring.message_data import Pairs, Way
+from raftviz.ui.stage.ring.message_data import Pairs, Trajectory
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.shrinking import MOST_WITH_WORDS, TokenSizes
@@ -53,17 +53,24 @@ class RingPictures:
             ring = ring_state(frame.state, frame.subject)
             plan = layout_of(ring.occupants, size, text_scale)
             traffic = self._tracker.traffic(frame.state, has_words=plan.has_labels)
-            ways = self._planner.ways(plan, traffic)
+            trajectories = self._planner.trajectories(plan, traffic)
             lost = [
                 message
                 for number in frame.subject.losses or (frame.subject.number,)
                 if (message := lost_message(frame.state, number, has_words=plan.has_labels))
             ]
             faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()
-            has_many = plan.has_labels and len(ways) > MOST_WITH_WORDS
+            has_many = plan.has_labels and len(trajectories) > MOST_WITH_WORDS
             kept = subject_messages(frame.state, frame.subject) if has_many else set()
             self._scene = RingScene(
-                plan, ring, ways, lost, marks, faint=faint, kept=kept, is_still=frame.is_still
+                plan,
+                ring,
+                trajectories,
+                lost,
+                marks,
+                faint=faint,
+                kept=kept,
+                is_still=frame.is_still,
             )
             self._of = of
         clock = frame.clock
@@ -86,9 +93,13 @@ def beside_ring(
 
 
 def _best_course(
-    way: Way, others: Sequence[Way], before: Way | None, time_us: float, weights: Pairs
-) -> tuple[Way, Pairs]:
+    trajectory: Trajectory,
+    others: Sequence[Trajectory],
+    before: Trajectory | None,
+    time_us: float,
+    weights: Pairs,
+) -> tuple[Trajectory, Pairs]:
     """Load the search only when tokens can meet. The heartbeats on the home page need none."""
     from raftviz.ui.stage.ring.course_search import best_course  # noqa: PLC0415 - numpy loads slowly
 
-    return best_course(way, others, before, time_us, weights)
+    return best_course(trajectory, others, before, time_us, weights)

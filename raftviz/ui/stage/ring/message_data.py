@@ -103,8 +103,8 @@ class MessageLook:
         return self.words is not None and not self.token.is_dot
 
 
-class Way(msgspec.Struct, frozen=True, gc=False):
-    """The trajectory of a message.
+class Trajectory(msgspec.Struct, frozen=True, gc=False):
+    """The position of a message on its lane, as a function of the time.
 
     At ``since_us``, the message has completed the fraction ``progress`` of its flight. It then completes the
     fraction ``rate`` per µs. If the token gives way to others, ``course`` has its positions on the lane at
@@ -159,7 +159,7 @@ class Way(msgspec.Struct, frozen=True, gc=False):
 class MessageSign(Sign):
     """A message at its current position."""
 
-    way: Way
+    trajectory: Trajectory
     face: MessageFace
     x: float
     y: float
@@ -169,17 +169,17 @@ class MessageSign(Sign):
     @property
     def id(self) -> int:
         """The message's id."""
-        return self.way.flight_id
+        return self.trajectory.flight_id
 
     @property
     def lane(self) -> Lane:
         """The lane on which the message travels."""
-        return self.way.look.lane
+        return self.trajectory.look.lane
 
     @property
     def picked(self) -> selection.PickedMessage:
         """The message that this symbol shows."""
-        return selection.PickedMessage(self.way.flight_id)
+        return selection.PickedMessage(self.trajectory.flight_id)
 
     @property
     def half(self) -> tuple[float, float]:
@@ -195,21 +195,23 @@ class Dots:
     objects, Python's garbage collector would interrupt the animation.
     """
 
-    ways: Sequence[Way] = ()
+    trajectories: Sequence[Trajectory] = ()
     xs: Sequence[float] = ()
     ys: Sequence[float] = ()
 
     def __iter__(self) -> Iterator[MessageSign]:
-        for way, x, y in zip(self.ways, self.xs, self.ys, strict=True):
-            yield MessageSign(way, way.look.token, x, y)
+        for trajectory, x, y in zip(self.trajectories, self.xs, self.ys, strict=True):
+            yield MessageSign(trajectory, trajectory.look.token, x, y)
 
     def moved(self, offsets: Mapping[int, Point]) -> "Dots":
         """Return the messages after those with these ids have moved."""
         if not offsets:
             return self
-        moves = [offsets.get(way.flight_id, (0, 0)) for way in self.ways]
+        moves = [offsets.get(trajectory.flight_id, (0, 0)) for trajectory in self.trajectories]
         xs = [x + dx for x, (dx, _) in zip(self.xs, moves, strict=True)]
-        return Dots(self.ways, xs, [y + dy for y, (_, dy) in zip(self.ys, moves, strict=True)])
+        return Dots(
+            self.trajectories, xs, [y + dy for y, (_, dy) in zip(self.ys, moves, strict=True)]
+        )
 
 
 class TokenLane(NamedTuple):

@@ -24,7 +24,7 @@ def fields_sign(
     If several messages are named and have the same fields, the first one shows them.
     """
     signs = [sign for sign in messages if sign.id in named]
-    wordings = {words.fields for sign in signs if (words := sign.way.look.words)}
+    wordings = {words.fields for sign in signs if (words := sign.trajectory.look.words)}
     if len(wordings) != 1 or (lines := wordings.pop()) == (signs[0].face.text,):
         return None
     boxes = (*taken, *(sign.box for sign in messages))

@@ -11,7 +11,7 @@ from itertools import product
 from math import hypot
 from typing import Any, NamedTuple
 
-from raftviz.ui.stage.ring.message_data import MessageFace, Way
+from raftviz.ui.stage.ring.message_data import MessageFace, Trajectory
 
 MOST_PASSING = 80
 """Among more messages, swerving would make no room, so opposite ones pass over each other."""
@@ -40,12 +40,12 @@ class Passer(NamedTuple):
     presence: Values
 
 
-def oncoming_pairs(ways: Iterable[Way]) -> list[tuple[Way, Way]]:
+def oncoming_pairs(trajectories: Iterable[Trajectory]) -> list[tuple[Trajectory, Trajectory]]:
     """Return the tokens that travel in opposite directions between the same two servers. Dots need no swerve."""
-    by_link: dict[tuple[int, int], list[Way]] = defaultdict(list)
-    for way in ways:
-        if not way.look.token.is_dot:
-            by_link[way.look.source, way.look.target].append(way)
+    by_link: dict[tuple[int, int], list[Trajectory]] = defaultdict(list)
+    for trajectory in trajectories:
+        if not trajectory.look.token.is_dot:
+            by_link[trajectory.look.source, trajectory.look.target].append(trajectory)
     return [
         pair
         for (source, target), forth in by_link.items()
@@ -55,23 +55,26 @@ def oncoming_pairs(ways: Iterable[Way]) -> list[tuple[Way, Way]]:
 
 
 def swerves(
-    pairs: Sequence[tuple[Way, Way]], faces: Mapping[int, MessageFace], time_us: float, steps: int
+    pairs: Sequence[tuple[Trajectory, Trajectory]],
+    faces: Mapping[int, MessageFace],
+    time_us: float,
+    steps: int,
 ) -> dict[int, Offset]:
     """Return how far messages are beside their links, by their ids. ``faces`` has those of shrunken tokens."""
     offsets: dict[int, Offset] = {}
     for pair in pairs:
         one, other = (
             Passer(
-                faces.get(way.flight_id, way.look.token),
-                *way.look.lane.at(way.place(time_us, steps)),
-                presence(way, way.part(time_us)),
+                faces.get(trajectory.flight_id, trajectory.look.token),
+                *trajectory.look.lane.at(trajectory.place(time_us, steps)),
+                presence(trajectory, trajectory.part(time_us)),
             )
-            for way in pair
+            for trajectory in pair
         )
         dx, dy = pair[0].look.lane.direction(0.5)
-        for way, aside, right in zip(pair, asides(one, other, dx, dy), (1, -1), strict=True):
-            if aside > hypot(*offsets.get(way.flight_id, (0, 0))):
-                offsets[way.flight_id] = -dy * right * aside, dx * right * aside
+        for trajectory, aside, right in zip(pair, asides(one, other, dx, dy), (1, -1), strict=True):
+            if aside > hypot(*offsets.get(trajectory.flight_id, (0, 0))):
+                offsets[trajectory.flight_id] = -dy * right * aside, dx * right * aside
     return offsets
 
 
@@ -98,9 +101,9 @@ def _extent(face: MessageFace, dx: float, dy: float) -> float:
     return face.half_w * abs(dy) + face.half_h * abs(dx)
 
 
-def presence(way: Way, part: Values) -> Values:
+def presence(trajectory: Trajectory, part: Values) -> Values:
     """Return how much a message makes an oncoming one swerve: 0 when it appears or disappears, and up to 1."""
-    return _clamped(part / _FULL_SHARE) * _clamped((way.last_part - part) / _FULL_SHARE)
+    return _clamped(part / _FULL_SHARE) * _clamped((trajectory.last_part - part) / _FULL_SHARE)
 
 
 def _clamped(value: Values) -> Values:

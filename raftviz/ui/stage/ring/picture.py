@@ -104,7 +104,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         """Whether only heartbeats and timers move, and no other message, server or crown."""
         if self.tokens or self.has_motion:
             return False
-        return all(way.look.token.is_routine for way in self.dots.ways)
+        return all(trajectory.look.token.is_routine for trajectory in self.dots.trajectories)
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
@@ -194,7 +194,7 @@ def _message_near(messages: list[MessageSign], x: float, y: float) -> selection.
     def distance(sign: MessageSign) -> float:
         return (
             hypot(*sign.box.distances(x, y)) + 8
-            if sign.way.look.has_nose
+            if sign.trajectory.look.has_nose
             else hypot(x - sign.x, y - sign.y)
         )
 

@@ -26,7 +26,7 @@ from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import Dots, MessageSign, TokenLane, Way
+from raftviz.ui.stage.ring.message_data import Dots, MessageSign, TokenLane, Trajectory
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
     MOST_LANES,
@@ -55,7 +55,7 @@ class RingScene:
         self,
         plan: RingLayout,
         ring: RingState,
-        ways: Sequence[Way],
+        trajectories: Sequence[Trajectory],
         lost: Sequence[LostMessage],
         marks: Marks,
         *,
@@ -66,12 +66,14 @@ class RingScene:
         self._ring, self._is_still = ring, is_still
         self._still = still_parts(plan, ring, marks)
         self._losses = [loss_sign(plan, message) for message in lost]
-        named = _named_messages(ways, ring, marks)
-        ways = _with_faint(ways, faint - named) if faint else ways
-        self._small = small_tokens(ways, named | kept) if plan.has_labels else set()
-        self._sort(plan, ways, named)
+        named = _named_messages(trajectories, ring, marks)
+        trajectories = _with_faint(trajectories, faint - named) if faint else trajectories
+        self._small = small_tokens(trajectories, named | kept) if plan.has_labels else set()
+        self._sort(plan, trajectories, named)
         self._oncoming = (
-            oncoming_pairs(ways) if plan.has_labels and len(ways) <= MOST_PASSING else []
+            oncoming_pairs(trajectories)
+            if plan.has_labels and len(trajectories) <= MOST_PASSING
+            else []
         )
 
     def picture(
@@ -114,37 +116,61 @@ class RingScene:
         faces = sizes.faces(self._tokens, self._small, clock)
         offsets = swerves(self._oncoming, faces, time_us, steps)
         tokens = [
-            way.sign(time_us, steps, faces.get(way.flight_id), offsets.get(way.flight_id, (0, 0)))
-            for way in self._tokens
+            trajectory.sign(
+                time_us,
+                steps,
+                faces.get(trajectory.flight_id),
+                offsets.get(trajectory.flight_id, (0, 0)),
+            )
+            for trajectory in self._tokens
         ]
         return self._dots.at(time_us, steps).moved(offsets), tuple(tokens)
 
-    def _sort(self, plan: RingLayout, ways: Sequence[Way], named: frozenset[int]) -> None:
+    def _sort(
+        self, plan: RingLayout, trajectories: Sequence[Trajectory], named: frozenset[int]
+    ) -> None:
         """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
         self._named = named if self._is_still and plan.has_labels else frozenset()
-        self._tokens = [way for way in ways if way.look.has_nose] if plan.has_labels else []
+        self._tokens = (
+            [trajectory for trajectory in trajectories if trajectory.look.has_nose]
+            if plan.has_labels
+            else []
+        )
         with_lanes = self._tokens
         if len(self._tokens) > _CROWD:
-            with_lanes = [way for way in self._tokens if way.flight_id in named]
+            with_lanes = [
+                trajectory for trajectory in self._tokens if trajectory.flight_id in named
+            ]
             self._tokens = [
-                way
-                for way in self._tokens
-                if way.course
-                or way.flight_id in named
-                or (way.look.small and way.flight_id not in self._small)
+                trajectory
+                for trajectory in self._tokens
+                if trajectory.course
+                or trajectory.flight_id in named
+                or (trajectory.look.small and trajectory.flight_id not in self._small)
             ]
         self._tokens.sort(
-            key=lambda way: (way.flight_id in named, way.flight_id not in self._small)
+            key=lambda trajectory: (
+                trajectory.flight_id in named,
+                trajectory.flight_id not in self._small,
+            )
         )
-        ids = {way.flight_id for way in self._tokens}
-        dots = [way for way in ways if way.flight_id not in ids] if ids else ways
+        ids = {trajectory.flight_id for trajectory in self._tokens}
+        dots = (
+            [trajectory for trajectory in trajectories if trajectory.flight_id not in ids]
+            if ids
+            else trajectories
+        )
         if self._small:
-            dots = [replace(way, look=small_look(way.look)) for way in dots]
+            dots = [replace(trajectory, look=small_look(trajectory.look)) for trajectory in dots]
         self._dots = DotPlacer(dots)
         self._lanes: tuple[TokenLane, ...] = ()
-        every = [*self._dots.ways, *self._tokens] if self._is_still else with_lanes
-        for shown in (every, with_lanes, [way for way in every if way.flight_id in named]):
-            looks = {way.look.lane: way.look for way in shown}.values()
+        every = [*self._dots.trajectories, *self._tokens] if self._is_still else with_lanes
+        for shown in (
+            every,
+            with_lanes,
+            [trajectory for trajectory in every if trajectory.flight_id in named],
+        ):
+            looks = {trajectory.look.lane: trajectory.look for trajectory in shown}.values()
             if len(looks) <= MOST_LANES:
                 self._lanes = tuple([lane_sign(plan, look) for look in looks])
                 break
@@ -167,13 +193,19 @@ class RingScene:
             yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
 
 
-def _with_faint(ways: Sequence[Way], faint: Set[int]) -> list[Way]:
+def _with_faint(trajectories: Sequence[Trajectory], faint: Set[int]) -> list[Trajectory]:
     """Make the messages with these ids faint, and put them below the others."""
-    below = [replace(way, look=faint_look(way.look)) for way in ways if way.flight_id in faint]
-    return below + [way for way in ways if way.flight_id not in faint]
+    below = [
+        replace(trajectory, look=faint_look(trajectory.look))
+        for trajectory in trajectories
+        if trajectory.flight_id in faint
+    ]
+    return below + [trajectory for trajectory in trajectories if trajectory.flight_id not in faint]
 
 
-def _named_messages(ways: Sequence[Way], ring: RingState, marks: Marks) -> frozenset[int]:
+def _named_messages(
+    trajectories: Sequence[Trajectory], ring: RingState, marks: Marks
+) -> frozenset[int]:
     """Return the id of the selected message, or else those of the messages that a sentence or an author names.
 
     An author names a request by highlighting only its sender and its receiver.
@@ -183,8 +215,16 @@ def _named_messages(ways: Sequence[Way], ring: RingState, marks: Marks) -> froze
             return frozenset(ids)
     watched = marks.watched or marks.highlighted
     ends = {picked.id for picked in watched if isinstance(picked, PickedServer)}
-    between = (way for way in (ways if ends else ()) if {way.look.source, way.look.target} == ends)
-    ids = [way.flight_id for way in between if way.look.words and way.look.words.values]
+    between = (
+        trajectory
+        for trajectory in (trajectories if ends else ())
+        if {trajectory.look.source, trajectory.look.target} == ends
+    )
+    ids = [
+        trajectory.flight_id
+        for trajectory in between
+        if trajectory.look.words and trajectory.look.words.values
+    ]
     return frozenset(ids or ring.subject.messages or ())
 
 

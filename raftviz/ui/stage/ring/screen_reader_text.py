@@ -75,7 +75,10 @@ def ring_text(picture: ClusterPicture, servers: Sequence[ServerState], naming: N
         f"At {naming.name(sign.tally.server)}: {sign.tally.words}." for sign in picture.tallies
     ]
     for sign in picture.messages:
-        source, target = naming.name(sign.way.look.source), naming.name(sign.way.look.target)
+        source, target = (
+            naming.name(sign.trajectory.look.source),
+            naming.name(sign.trajectory.look.target),
+        )
         parts.append(", ".join(_message_lines(sign, f"Message from {source} to {target}")) + ".")
     if picture.fields:
         parts.append(f"Fields of a message: {', '.join(picture.fields.lines)}.")
@@ -101,7 +104,7 @@ def described_signs(
 
 
 def _message_lines(sign: MessageSign, name: str) -> Iterator[str]:
-    look = sign.way.look
+    look = sign.trajectory.look
     yield f"{name}, held" if sign.face.is_held else name
     if look.words and look.has_nose:
         yield from (

@@ -161,7 +161,7 @@ def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Shape:
 def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
     """Yield the noses of messages, and then the messages."""
     for sign in signs:
-        if sign.way.look.has_nose:
+        if sign.trajectory.look.has_nose:
             yield nose(sign.face, sign.lane, sign.place), sign.x, sign.y
     for sign in signs:
         yield message(sign.face), sign.x, sign.y

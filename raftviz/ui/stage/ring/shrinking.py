@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.motion import MotionClock
-from raftviz.ui.stage.ring.message_data import MessageFace, Way
+from raftviz.ui.stage.ring.message_data import MessageFace, Trajectory
 
 MOST_WITH_WORDS = 8
 """Among more tokens, only those of the sentence keep their words."""
@@ -23,11 +23,11 @@ _SPEED = 2.0
 """Shrinking is this many times as fast as the other motions."""
 
 
-def small_tokens(ways: Sequence[Way], kept: Set[int]) -> set[int]:
+def small_tokens(trajectories: Sequence[Trajectory], kept: Set[int]) -> set[int]:
     """Return the ids of the messages that give up their words."""
-    if sum(way.look.has_nose for way in ways) <= MOST_WITH_WORDS:
+    if sum(trajectory.look.has_nose for trajectory in trajectories) <= MOST_WITH_WORDS:
         return set()
-    return {way.flight_id for way in ways if way.look.small} - kept
+    return {trajectory.flight_id for trajectory in trajectories if trajectory.look.small} - kept
 
 
 class TokenSizes:
@@ -40,7 +40,7 @@ class TokenSizes:
         """Whether a token has not reached its size yet."""
 
     def faces(
-        self, ways: Sequence[Way], small: Set[int], clock: MotionClock
+        self, trajectories: Sequence[Trajectory], small: Set[int], clock: MotionClock
     ) -> dict[int, MessageFace]:
         """Advance to a frame, and return the faces of the tokens that lack their full size, by their ids."""
         before, self._clock = self._clock, clock
@@ -49,14 +49,14 @@ class TokenSizes:
         if clock.settled == NEVER or clock.rest >= 1:
             step = 1.0
         old, self._shrunk, self.is_changing, faces = self._shrunk, {}, False, {}
-        for way in ways:
-            goal = float(way.flight_id in small)
-            last = old.get(way.flight_id, goal)
-            shrunk = self._shrunk[way.flight_id] = min(max(goal, last - step), last + step)
+        for trajectory in trajectories:
+            goal = float(trajectory.flight_id in small)
+            last = old.get(trajectory.flight_id, goal)
+            shrunk = self._shrunk[trajectory.flight_id] = min(max(goal, last - step), last + step)
             self.is_changing |= shrunk != goal
-            if shrunk and way.look.small:
-                faces[way.flight_id] = _between(
-                    way.look.token, way.look.small, round(shrunk * _SIZES)
+            if shrunk and trajectory.look.small:
+                faces[trajectory.flight_id] = _between(
+                    trajectory.look.token, trajectory.look.small, round(shrunk * _SIZES)
                 )
         return faces
 

@@ -16,7 +16,7 @@ from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring.message_data import Dots, MessageFace, MessageLook, Way
+from raftviz.ui.stage.ring.message_data import Dots, MessageFace, MessageLook, Trajectory
 from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
@@ -145,7 +145,7 @@ class DotLayer:
     def __init__(self, atlas: Atlas) -> None:
         self.atlas = atlas
         self._generation = atlas.generation
-        self._ways: Sequence[Way] | None = None
+        self._trajectories: Sequence[Trajectory] | None = None
         self._images: dict[MessageFace, bytes] = {}
         self._values = array("d")
         self._nose_images: dict[MessageLook, bytes] = {}
@@ -155,23 +155,26 @@ class DotLayer:
     def lay_out(self, dots: Dots) -> "array[float]":
         """Return the numbers that Qt needs to draw these messages. The next call overwrites the result."""
         if self._generation != self.atlas.generation:
-            self._generation, self._ways, self._images = self.atlas.generation, None, {}
+            self._generation, self._trajectories, self._images = self.atlas.generation, None, {}
             self._nose_images = {}
-        if dots.ways is not self._ways:
-            faces, images = [way.look.token for way in dots.ways], self._images
+        if dots.trajectories is not self._trajectories:
+            faces, images = (
+                [trajectory.look.token for trajectory in dots.trajectories],
+                self._images,
+            )
             for face in {*faces} - images.keys():
                 images[face] = self._image(shapes.message(face))
-            every = self._renew_noses(dots.ways) + [images[face] for face in faces]
-            self._ways, self._values = dots.ways, array("d", b"".join(every))
-        if dots.ways:
+            every = self._renew_noses(dots.trajectories) + [images[face] for face in faces]
+            self._trajectories, self._values = dots.trajectories, array("d", b"".join(every))
+        if dots.trajectories:
             values, xs, ys = memoryview(self._values), array("d", dots.xs), array("d", dots.ys)
             values[::DOUBLES] = array("d", [xs[at] for at in self._noses]) + xs
             values[1::DOUBLES] = array("d", [ys[at] for at in self._noses]) + ys
         return self._values
 
-    def _renew_noses(self, ways: Sequence[Way]) -> list[bytes]:
-        self._noses = [at for at, way in enumerate(ways) if way.look.has_nose]
-        looks, old = [ways[at].look for at in self._noses], self._nose_images
+    def _renew_noses(self, trajectories: Sequence[Trajectory]) -> list[bytes]:
+        self._noses = [at for at, trajectory in enumerate(trajectories) if trajectory.look.has_nose]
+        looks, old = [trajectories[at].look for at in self._noses], self._nose_images
         self._nose_images = {
             look: old.get(look) or self._image(shapes.nose(look.token, look.lane)) for look in looks
         }

@@ -31,7 +31,7 @@ from collections.abc import Callable, Mapping, Sequence
 from msgspec.structs import replace
 
 from raftviz.ui.stage.model.bursts import MOST_PLANNED
-from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Way
+from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Trajectory
 
 _BLEND = 6
 """The number of steps in which a token changes over to another course."""
@@ -39,36 +39,50 @@ _BLEND = 6
 _MOST_TURNS = 48
 """The maximum number of courses that are planned again after one event."""
 
-CourseSearch = Callable[[Way, Sequence[Way], Way | None, float, Pairs], tuple[Way, Pairs]]
+CourseSearch = Callable[
+    [Trajectory, Sequence[Trajectory], Trajectory | None, float, Pairs], tuple[Trajectory, Pairs]
+]
 """The type of ``best_course``. It is an argument, so that the window can load it late."""
 
 
 def with_courses(
-    ways: Sequence[Way], earlier: Mapping[int, Way], time_us: float, search: CourseSearch
-) -> tuple[Way, ...]:
+    trajectories: Sequence[Trajectory],
+    earlier: Mapping[int, Trajectory],
+    time_us: float,
+    search: CourseSearch,
+) -> tuple[Trajectory, ...]:
     """Give each trajectory a course. At ``time_us``, the ``earlier`` tokens stay where they are."""
-    planned, fresh = _kept_and_fresh(ways, earlier)
-    gives_way = len(ways) <= MOST_PLANNED and any(way.look.has_nose for way in ways)
+    planned, fresh = _kept_and_fresh(trajectories, earlier)
+    gives_way = len(trajectories) <= MOST_PLANNED and any(
+        trajectory.look.has_nose for trajectory in trajectories
+    )
     meetings, weights = Pairs(), Pairs()
 
-    def plan(way: Way) -> None:
-        number, old = way.flight_id, earlier.get(way.flight_id)
+    def plan(trajectory: Trajectory) -> None:
+        number, old = trajectory.flight_id, earlier.get(trajectory.flight_id)
         others = [other for key, other in planned.items() if gives_way and key != number]
-        before = old if old and old.look.lane == way.look.lane else None
-        way, met = replace(way, course=()), Pairs()
+        before = old if old and old.look.lane == trajectory.look.lane else None
+        trajectory, met = replace(trajectory, course=()), Pairs()
         if others:
-            way, met = search(way, others, before, time_us, weights)
-        planned[number] = continued(way, before, time_us) if before else way
+            trajectory, met = search(trajectory, others, before, time_us, weights)
+        planned[number] = continued(trajectory, before, time_us) if before else trajectory
         for pair in [pair for pair in meetings if number in pair]:
             del meetings[pair]
         meetings.update(met)
 
     # A token on a short lane has the least choice, so it chooses first.
-    for way in sorted(fresh, key=lambda way: (way.look.token.is_dot, round(way.look.lane.length))):
-        plan(way)
+    for trajectory in sorted(
+        fresh,
+        key=lambda trajectory: (trajectory.look.token.is_dot, round(trajectory.look.lane.length)),
+    ):
+        plan(trajectory)
     if not meetings:
-        return tuple([planned[way.flight_id] for way in ways])
-    best, least, turns = dict(planned), meetings.total(), Counter(way.flight_id for way in fresh)
+        return tuple([planned[trajectory.flight_id] for trajectory in trajectories])
+    best, least, turns = (
+        dict(planned),
+        meetings.total(),
+        Counter(trajectory.flight_id for trajectory in fresh),
+    )
     for _ in range(_MOST_TURNS):
         if not meetings:
             break
@@ -79,45 +93,48 @@ def with_courses(
             weights[pair] += (1 + weights[pair]) * (number in pair)
         if meetings.total() < least:
             best, least = dict(planned), meetings.total()
-    return tuple([best[way.flight_id] for way in ways])
+    return tuple([best[trajectory.flight_id] for trajectory in trajectories])
 
 
 def _kept_and_fresh(
-    ways: Sequence[Way], earlier: Mapping[int, Way]
-) -> tuple[dict[int, Way], list[Way]]:
+    trajectories: Sequence[Trajectory], earlier: Mapping[int, Trajectory]
+) -> tuple[dict[int, Trajectory], list[Trajectory]]:
     """Return the earlier trajectories that still apply, and those that need a course."""
     kept, fresh = {}, []
-    for way in ways:
-        old = earlier.get(way.flight_id)
-        if old and (old is way or replace(old, course=()) == way):
-            kept[way.flight_id] = old
+    for trajectory in trajectories:
+        old = earlier.get(trajectory.flight_id)
+        if old and (old is trajectory or replace(old, course=()) == trajectory):
+            kept[trajectory.flight_id] = old
         else:
-            fresh.append(way)
+            fresh.append(trajectory)
     return kept, fresh
 
 
-def on_course_of(way: Way, other: Way) -> Way:
+def on_course_of(trajectory: Trajectory, other: Trajectory) -> Trajectory:
     """Return a trajectory with the course of another. A held token is wider, so it keeps off the servers."""
-    if not other.course and other.look.stretch == way.look.stretch:
-        return replace(way, course=())
-    way, (first, last) = replace(way, course=other.course or other.look.stretch), way.look.stretch
-    if way.rate or first <= way.place_at(way.progress) <= last:
-        return way
-    places = (way.place_at(step / STEPS) for step in range(STEPS + 1))
-    return replace(way, course=tuple([min(max(place, first), last) for place in places]))
+    if not other.course and other.look.stretch == trajectory.look.stretch:
+        return replace(trajectory, course=())
+    trajectory, (first, last) = (
+        replace(trajectory, course=other.course or other.look.stretch),
+        trajectory.look.stretch,
+    )
+    if trajectory.rate or first <= trajectory.place_at(trajectory.progress) <= last:
+        return trajectory
+    places = (trajectory.place_at(step / STEPS) for step in range(STEPS + 1))
+    return replace(trajectory, course=tuple([min(max(place, first), last) for place in places]))
 
 
-def continued(way: Way, before: Way, time_us: float) -> Way:
+def continued(trajectory: Trajectory, before: Trajectory, time_us: float) -> Trajectory:
     """Return the trajectory of a changed message, such that it starts where its token is now."""
     place = before.place(time_us)
-    if not way.rate:
-        return on_course_of(way, before)
-    if abs(offset := place - way.place(time_us)) < 1e-9:
-        return way
-    now, course = way.part(time_us) * STEPS, list[float]()
+    if not trajectory.rate:
+        return on_course_of(trajectory, before)
+    if abs(offset := place - trajectory.place(time_us)) < 1e-9:
+        return trajectory
+    now, course = trajectory.part(time_us) * STEPS, list[float]()
     for step in range(STEPS + 1):
         weight = min(1.0, max(0.0, 1 - (abs(step - now) - 1) / _BLEND))
-        shifted = way.place_at(step / STEPS) + weight * offset
+        shifted = trajectory.place_at(step / STEPS) + weight * offset
         least = max(place, course[-1]) if step > now + 1 else 0.0
         course.append(min(1.0, max(least, shifted)))
-    return replace(way, course=tuple(course))
+    return replace(trajectory, course=tuple(course))

@@ -142,7 +142,7 @@ class ClusterCanvas(RingDisplay):
         sign = picture.sign(self.picked_at(where)) if picture else None
         if picture is None or not isinstance(sign, MessageSign):
             return None
-        target = sign.way.look.target
+        target = sign.trajectory.look.target
         receiver = picture.sign(PickedServer(target) if target > 0 else PickedClient(target))
         return QRectF(*receiver.box) if receiver else None
 

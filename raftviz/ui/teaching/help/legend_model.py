@@ -294,7 +294,7 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
             yield f"role:{face.role}"
         if face.is_broken:
             yield "broken"
-    yield from (kind_of(sign.way.look) for sign in picture.messages)
+    yield from (kind_of(sign.trajectory.look) for sign in picture.messages)
     yield from ("outdated" for sign in picture.tokens if sign.face.tag)
     yield from ("tally" for _ in picture.tallies)
     for sign in picture.clients:

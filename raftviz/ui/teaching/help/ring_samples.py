@@ -26,7 +26,7 @@ from raftviz.ui.stage.ring.message_data import (
     MessageLook,
     TokenLane,
     TokenTile,
-    Way,
+    Trajectory,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.tally_forms import TallyForm
@@ -103,11 +103,11 @@ def _message(
     face = with_badges(token_face(shape, term, words, _FONT), tag, is_held=is_held)
     if shape == "stack":
         face = replace(face, text="", tiles=(TokenTile("#4", term), TokenTile("#5", term)))
-    way = Way(1, MessageLook(1, 2, shape, _LANE, face, words=words), 0, 0.5)
+    trajectory = Trajectory(1, MessageLook(1, 2, shape, _LANE, face, words=words), 0, 0.5)
     lanes = (TokenLane(_LANE, face, _TOKEN),)
     if face.is_dot:
-        return _cluster(dots=Dots([way], [_X], [_Y]), lanes=lanes)
-    return _cluster(tokens=(way.sign(0),), lanes=lanes if has_lane else ())
+        return _cluster(dots=Dots([trajectory], [_X], [_Y]), lanes=lanes)
+    return _cluster(tokens=(trajectory.sign(0),), lanes=lanes if has_lane else ())
 
 
 def _client(client: ClientState) -> ClusterPicture:

@@ -18,7 +18,7 @@ from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.course_search import best_course
 from raftviz.ui.stage.ring.lanes import is_on_link
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
+from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Trajectory
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import drawn_part, lane_pen, line_color, nose_reach
 from raftviz.ui.stage.ring.passing import MOST_PASSING
@@ -39,12 +39,12 @@ class MessageTracks:
         self._symbols, self._start, self._kinds = symbols, start, kinds
         self._tracker, self._planner = TrafficTracker(), TrajectoryPlanner(best_course)
         self._plan: RingLayout | None = None
-        self._laid: dict[int, Way] = {}
+        self._laid: dict[int, Trajectory] = {}
         self._count = 0
         self._looks, self._routes, self._courses = Table(), Table(), Table()
         self._known: dict[Hashable, int] = {}
         self._messages: list[list[float]] = []
-        self._ways: list[tuple[Way, RingLayout]] = []
+        self._trajectories: list[tuple[Trajectory, RingLayout]] = []
         """The trajectory and the layout of each of the messages."""
         self._flying: dict[int, list[float]] = {}
         self._losses: dict[str, Hashable] = {}
@@ -91,9 +91,9 @@ class MessageTracks:
             return None
         moment = state.moment
         count = moment.count - self._start.count
-        every = zip(self._ways, self._messages, strict=True)
+        every = zip(self._trajectories, self._messages, strict=True)
         flying = [laid for laid, (first, end, *_) in every if first <= count < (end or NEVER)]
-        signs = [way.sign(moment.time_us) for way, _ in flying]
+        signs = [trajectory.sign(moment.time_us) for trajectory, _ in flying]
         if not flying:
             return None
         plan = flying[0][1]
@@ -126,27 +126,36 @@ class MessageTracks:
         self._faint[count] = []
         faint = faint_messages(state, subject) if self._rows else ()
         for row in sorted(row for flight_id in faint for row in self._rows.get(flight_id, ())):
-            (first, end, look, *_), (way, plan) = self._messages[row], self._ways[row]
+            (first, end, look, *_), (trajectory, plan) = (
+                self._messages[row],
+                self._trajectories[row],
+            )
             if first <= count < (end or NEVER):
                 self._faint[count].append(row)
                 if look not in self._faint_looks:
-                    self._faint_looks[int(look)] = self._look(faint_look(way.look), plan) - 1
+                    self._faint_looks[int(look)] = self._look(faint_look(trajectory.look), plan) - 1
 
     def _note_state(self, plan: RingLayout, state: StageState) -> None:
         # A large cluster has thousands of messages, which do not depend on each other.
         last = state.moment.last if plan is self._plan and not plan.has_labels else None
         if last and (sent := self._tracker.sent_in(last, state)) is not None:
             for message in sent:
-                self._begin(message_layout.way_of(plan, message), plan, state)
+                self._begin(message_layout.trajectory_of(plan, message), plan, state)
             self._end(last.ended)
             return
-        ways = self._planner.ways(plan, self._tracker.traffic(state, has_words=plan.has_labels))
-        old, self._laid, self._plan = self._laid, {way.flight_id: way for way in ways}, plan
+        trajectories = self._planner.trajectories(
+            plan, self._tracker.traffic(state, has_words=plan.has_labels)
+        )
+        old, self._laid, self._plan = (
+            self._laid,
+            {trajectory.flight_id: trajectory for trajectory in trajectories},
+            plan,
+        )
         for flight_id in self._flying.keys() - self._laid.keys():
             self._end(flight_id)
-        for way in ways:
-            if old.get(way.flight_id) != way:
-                self._begin(way, plan, state)
+        for trajectory in trajectories:
+            if old.get(trajectory.flight_id) != trajectory:
+                self._begin(trajectory, plan, state)
 
     def _end(self, flight_id: int | None) -> None:
         if flight_id in self._flying:
@@ -157,28 +166,38 @@ class MessageTracks:
             message[1] = count
         self._flying = {}
 
-    def _begin(self, way: Way, plan: RingLayout, state: StageState) -> None:
+    def _begin(self, trajectory: Trajectory, plan: RingLayout, state: StageState) -> None:
         """Store a message: its first and last event, its look, its course, and its motion.
 
         If its token can shrink, add how many events before the first one it was sent.
         """
-        self._end(way.flight_id)
-        look, start = self._known.get(way.look) or self._look(way.look, plan), self._start
-        course = self._courses.number(
-            tuple([round(1000 * at) for at in way.course or way.look.stretch])
+        self._end(trajectory.flight_id)
+        look, start = (
+            self._known.get(trajectory.look) or self._look(trajectory.look, plan),
+            self._start,
         )
-        motion = way.since_us - start.time_us, min(NEVER, round(1 / way.rate)) if way.rate else 0
+        course = self._courses.number(
+            tuple([round(1000 * at) for at in trajectory.course or trajectory.look.stretch])
+        )
+        motion = (
+            trajectory.since_us - start.time_us,
+            min(NEVER, round(1 / trajectory.rate)) if trajectory.rate else 0,
+        )
         message: list[float] = [self._count, 0, look - 1, course, *motion]
-        if way.progress or way.look.small or (plan.has_labels and way.last_part < 1):
-            message += round(way.progress, 3) or 0, round(way.last_part, 3)
-        if way.look.small:
-            events = sending_events(state, state.cluster.flights[way.flight_id].cause)
+        if (
+            trajectory.progress
+            or trajectory.look.small
+            or (plan.has_labels and trajectory.last_part < 1)
+        ):
+            message += round(trajectory.progress, 3) or 0, round(trajectory.last_part, 3)
+        if trajectory.look.small:
+            events = sending_events(state, state.cluster.flights[trajectory.flight_id].cause)
             message += (state.moment.count - 1 - number for number in events)
         if plan.has_labels:
-            self._rows[way.flight_id].append(len(self._messages))
+            self._rows[trajectory.flight_id].append(len(self._messages))
         self._messages.append(message)
-        self._ways.append((way, plan))
-        self._flying[way.flight_id] = message
+        self._trajectories.append((trajectory, plan))
+        self._flying[trajectory.flight_id] = message
 
     def _look(self, look: MessageLook, plan: RingLayout) -> int:
         """Store the route, the token, its size, its nose and its small look. Return the number plus 1."""

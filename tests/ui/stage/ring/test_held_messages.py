@@ -36,8 +36,12 @@ def request_to_s2(world: World) -> Flight:
 
 def symbol_of_request(world: World, time_us: int | None = None) -> MessageSign:
     """Return the request as a token, because a capsule keeps its distance from the servers."""
-    way = picture(world, time_us, is_still=False).message(request_to_s2(world).id).way
-    return MessageSign(way, way.look.token, *way.look.lane.at(way.part(time_us or world.time_us)))
+    trajectory = picture(world, time_us, is_still=False).message(request_to_s2(world).id).trajectory
+    return MessageSign(
+        trajectory,
+        trajectory.look.token,
+        *trajectory.look.lane.at(trajectory.part(time_us or world.time_us)),
+    )
 
 
 # Cluster diagram

@@ -127,7 +127,7 @@ def test_among_more_messages_only_those_of_the_sentence_keep_their_words():
     timeout = subject_of(after(TWELVE.removesuffix("\nrun 7ms")))
     shown = picture(moment, subject=timeout)
     assert len(shown.tokens) == 12
-    assert [sign.way.look.source for sign in with_words(shown)] == [4] * 4
+    assert [sign.trajectory.look.source for sign in with_words(shown)] == [4] * 4
 
 
 def test_all_messages_keep_their_words_while_a_question_is_open():
@@ -136,9 +136,12 @@ def test_all_messages_keep_their_words_while_a_question_is_open():
 
 
 def test_a_token_shrinks_in_small_steps():
-    way, sizes = picture(after(EIGHT)).tokens[0].way, TokenSizes()
-    sizes.faces([way], set(), MotionClock(0, 100, 0))
-    faces = [sizes.faces([way], {way.flight_id}, MotionClock(at, 100, 0)) for at in range(1, 60)]
-    widths = [way.look.token.half_w, *(face[way.flight_id].half_w for face in faces)]
-    assert widths[-1] == way.look.small.half_w
+    trajectory, sizes = picture(after(EIGHT)).tokens[0].trajectory, TokenSizes()
+    sizes.faces([trajectory], set(), MotionClock(0, 100, 0))
+    faces = [
+        sizes.faces([trajectory], {trajectory.flight_id}, MotionClock(at, 100, 0))
+        for at in range(1, 60)
+    ]
+    widths = [trajectory.look.token.half_w, *(face[trajectory.flight_id].half_w for face in faces)]
+    assert widths[-1] == trajectory.look.small.half_w
     assert all(0 <= wider - narrower < 3 for wider, narrower in pairwise(widths))

@@ -186,7 +186,7 @@ def test_a_pre_candidate_asks_each_other_member(shared_window: SharedWindow) -> 
     rows = inspect(person.session.moment, asking.picked).rows
     votes = [row.field for row in rows if row.name == "vote"]
     assert {vote.voter for vote in votes if vote.is_pre_vote} == {1, 2, 3} - {asking.id}
-    assert {"pre_vote"} == {sign.way.look.shape for sign in shown.messages}
+    assert {"pre_vote"} == {sign.trajectory.look.shape for sign in shown.messages}
 
 
 @pytest.mark.slow

@@ -111,13 +111,13 @@ def test_on_the_whiteboard_a_held_message_waits_before_its_receiver() -> None:
     assert {server.timer for server in shown.servers} == {None}
 
 
-def test_the_way_of_a_message_is_reused_after_another_event() -> None:
+def test_the_trajectory_of_a_message_is_reused_after_another_event() -> None:
     seen, scene = quiet_world(), RingPictures()
     frame = frame_at(now(seen), is_still=False)
-    before = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
+    before = {sign.id: sign.trajectory for sign in scene.picture(frame, SIZE).messages}
     seen.step()
     frame = attrs.evolve(frame, state=stage_state(now(seen)))
-    after = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
+    after = {sign.id: sign.trajectory for sign in scene.picture(frame, SIZE).messages}
     assert all(after[number] is before[number] for number in before.keys() & after.keys())
 
 
@@ -433,7 +433,7 @@ def test_a_message_to_another_side_is_lost_between_the_sides(size) -> None:
     shown = picture(seen, size=size)
     assert len(shown.messages) == 4
     for sign in shown.messages:
-        end = sign.lane.at(sign.way.part(seen.flights[sign.id].lost_us))
+        end = sign.lane.at(sign.trajectory.part(seen.flights[sign.id].lost_us))
         assert min(tear.distance(*end) for tear in shown.plan.side_of(1).tears) < 6
 
 
@@ -529,10 +529,10 @@ def test_the_hit_test_finds_a_message() -> None:
 def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     """Return a diagram with messages at these places. Their ids are 1, 2, and so on."""
     shown = picture(quiet_world())
-    way = next(iter(shown.messages)).way
-    ways = [replace(way, flight_id=i + 1) for i in range(len(places))]
+    trajectory = next(iter(shown.messages)).trajectory
+    trajectories = [replace(trajectory, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return replace(shown, dots=Dots(ways, xs, ys), tokens=())
+    return replace(shown, dots=Dots(trajectories, xs, ys), tokens=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:

@@ -113,7 +113,7 @@ def test_a_message_keeps_its_form_from_start_to_end():
     scene, faces = RingPictures(), {}
     for moment in every_moment(contested(5)):
         for sign in scene.picture(frame_at(moment), RING).messages:
-            look = sign.way.look
+            look = sign.trajectory.look
             assert faces.setdefault(sign.id, look.token) == look.token
             assert sign.face in (look.token, look.small)
 

@@ -84,7 +84,7 @@ def test_each_request_of_a_broadcast_has_its_words_and_its_lane():
 
 def test_a_request_is_solid_and_a_response_is_white():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 15ms")
-    kinds = {(sign.way.look.source == 1, sign.face.is_request) for sign in shown.messages}
+    kinds = {(sign.trajectory.look.source == 1, sign.face.is_request) for sign in shown.messages}
     assert kinds == {(True, True), (False, False)}
 
 
@@ -137,7 +137,7 @@ def test_a_request_between_the_two_highlighted_servers_shows_its_fields():
     shown = shown_after(
         "cluster 3 seed=1\nserver S1 term=1 log=1\ntimeout S1\nrun 6ms", marks=marks
     )
-    (sign,) = (sign for sign in shown.tokens if sign.way.look.target == 3)
+    (sign,) = (sign for sign in shown.tokens if sign.trajectory.look.target == 3)
     assert shown.fields.token == (sign.x, sign.y)
 
 
@@ -245,7 +245,9 @@ def test_in_a_partition_a_clients_token_keeps_off_the_tallies_that_it_passes(wid
     run = played("cluster 5 seed=1\npartition S2 | S4 | S1 S3 S5\nrequest y=6 to S3")
     shown = picture(run.world, size=(width, 440))
     (token,), room = shown.tokens, tally_room(shown.plan, 5)
-    points = (token.way.look.lane.at(token.way.place_at(step / 20)) for step in range(21))
+    points = (
+        token.trajectory.look.lane.at(token.trajectory.place_at(step / 20)) for step in range(21)
+    )
     boxes = [Box.around(*point, token.face.half_w, token.face.half_h) for point in points]
     assert not any(map(room.touches, boxes))
 

@@ -171,10 +171,10 @@ def ring_of_window(frame):
     for sign in picture.servers:
         placed += [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]
     messages = []
-    for way in [sign.way for sign in picture.messages]:
-        look = way.look
+    for trajectory in [sign.trajectory for sign in picture.messages]:
+        look = trajectory.look
         lane = tuple(round(at, 2) for at in look.lane)
-        messages.append(((lane, look.token), way.part(time_us)))
+        messages.append(((lane, look.token), trajectory.part(time_us)))
     return (
         [
             (shape.key, round(x - shape.center[0], 1), round(y - shape.center[1], 1))

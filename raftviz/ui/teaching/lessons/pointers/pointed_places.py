@@ -321,7 +321,7 @@ class _StageSearch:
             case "text" if not self._server:
                 # A small request shows only “?” instead of its label.
                 small = (it for it in picture.tokens if it.face.is_request and not it.face.text)
-                labelled = ((sign, sign.way.look.words) for sign in small)
+                labelled = ((sign, sign.trajectory.look.words) for sign in small)
                 return [it for it, words in labelled if words and _contains(words.label, quote)]
         return ()
 

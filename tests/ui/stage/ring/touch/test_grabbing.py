@@ -62,7 +62,7 @@ def cut_heartbeat(person: Person) -> int:
     heartbeat = max(drawn(person), key=lambda sign: sign.lane.length)
     click(person, *heartbeat.lane.at(0.8))
     person.choose("cut-link")
-    return heartbeat.way.look.target
+    return heartbeat.trajectory.look.target
 
 
 def test_two_clicks_drop_a_fresh_vote(person: Person) -> None:
@@ -70,7 +70,7 @@ def test_two_clicks_drop_a_fresh_vote(person: Person) -> None:
     click(person, vote.x, vote.y)
     person.click_offer("drop")
     (lost,) = flights_of(person, Lost)
-    assert (lost.source, type(lost.message)) == (vote.way.look.source, RequestVoteResponse)
+    assert (lost.source, type(lost.message)) == (vote.trajectory.look.source, RequestVoteResponse)
 
 
 def test_the_delete_key_drops_the_selected_message(person: Person) -> None:
@@ -102,7 +102,7 @@ def test_the_tooltip_of_a_message_does_not_cover_its_receiver(person: Person) ->
         covered = Box(*canvas.mapFromGlobal(tip.pos()).toTuple(), tip.width(), tip.height())
         tip.close()
         tip.deleteLater()  # On Windows, a tooltip has no parent that would delete it.
-        assert not covered.touches(canvas.picture.server(sign.way.look.target).box)
+        assert not covered.touches(canvas.picture.server(sign.trajectory.look.target).box)
 
 
 def test_a_quote_without_the_candidate_points_at_vote_requests(person: Person) -> None:
@@ -117,12 +117,14 @@ def test_dragging_a_fresh_vote_drops_it(person: Person) -> None:
     QTest.mouseMove(canvas, away)
     QTest.mouseRelease(canvas, LEFT, pos=away)
     (lost,) = flights_of(person, Lost)
-    assert (lost.source, type(lost.message)) == (vote.way.look.source, RequestVoteResponse)
+    assert (lost.source, type(lost.message)) == (vote.trajectory.look.source, RequestVoteResponse)
 
 
 def test_a_fresh_vote_has_a_tooltip(person: Person) -> None:
     vote = fresh_vote(person)
-    assert f"S{vote.way.look.source} →" in person.window.canvas.tip_at(QPointF(vote.x, vote.y))
+    assert f"S{vote.trajectory.look.source} →" in person.window.canvas.tip_at(
+        QPointF(vote.x, vote.y)
+    )
 
 
 def test_cutting_the_link_of_a_heartbeat_drops_all_heartbeats_to_a_follower(
@@ -149,7 +151,7 @@ def test_with_two_candidates_each_request_shows_whose_it_is(person: Person) -> N
         person.session.advance_to(person.session.time_us + ms(3))
     person.window.controller.refresh()
     signs = drawn(person)
-    assert {sign.way.look.source for sign in signs} == {1, 3}
+    assert {sign.trajectory.look.source for sign in signs} == {1, 3}
     for sign in signs:
-        assert sign.way.look.has_nose
+        assert sign.trajectory.look.has_nose
         assert sign.lane in [lane.lane for lane in person.window.canvas.picture.lanes]
