@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from raftviz.core.session.session import Session
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.stories.story import SideStory, StoryStops
@@ -48,7 +48,7 @@ class StoryPlayer(QObject):
         self._controller, self._modes = context.controller, context.modes
         self._stage, self._way_back = context.get(Stage), way_back
         self._batch = context.batch
-        self._background = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
+        self._background = BackgroundTask(self, context.controller.clock, slice_s=_SLICE_S)
         self._search: Generator[None, None, None] | None = None
         self._waiting: Session | None = None
         """The session that the user sees while waiting for the story."""

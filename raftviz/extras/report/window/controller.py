@@ -21,7 +21,7 @@ from raftviz.ui.base.activities import (
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 
 if TYPE_CHECKING:
     from raftviz.extras.report.log_files import LogOpening
@@ -53,7 +53,7 @@ class LogController(QObject):
         """The patterns that the user has written, by the names of the files."""
         self._timer = QTimer(self, interval=_LOOK_MS)
         self._timer.timeout.connect(self._look)
-        self._reading = BackgroundSteps(
+        self._reading = BackgroundTask(
             self, self._controller.clock, self._replace, (UnreadableError,)
         )
 

@@ -37,7 +37,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.theme.theme import LIGHT, THEMES
 from raftviz.ui.base.widgets.buttons import push_button
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
@@ -108,10 +108,10 @@ class ImportDialog(Dialog):
         self._facts: Counter[str] = Counter()
         self._unknown_roles: set[str] = set()
         """How often the lines contain each fact."""
-        self._counting = BackgroundSteps(
+        self._counting = BackgroundTask(
             self, context.controller.clock, self._finish_count, _ERRORS, self._show_count
         )
-        self._searching = BackgroundSteps(
+        self._searching = BackgroundTask(
             self, context.controller.clock, self._finish_search, _ERRORS
         )
         self._typing = QTimer(self, singleShot=True, interval=_TYPING_MS)

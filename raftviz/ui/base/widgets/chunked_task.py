@@ -17,7 +17,7 @@ SLICE_S = 0.03
 _STEPS = 1_000
 
 
-class BackgroundSteps(QTimer):
+class BackgroundTask(QTimer):
     """Runs a task in short steps without a dialog, while the user continues to work.
 
     After ``slice_s`` seconds (by default ``SLICE_S``), it calls ``paused`` and lets the window respond for

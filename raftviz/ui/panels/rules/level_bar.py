@@ -18,7 +18,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.card import Card
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.stage.widget import Stage
@@ -40,7 +40,7 @@ class LevelBar(QWidget):
         self._playing: tuple[Session, Level] | None = None
         self._judged: object = None
         self._hinted: Action | None = None
-        self._search = BackgroundSteps(self, controller.clock)
+        self._search = BackgroundTask(self, controller.clock)
         self.goal, self.text = text_label(bold=True, scale=1.15), text_label()
         self.hint = small_button("hint", "Hint", self._give_hint, "Show a move that leads to harm")
         self.undo = small_button("undo", "Undo", controller.undo, "Take back the last action")

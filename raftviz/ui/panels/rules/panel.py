@@ -24,7 +24,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import action_button, link_button
 from raftviz.ui.base.widgets.card import GAP
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.glossary_label import word_of
 from raftviz.ui.base.widgets.layouts import row_layout
@@ -77,7 +77,7 @@ class RulesView(View):
         self._run: tuple[object, ...] = ()
         """The open run and its changes, as the page has last seen them."""
         self._secrets: tuple[object, ...] = ()
-        self._judging = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
+        self._judging = BackgroundTask(self, context.controller.clock, slice_s=_SLICE_S)
         game = RuleGame(context)
         self.sheet = RuleSheet(self, game.is_solved)
         self.sheet.chosen.connect(self._choose)

@@ -31,7 +31,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.buttons import small_button
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import LinkLabel
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -77,7 +77,7 @@ class Answers(QWidget):
         self._was_on_whiteboard = False
         self._fate = 0
         """The number of the selected entry among the fates."""
-        self._solver = BackgroundSteps(
+        self._solver = BackgroundTask(
             self, context.controller.clock, self._end, (NoPositionError,), slice_s=_SLICE_S
         )
         self.editor, self.verdicts, self.reasons = (

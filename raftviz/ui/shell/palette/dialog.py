@@ -22,7 +22,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.widgets.buttons import push_button
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -120,7 +120,7 @@ class CommandPalette(Dialog):
         self._questions = question_source(context)
         self._questions.slice_due.connect(self._read_questions)
         self._indexing = self._update_index()
-        steps = BackgroundSteps(self, time.monotonic, slice_s=_SLICE_S)
+        steps = BackgroundTask(self, time.monotonic, slice_s=_SLICE_S)
         self.finished.connect(steps.stop)
         steps.begin(self._indexing)
         self._fill("")

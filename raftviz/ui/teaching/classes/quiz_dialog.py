@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 from raftviz.teaching.rounds.topics import SUBJECTS
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -70,7 +70,7 @@ class QuizDialog(Dialog):
         # As the parent of the document, the browser would replace its pictures by empty ones.
         self.preview.setDocument(PageDocument(self))
         self.preview.document().setDocumentMargin(10)
-        self._background = BackgroundSteps(
+        self._background = BackgroundTask(
             self, monotonic, self._show_error, (LessonNotFoundError, ScriptError)
         )
         self.finished.connect(self._background.stop)

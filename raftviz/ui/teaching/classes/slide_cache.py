@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.slide_outline import SlideOutline, with_clients
@@ -61,7 +61,7 @@ class SlideCache(QObject):
         self._outlines: dict[Content, SlideOutlines] = {}
         self._story: tuple[Session, SlideOutline] | None = None
         self.polls: dict[Content, dict[tuple[int, int], Poll]] = {}
-        self._background = BackgroundSteps(self, context.controller.clock)
+        self._background = BackgroundTask(self, context.controller.clock)
 
     def take(self, slides: Sequence[Slide]) -> None:
         """Prepare these slides in this order, and forget all others."""

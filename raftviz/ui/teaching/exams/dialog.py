@@ -18,7 +18,7 @@ from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
@@ -47,7 +47,7 @@ class ExamDialog(Dialog):
         self._context, self._replaced, self._opened = context, list[int](), opened
         self._seed, self._saved = exams.random_seed(), Path(file or "exam").with_suffix(".pdf")
         self._cache: exams.QuestionCache = {}
-        self._drawing = BackgroundSteps(self, context.controller.clock, lambda _: self._show(), ())
+        self._drawing = BackgroundTask(self, context.controller.clock, lambda _: self._show(), ())
         self.exam: exams.Exam | None = None
         self.title = QLineEdit(
             opened.title if opened else exams.TITLE, maxLength=exams.LONGEST_TITLE

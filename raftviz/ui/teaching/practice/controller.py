@@ -30,7 +30,7 @@ from raftviz.teaching.rounds.situation import Round
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _SLICE_S, _PAUSE_MS = 0.006, 4
@@ -58,7 +58,7 @@ class PracticeController(QObject):
         self._planned = "", 0
         self._is_waiting = False
         """Whether the next round must open as soon as it is drawn."""
-        self._background = BackgroundSteps(
+        self._background = BackgroundTask(
             self,
             time.perf_counter,
             lambda _: self._end_drawing(),

@@ -10,7 +10,7 @@ from PySide6.QtGui import QHideEvent, QImage
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.animation import AnimationExport
@@ -38,7 +38,7 @@ class AnimationForm(ExportForm):
         self._wanted: _Export | None = None
         """The export that the user has asked for while the length was not known yet."""
         self._frames: Generator[Pixels, None, None] | None = None
-        self._background = BackgroundSteps(
+        self._background = BackgroundTask(
             self, context.controller.clock, self._show_duration, (AnimationError,)
         )
         self._player = QTimer(self, singleShot=True, interval=FRAME_MS)

@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.tools.experiments.studies import Positions, SliderStudy
 from raftviz.tools.experiments.sweep import StudyResult, run_study, running_study
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 
 
 class StudyController(QObject):
@@ -30,7 +30,7 @@ class StudyController(QObject):
         self.result = run_study(study, self.positions)
         self.kept: StudyResult | None = None
         """The run that the user has kept for comparison."""
-        self._steps = BackgroundSteps(self, time.monotonic, lambda _: self.changed.emit())
+        self._steps = BackgroundTask(self, time.monotonic, lambda _: self.changed.emit())
 
     def move(self, slider: int, position: int) -> None:
         """Move one slider, but not beyond its ends."""

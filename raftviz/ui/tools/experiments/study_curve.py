@@ -13,7 +13,7 @@ from raftviz.tools.experiments.studies import Positions
 from raftviz.tools.experiments.sweep import CurvePoint, curve_label, curve_steps
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import blend
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.experiments.study_controller import StudyController
@@ -34,7 +34,7 @@ class StudyCurve(RunChart):
         self._curves: dict[Positions, tuple[CurvePoint, ...]] = {}
         self._tasks: dict[Positions, Generator[None, None, None]] = {}
         """The simulation of each curve, by the positions of the other sliders."""
-        self._steps = BackgroundSteps(self, time.monotonic, slice_s=_SLICE_S, pause_ms=1)
+        self._steps = BackgroundTask(self, time.monotonic, slice_s=_SLICE_S, pause_ms=1)
         self.caption = text_label(tone="muted")
         self._ranges, self._medians = pg.PlotCurveItem(), pg.PlotCurveItem()
         self._marks = pg.ScatterPlotItem()

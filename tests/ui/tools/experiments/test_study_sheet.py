@@ -42,7 +42,7 @@ def test_the_last_position_wins_over_a_run_that_has_begun(qtbot, monkeypatch):
     monkeypatch.setattr(chunked_task, "SLICE_S", 0)
     controller = StudyController(shipped_study("pipelining"))
     controller.move(0, 3)
-    controller.findChild(chunked_task.BackgroundSteps).timeout.emit()
+    controller.findChild(chunked_task.BackgroundTask).timeout.emit()
     assert controller.result.positions == (0, 0)
     with qtbot.waitSignal(controller.changed):
         controller.move(0, 5)

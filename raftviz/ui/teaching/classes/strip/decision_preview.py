@@ -10,7 +10,7 @@ from raftviz.teaching.classes.moments import ShownMoment
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 from raftviz.tools.consequences.consequence import Kind, find_consequence
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 
@@ -25,7 +25,7 @@ class DecisionPreview(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.search = BackgroundSteps(self, perf_counter, pause_ms=_PAUSE_MS)
+        self.search = BackgroundTask(self, perf_counter, pause_ms=_PAUSE_MS)
         self.label = text_label(tone="muted")
         self._asked: tuple[object, ...] = ()
         column_layout(self, self.label, margins=0)

@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.story import Story, StoryChange
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
 StoryEdit = Callable[[Story], StoryChange | Story]
@@ -29,7 +29,7 @@ class StoryEdits(QObject):
         self.later: list[Story] = []
         self._waiting = deque[StoryEdit]()
         self._typed: list[StoryEdit] = []
-        self._steps = BackgroundSteps(self, clock, self._end, (Exception,))
+        self._steps = BackgroundTask(self, clock, self._end, (Exception,))
 
     @property
     def is_busy(self) -> bool:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication, QFrame, QScrollArea, QWidget
 from raftviz.teaching.classes.story import Story, StoryStep
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.teaching.classes.strip.hall_picture import HallPicture
 from raftviz.ui.teaching.classes.strip.stop_card import StopCard
 
@@ -42,7 +42,7 @@ class StopRow(QScrollArea):
         self.current = 0
         self._drawn: set[int] = set()
         self._is_paused = False
-        self.drawing = BackgroundSteps(self, perf_counter)
+        self.drawing = BackgroundTask(self, perf_counter)
         self.horizontalScrollBar().valueChanged.connect(self._draw)
         application = QApplication.instance()
         assert isinstance(application, QApplication)

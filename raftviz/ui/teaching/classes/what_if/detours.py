@@ -29,7 +29,7 @@ from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.stories.player import StoryPlayer
 from raftviz.ui.stories.story import SideStory, generated_caption
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -110,7 +110,7 @@ class Detours(QObject):
         self.revealed: frozenset[Topic] = frozenset()
         self.answers: PositionAnswers | None = None
         self._solved: object = None
-        self._solver = BackgroundSteps(
+        self._solver = BackgroundTask(
             self, context.controller.clock, self._fail, (NoPositionError,)
         )
         self._controller.acting.connect(self._before_action)

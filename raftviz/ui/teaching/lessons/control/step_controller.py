@@ -10,7 +10,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.answer_forms import Mark
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
@@ -74,7 +74,7 @@ class StepController(QObject):
         """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
         self._marked: tuple[Cursor | None, int, Mark] = None, 0, Mark()
         active.changed.connect(self._repeat_first_answer, Qt.ConnectionType.QueuedConnection)
-        self._preparation = BackgroundSteps(
+        self._preparation = BackgroundTask(
             self, self._controller.clock, slice_s=0, pause_ms=_PAUSE_MS
         )
         active.changed.connect(self._prepare_verdict)

@@ -13,7 +13,7 @@ from PySide6.QtCore import QObject, Signal
 from raftviz.core.session.moves import rests
 from raftviz.system.generators import result_of
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ class TaskWatcher(QObject):
         self._pause: object = None
         self._feedback: tuple[object, AttemptFeedback | None] = None, None
         """The position and the forecast of the last feedback, and then this feedback."""
-        self._background = BackgroundSteps(self, perf_counter, slice_s=0)
+        self._background = BackgroundTask(self, perf_counter, slice_s=0)
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)
         controller.playback_changed.connect(self.changed)
