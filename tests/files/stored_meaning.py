@@ -115,7 +115,7 @@ def scores(store: ProgressStore) -> list[str]:
 def finished_lessons(store: ProgressStore) -> list[str]:
     """Return the names of the lessons that the current student has finished."""
     lessons = (summary.ids for summary in shipped_summaries())
-    return sorted(ids.name for ids in lessons if store.standing(ids).steps >= {*ids.steps})
+    return sorted(ids.name for ids in lessons if store.progress_in(ids).steps >= {*ids.steps})
 
 
 def first_answers(store: ProgressStore) -> dict[str, Any]:
@@ -135,7 +135,7 @@ def best_solutions(store: ProgressStore) -> dict[str, Any]:
         if text := store.best_session(ids):
             session = Session.of_scenario(parse_scenario(text))
             session.seek_event(len(session.branch))
-            found[ids.name] = [store.standing(ids).best, _position(session)]
+            found[ids.name] = [store.progress_in(ids).best, _position(session)]
     return found
 
 

@@ -143,7 +143,7 @@ class TestProgress:
     @with_places("Fay", "Gus")
     def test_the_same_steps_are_finished(self, work, student, lesson):
         ids = installed(lesson).parse().ids
-        finished = progress(work, student).standing(ids).steps
+        finished = progress(work, student).progress_in(ids).steps
         expected = stored("progress")[student]["steps"][lesson]
         assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
 

@@ -102,7 +102,7 @@ def test_mistakes_still_return_in_practice(edition, work, student):
 @with_places
 def test_the_same_steps_are_finished(edition, work, student, lesson):
     ids = installed(lesson).parse().ids
-    finished = progress(work, student).standing(ids).steps
+    finished = progress(work, student).progress_in(ids).steps
     expected = stored(edition, "progress")[student]["steps"][lesson]
     assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
 

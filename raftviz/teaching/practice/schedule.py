@@ -73,7 +73,7 @@ def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
         own = [lessons[name] for name in topic.place.lessons]
         names = {name for ids in own for name in (ids.name, *ids.former_names)}
         about = [r for r in reviews if (r.topic == topic.id if r.topic else r.lesson in names)]
-        is_finished = any(store.standing(ids).steps >= {*ids.steps} for ids in own)
+        is_finished = any(store.progress_in(ids).steps >= {*ids.steps} for ids in own)
         found[topic.id] = _standing(topic.id, about, now_s, has_finished_lesson=is_finished)
     return found
 

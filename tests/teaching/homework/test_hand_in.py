@@ -126,11 +126,11 @@ class TestNames:
     def test_work_without_a_name_gets_the_name(self, tmp_path: Path) -> None:
         path = tmp_path / "progress.sqlite"
         store = worked(ProgressStore(path))
-        before = store.standing(LESSON_ITEM.lesson_for("1").ids), replayed(store)
+        before = store.progress_in(LESSON_ITEM.lesson_for("1").ids), replayed(store)
         store.identify("Ada", " 1815 ")
         ada = ProgressStore(path, "Ada")
         assert (ada.students(), ada.student_id()) == (["Ada"], "1815")
-        assert (ada.standing(LESSON_ITEM.lesson_for("1").ids), replayed(ada)) == before
+        assert (ada.progress_in(LESSON_ITEM.lesson_for("1").ids), replayed(ada)) == before
 
     @pytest.mark.parametrize(("name", "id_"), [("ada", "2"), ("Bea", "A1"), ("Bea", ""), ("", "2")])
     def test_a_used_or_empty_name_or_id_changes_nothing(self, name: str, id_: str) -> None:

@@ -114,7 +114,7 @@ def course_item(
     data: Callable[[], bytes] = bytes,
 ) -> CourseItem:
     """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
-    progress = store.standing(ids)
+    progress = store.progress_in(ids)
     step = store.first_unfinished_step(ids) if progress.steps else 0
     if shown := store.shown_steps(ids):
         with suppress(ValueError, OSError, ScriptError):
@@ -126,7 +126,7 @@ def course_item(
 def knows_timers(store: ProgressStore) -> bool:
     """Return whether the current student has finished lesson 3, which explains election timers."""
     lessons = (shipped_summary(path).ids for path in shipped_files() if path.name.startswith("03-"))
-    return any(len(store.standing(ids).steps) == len(ids.steps) for ids in lessons)
+    return any(len(store.progress_in(ids).steps) == len(ids.steps) for ids in lessons)
 
 
 def final_test_item(store: ProgressStore, number: int) -> CourseItem:
@@ -140,7 +140,7 @@ def unlisted_hunts(store: ProgressStore, summaries: Iterable[LessonSummary]) -> 
         hunt.name
         for hunt in summaries
         if hunt.part == BUG_HUNTS
-        and store.standing(hunt.ids) == LessonProgress()
+        and store.progress_in(hunt.ids) == LessonProgress()
         and not store.shown_steps(hunt.ids)
     }
 

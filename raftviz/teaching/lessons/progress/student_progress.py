@@ -217,7 +217,7 @@ class ProgressStore:
         """Return a context in which many queries open the file only once."""
         return self._file.reading()
 
-    def standing(self, lesson: LessonIds, student: str | None = None) -> LessonProgress:
+    def progress_in(self, lesson: LessonIds, student: str | None = None) -> LessonProgress:
         """Return the progress of a student in this lesson. By default, this is the current student.
 
         Answers of all editions count. Ignore steps that no longer exist. A lesson that the student has finished once stays finished,
@@ -422,13 +422,13 @@ class ProgressStore:
         rows = sorted([*lessons, *self.other_lessons(lessons)], key=lambda lesson: lesson.name)
         for student in self.students():
             for lesson in rows:
-                stands = self.standing(lesson, student)
-                if stands != LessonProgress():
+                progress = self.progress_in(lesson, student)
+                if progress != LessonProgress():
                     cells = (
-                        len(stands.steps),
-                        stands.correct_answers,
-                        stands.answered_questions,
-                        stands.best or "",
+                        len(progress.steps),
+                        progress.correct_answers,
+                        progress.answered_questions,
+                        progress.best or "",
                     )
                     writer.writerow((*map(as_spreadsheet_text, (student, lesson.name)), *cells))
             if rounds := [review.is_right for review in self.rounds(student)]:

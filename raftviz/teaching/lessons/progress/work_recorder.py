@@ -76,14 +76,14 @@ def record_solved(store: ProgressStore, run: LessonRun, steps: Iterable[StepProg
             cause = Forfeit.SKIPPED if step.is_skipped else Forfeit.SHOW_ME
             is_new |= store.evidence.forfeit(work_keys(run.lesson), step_ids(step.step), cause)
             # A task that the student has solved keeps its points, so it gets no forfeit.
-            if run.lesson.lists_moves and store.standing(run.lesson.ids).best:
+            if run.lesson.lists_moves and store.progress_in(run.lesson.ids).best:
                 store.make_best_final(run.lesson.name)
     return is_new
 
 
 def has_seen_solution(store: ProgressStore, challenge: Lesson) -> bool:
     """Return whether new results of a challenge are not stored, because the student has seen its solution."""
-    if store.standing(challenge.ids).best:
+    if store.progress_in(challenge.ids).best:
         return store.is_best_final(challenge.ids)
     stored = store.evidence.stored(work_keys(challenge))
     return any(first_try.forfeit for first_try in stored.values())

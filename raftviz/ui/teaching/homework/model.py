@@ -107,7 +107,7 @@ def counted_steps(assignment: Assignment, lesson: Lesson, student_id: str) -> se
 def next_step(store: ProgressStore, lesson: Lesson, steps: range) -> int:
     """Return the index of the step at which the student continues. It skips no step that can give points."""
     finished = store.evidence.stored(work_keys(lesson)).keys()
-    done = store.standing(lesson.ids).steps
+    done = store.progress_in(lesson.ids).steps
 
     def is_open(at: int) -> bool:
         ids = {*step_ids(lesson.steps[at])}

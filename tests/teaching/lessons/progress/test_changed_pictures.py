@@ -73,8 +73,8 @@ def assert_work_stays(before: str, after: str) -> None:
     answers = [answer for step in run.steps.values() for answer in step.answers.values()]
     assert [(answer.value, answer.is_own) for answer in answers] == [(1, True), (0, True)]
     assert [at for at, host in run.session.moment.state.hosts.items() if not host.is_up] == [3, 5]
-    standing = student.store.standing(run.lesson.ids)
-    assert (standing.correct_answers, standing.answered_questions) == (1, 2)
+    lesson_progress = student.store.progress_in(run.lesson.ids)
+    assert (lesson_progress.correct_answers, lesson_progress.answered_questions) == (1, 2)
 
 
 @pytest.mark.long

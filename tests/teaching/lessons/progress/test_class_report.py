@@ -138,9 +138,9 @@ class TestFinalTests:
             read_file(final_test_source(1)),
         )
         (found,) = class_report([], [store])
-        standing = store.standing(test.ids)
+        lesson_progress = store.progress_in(test.ids)
         assert (found.lesson, found.correct, found.answers) == (test.title, 2, 10)
-        assert (standing.correct_answers, standing.answered_questions) == (2, 10)
+        assert (lesson_progress.correct_answers, lesson_progress.answered_questions) == (2, 10)
         assert "2 of 10" in result_of_test(test, store.answers(test.ids))
 
     @pytest.mark.slow

@@ -35,7 +35,7 @@ def other(path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[sqlite3.Conne
 def can_complete_step(progress: ProgressStore) -> bool:
     """Complete a step, and return whether the progress contains this step."""
     progress.step_done("terms", "two")
-    return "two" in progress.standing(TERMS).steps
+    return "two" in progress.progress_in(TERMS).steps
 
 
 def damaged_in_the_middle(data: bytes) -> bytes:
@@ -110,7 +110,7 @@ def test_a_damaged_position_counts_as_a_deleted_step(path: Path) -> None:
     with closing(sqlite3.connect(path, isolation_level=None)) as base:
         base.execute("INSERT INTO step VALUES ('', 'terms', '#x')")
         base.execute("INSERT INTO answer VALUES ('', 'terms', '#3', 1, '')")
-    assert ProgressStore(path).standing(TERMS).steps == {"one"}
+    assert ProgressStore(path).progress_in(TERMS).steps == {"one"}
 
 
 def test_a_file_of_a_newer_version_is_reported_and_not_changed(path: Path) -> None:
@@ -153,9 +153,9 @@ def test_progress_is_saved_when_the_file_is_no_longer_locked(
     progress = ProgressStore(path)
     assert can_complete_step(progress)
     other.execute("ROLLBACK")
-    assert progress.standing(TERMS).steps == {"one", "two"}
+    assert progress.progress_in(TERMS).steps == {"one", "two"}
     assert progress.problem == ""
-    assert ProgressStore(path).standing(TERMS).steps == {"one", "two"}
+    assert ProgressStore(path).progress_in(TERMS).steps == {"one", "two"}
 
 
 def test_raftviz_waits_only_once_for_a_locked_file(
@@ -174,7 +174,7 @@ def test_raftviz_waits_only_once_for_a_locked_file(
     monkeypatch.setattr(sqlite3, "connect", connected)
     progress = ProgressStore(path)
     for _ in range(20):
-        progress.standing(TERMS)
+        progress.progress_in(TERMS)
     assert waits.count(0.2) == 1
 
 
@@ -196,7 +196,7 @@ def test_a_read_only_file_is_reported_and_its_progress_is_shown(
     open_read_only(path, monkeypatch)
     progress = ProgressStore(path)
     assert progress.check().endswith(f"{path} is read-only.")
-    assert progress.standing(TERMS).steps == {"one"}
+    assert progress.progress_in(TERMS).steps == {"one"}
     assert can_complete_step(progress)
 
 
@@ -206,7 +206,7 @@ def test_the_queries_of_one_reading_do_not_open_the_file_again(
     progress = ProgressStore(path)
     with progress.reading():
         monkeypatch.setattr(DatabaseFile, "_connected", lambda _: pytest.fail("opened again"))
-        assert progress.standing(TERMS).steps == {"one"}
+        assert progress.progress_in(TERMS).steps == {"one"}
 
 
 def test_a_reading_sees_the_change_that_creates_the_file(tmp_path: Path) -> None:
@@ -220,5 +220,5 @@ def test_a_lock_during_a_reading_is_reported(path: Path, monkeypatch: pytest.Mon
     progress = ProgressStore(path)
     with progress.reading(), closing(sqlite3.connect(path, isolation_level=None)) as base:
         base.execute("BEGIN EXCLUSIVE")
-        progress.standing(TERMS)
+        progress.progress_in(TERMS)
     assert progress.problem

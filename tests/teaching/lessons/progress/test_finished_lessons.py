@@ -113,7 +113,7 @@ class TestLessonOfAnEarlyRelease:
     def test_it_can_be_reset(self, path: Path) -> None:
         store = earlier_store(path, {"why-agree": WHY_AGREE})
         store.forget(TODAY["why-agree"])
-        assert not store.standing(TODAY["why-agree"]).steps
+        assert not store.progress_in(TODAY["why-agree"]).steps
 
     def test_both_parts_of_a_split_lesson_are_finished(self, path: Path) -> None:
         store = earlier_store(path, {"reads": READS})

@@ -14,7 +14,7 @@ def test_finished_steps_and_the_score_stay(name: str) -> None:
     assert ids.steps == steps
     for done in range(1, len(steps) + 1):
         expected = LessonProgress(frozenset(steps[:done]), len(questions) - 1, len(questions))
-        assert guided_progress(name, done).standing(ids) == expected
+        assert guided_progress(name, done).progress_in(ids) == expected
 
 
 @pytest.mark.parametrize("name", GUIDED)

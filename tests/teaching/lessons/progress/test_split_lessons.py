@@ -52,7 +52,7 @@ def stored(file: Path, table: str, name: str, student: str, column: str = "id") 
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_finished_lesson_stays_finished(file: Path, name: str) -> None:
     for part in map(ids, LESSONS[name]):
-        assert ProgressStore(file, "Ada").standing(part).steps == {*part.steps}
+        assert ProgressStore(file, "Ada").progress_in(part).steps == {*part.steps}
 
 
 @pytest.mark.slow
@@ -60,13 +60,13 @@ def test_a_finished_lesson_stays_finished(file: Path, name: str) -> None:
 @pytest.mark.parametrize("name", LESSONS)
 def test_each_finished_step_counts_once(file: Path, name: str, student: str) -> None:
     store = ProgressStore(file, student)
-    done = [step for part in LESSONS[name] for step in store.standing(ids(part)).steps]
+    done = [step for part in LESSONS[name] for step in store.progress_in(ids(part)).steps]
     assert sorted(done) == sorted(stored(file, "step", name, student))
 
 
 @pytest.mark.parametrize("name", LESSONS)
 def test_each_answer_counts_once(file: Path, name: str) -> None:
-    parts = [ProgressStore(file, "Ada").standing(ids(part)) for part in LESSONS[name]]
+    parts = [ProgressStore(file, "Ada").progress_in(ids(part)) for part in LESSONS[name]]
     answers = stored(file, "answer", name, "Ada", "right")
     assert sum(part.answered_questions for part in parts) == len(answers) > 0
     assert sum(part.correct_answers for part in parts) == sum(answers)
@@ -78,7 +78,7 @@ def test_finishing_one_part_does_not_finish_the_other(name: str) -> None:
     for step in first.steps:
         store.step_done(first.name, step)
     store.settle(first)
-    assert store.standing(second) == LessonProgress()
+    assert store.progress_in(second) == LessonProgress()
 
 
 @pytest.mark.slow
@@ -86,9 +86,9 @@ def test_finishing_one_part_does_not_finish_the_other(name: str) -> None:
 @pytest.mark.parametrize("name", SPLIT)
 def test_resetting_one_part_keeps_the_other(file: Path, name: str, order: int) -> None:
     store, (reset, kept) = ProgressStore(file, "Ada"), map(ids, LESSONS[name][::order])
-    before = store.standing(kept)
+    before = store.progress_in(kept)
     store.forget(reset)
-    assert (store.standing(reset), store.standing(kept)) == (LessonProgress(), before)
+    assert (store.progress_in(reset), store.progress_in(kept)) == (LessonProgress(), before)
 
 
 @pytest.mark.slow

@@ -43,20 +43,20 @@ def old(clone: Path, tmp_path: Path) -> Path:
 
 
 def test_a_new_student_has_no_progress(path: Path) -> None:
-    standing = ProgressStore(path).standing(TERMS)
+    lesson_progress = ProgressStore(path).progress_in(TERMS)
     assert (
-        standing.steps,
-        standing.correct_answers,
-        standing.answered_questions,
-        standing.best,
+        lesson_progress.steps,
+        lesson_progress.correct_answers,
+        lesson_progress.answered_questions,
+        lesson_progress.best,
     ) == (frozenset(), 0, 0, 0)
 
 
 def test_completed_steps_are_stored_in_the_file(path: Path) -> None:
     ProgressStore(path).step_done("terms", "one")
     ProgressStore(path).step_done("terms", "three")
-    assert ProgressStore(path).standing(TERMS).steps == {"one", "three"}
-    assert not ProgressStore(path).standing(VOTES).steps
+    assert ProgressStore(path).progress_in(TERMS).steps == {"one", "three"}
+    assert not ProgressStore(path).progress_in(VOTES).steps
 
 
 def test_the_score_contains_only_the_first_answer_to_each_question(path: Path) -> None:
@@ -65,8 +65,8 @@ def test_the_score_contains_only_the_first_answer_to_each_question(path: Path) -
     progress.answered("terms", "first", right=True)
     progress.answered("terms", "second", right=True)
     assert (
-        progress.standing(TERMS).correct_answers,
-        progress.standing(TERMS).answered_questions,
+        progress.progress_in(TERMS).correct_answers,
+        progress.progress_in(TERMS).answered_questions,
     ) == (1, 2)
 
 
@@ -75,7 +75,7 @@ def test_the_best_solution_of_a_challenge_is_stored_with_its_session(path: Path)
     assert progress.best_session(VOTES) == ""
     for acts, session in ((9, "nine"), (11, "eleven"), (7, "seven"), (7, "seven again")):
         progress.challenge_done("votes", acts, session)
-    assert progress.standing(VOTES).best == 7
+    assert progress.progress_in(VOTES).best == 7
     assert progress.best_session(VOTES) == "seven"
 
 
@@ -89,7 +89,7 @@ def test_a_second_answer_does_not_replace_the_first_answer(path: Path) -> None:
 def test_each_student_has_separate_progress(path: Path) -> None:
     ProgressStore(path, "Ada").step_done("terms", "one")
     ProgressStore(path, "Bea").step_done("terms", "two")
-    assert ProgressStore(path, "Ada").standing(TERMS).steps == {"one"}
+    assert ProgressStore(path, "Ada").progress_in(TERMS).steps == {"one"}
     assert ProgressStore(path).students() == ["Ada", "Bea"]
 
 
@@ -98,8 +98,8 @@ def test_deleting_a_students_progress_does_not_change_that_of_other_students(pat
         for lesson in ("terms", "votes"):
             ProgressStore(path, student).step_done(lesson, "one")
     ProgressStore(path, "Ada").forget(TERMS)
-    assert not ProgressStore(path, "Ada").standing(TERMS).steps
-    assert ProgressStore(path, "Ada").standing(VOTES).steps
+    assert not ProgressStore(path, "Ada").progress_in(TERMS).steps
+    assert ProgressStore(path, "Ada").progress_in(VOTES).steps
     ProgressStore(path, "Ada").forget()
     assert ProgressStore(path).students() == ["Bea"]
 
@@ -109,15 +109,15 @@ class TestEditedLessons:
         progress = ProgressStore(path)
         progress.step_done("terms", "one")
         progress.answered("terms", "first", right=True)
-        standing = progress.standing(LessonIds("terms", (), ("two",)))
-        assert (standing.steps, standing.answered_questions) == (frozenset(), 1)
+        lesson_progress = progress.progress_in(LessonIds("terms", (), ("two",)))
+        assert (lesson_progress.steps, lesson_progress.answered_questions) == (frozenset(), 1)
 
     def test_a_finished_lesson_stays_finished_if_its_steps_change(self, path: Path) -> None:
         progress = ProgressStore(path)
         for step in VOTES.steps:
             progress.step_done("votes", step)
         progress.settle(VOTES)
-        assert progress.standing(LessonIds("votes", (), ("new", "two"))).steps == {"new", "two"}
+        assert progress.progress_in(LessonIds("votes", (), ("new", "two"))).steps == {"new", "two"}
 
     def test_a_finished_lesson_can_be_reset(self, path: Path) -> None:
         progress = ProgressStore(path)
@@ -125,7 +125,7 @@ class TestEditedLessons:
             progress.step_done("votes", step)
         progress.settle(VOTES)
         progress.forget(VOTES)
-        assert not progress.standing(VOTES).steps
+        assert not progress.progress_in(VOTES).steps
 
     def test_a_renamed_lesson_keeps_its_progress(self, path: Path) -> None:
         progress = ProgressStore(path)
@@ -136,10 +136,10 @@ class TestEditedLessons:
         progress.step_done("time", "two")
         progress.answered("time", "first", right=True)  # not the first time
         progress.challenge_done("time", 4, "four")
-        standing = progress.standing(renamed)
-        assert standing.steps == {"one", "two"}
-        assert (standing.correct_answers, standing.answered_questions) == (0, 1)
-        assert (standing.best, progress.best_session(renamed)) == (3, "three")
+        lesson_progress = progress.progress_in(renamed)
+        assert lesson_progress.steps == {"one", "two"}
+        assert (lesson_progress.correct_answers, lesson_progress.answered_questions) == (0, 1)
+        assert (lesson_progress.best, progress.best_session(renamed)) == (3, "three")
         progress.forget(renamed)
         assert ProgressStore(path).students() == []
 
@@ -148,10 +148,10 @@ class TestEditedLessons:
         for step in ("one", "two"):
             progress.step_done("terms", step)
         first, second = LessonIds("terms", (), ("one",)), LessonIds("later", ("terms",), ("two",))
-        assert progress.standing(first).steps == {"one"}
-        assert progress.standing(second).steps == {"two"}
+        assert progress.progress_in(first).steps == {"one"}
+        assert progress.progress_in(second).steps == {"two"}
         progress.forget(second)
-        assert progress.standing(first).steps == {"one"}
+        assert progress.progress_in(first).steps == {"one"}
 
 
 class TestCsvExport:
@@ -190,20 +190,20 @@ class TestOlderFiles:
         """In the old file, Ada has completed all lessons."""
         ada = ProgressStore(old, "Ada")
         for lesson in LESSONS_OF_VERSION_2:
-            assert ada.standing(lesson).steps == {*lesson.steps}
+            assert ada.progress_in(lesson).steps == {*lesson.steps}
 
     def test_lessons_that_are_newer_than_the_old_file_are_not_finished(self, old: Path) -> None:
         ada, names = ProgressStore(old, "Ada"), {lesson.name for lesson in LESSONS_OF_VERSION_2}
         others = [lesson for lesson in LESSONS if lesson.name not in names]
         assert others
-        assert not any(ada.standing(lesson).steps for lesson in others)
+        assert not any(ada.progress_in(lesson).steps for lesson in others)
 
     @pytest.mark.slow
     @pytest.mark.usefixtures("first_edition_course")
     def test_single_steps_of_old_files_keep_their_progress(self, old: Path) -> None:
         """In the old file, Bea has completed the first two steps of one lesson."""
         bea = ProgressStore(old, "Bea")
-        found = {file.name: bea.standing(file.lesson.ids).steps for file in all_lessons()}
+        found = {file.name: bea.progress_in(file.lesson.ids).steps for file in all_lessons()}
         first = VERSION_2["a-leader-falls"][:2]
         assert {name: steps for name, steps in found.items() if steps} == {
             "a-leader-falls": {step for step, *_ in first if step is not None}
@@ -214,7 +214,7 @@ class TestOlderFiles:
             count = "SELECT COUNT(*) FROM prediction WHERE student = 'Ada'"
             (answers,) = base.execute(count).fetchone()
         ada = ProgressStore(old, "Ada")
-        assert sum(ada.standing(lesson).answered_questions for lesson in LESSONS) == answers
+        assert sum(ada.progress_in(lesson).answered_questions for lesson in LESSONS) == answers
 
     def test_the_students_of_old_files_are_still_listed(self, old: Path) -> None:
         assert ProgressStore(old).students() == ["", "Ada", "Bea", "Carl"]
@@ -223,11 +223,11 @@ class TestOlderFiles:
         """In the old file, step 2 is completed, and the first question has a wrong answer."""
         questions = {"a": (1, 12), "b": (1, 18)}
         mine = LessonIds("my-lesson", (), ("one", "two"), questions)
-        assert ProgressStore(old).standing(mine).steps == {"two"}
+        assert ProgressStore(old).progress_in(mine).steps == {"two"}
         ProgressStore(old).settle(mine)
         turned = LessonIds("my-lesson", (), ("two", "one"), {"b": (0, 5)})
-        standing = ProgressStore(old).standing(turned)
-        assert standing.steps == {"two"}
+        lesson_progress = ProgressStore(old).progress_in(turned)
+        assert lesson_progress.steps == {"two"}
         assert ProgressStore(old).answers(turned) == {"a": False, "b": True}
 
     def test_a_file_of_version_1_is_updated(self, old: Path) -> None:
@@ -270,7 +270,7 @@ class TestOlderFiles:
 
 def read_everything(progress: ProgressStore, lessons: list[LessonIds]) -> list[object]:
     readers = (
-        progress.standing,
+        progress.progress_in,
         progress.answers,
         progress.first_answers,
         progress.found_bugs,
@@ -298,7 +298,7 @@ class TestReadingChangesNothing:
         progress, test = ProgressStore(path), ids_of_test(7)
         for step in (test.steps[0], FINISHED):
             progress.step_done(test.name, step)
-        assert progress.standing(test).steps == {test.steps[0]}
+        assert progress.progress_in(test).steps == {test.steps[0]}
 
     def test_reading_does_not_create_the_file(self, path: Path) -> None:
         assert read_everything(ProgressStore(path), [TERMS])[0] == ""
@@ -321,9 +321,9 @@ class TestReadingChangesNothing:
 
     def test_a_reader_of_an_old_file_sees_the_changes_of_another_window(self, old: Path) -> None:
         reader = ProgressStore(old)
-        assert not reader.standing(TERMS).steps
+        assert not reader.progress_in(TERMS).steps
         ProgressStore(old).step_done("terms", "one")
-        assert reader.standing(TERMS).steps == {"one"}
+        assert reader.progress_in(TERMS).steps == {"one"}
 
     def test_the_database_of_another_program_gets_no_tables(self, tmp_path: Path) -> None:
         path = tmp_path / "books.sqlite"
@@ -368,4 +368,4 @@ class TestStudents:
         ProgressStore(path, "Ada").step_done("terms", "one")
         progress.remove_student("Ada")
         assert progress.students() == []
-        assert not ProgressStore(path, "Ada").standing(TERMS).steps
+        assert not ProgressStore(path, "Ada").progress_in(TERMS).steps

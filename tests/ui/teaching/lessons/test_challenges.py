@@ -52,7 +52,7 @@ def start_challenge(person: Person, name: str) -> None:
 def best(person: Person, name: str) -> int:
     progress = person.window.lessons.progress.store
     assert progress is not None
-    return progress.standing(shipped_ids(name)).best
+    return progress.progress_in(shipped_ids(name)).best
 
 
 @pytest.mark.long

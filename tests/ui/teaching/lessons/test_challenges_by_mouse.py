@@ -84,7 +84,7 @@ def test_the_solution_wins_by_clicks_in_its_stated_count(qtbot, shared_window, c
             finish_move(person)
     assert run.current.is_done
     store = person.window.lessons.progress.store
-    assert store.standing(challenge.ids).best == best_known(challenge)
+    assert store.progress_in(challenge.ids).best == best_known(challenge)
 
 
 def click_partition(person, partition):
@@ -132,7 +132,7 @@ def test_each_counted_action_of_a_solution_can_be_clicked(qtbot, shared_window, 
     if not person.session.is_on_whiteboard:
         student.wait()
     store = person.window.lessons.progress.store
-    assert store.standing(challenge.ids).best == best_known(challenge) > 0
+    assert store.progress_in(challenge.ids).best == best_known(challenge) > 0
 
 
 def test_a_challenge_with_the_clock_shows_the_time(shared_window):

@@ -123,7 +123,7 @@ class TestAPoll:
         raise_hands(person, 9, 0, 0)
         lessons = person.window.lessons
         assert lessons.run is not None
-        assert lessons.progress.store.standing(lessons.run.lesson.ids).answered_questions == 0
+        assert lessons.progress.store.progress_in(lessons.run.lesson.ids).answered_questions == 0
 
     @pytest.mark.long
     def test_a_class_that_votes_again_sees_both_results(self, person: Person) -> None:

@@ -62,7 +62,10 @@ def test_a_challenge_has_no_best_solution_after_show_me(person: Person, opened) 
     lessons.steps.reset()
     crash_leader(lessons)
     assert lessons.run.is_finished
-    assert (earned(lessons), lessons.progress.store.standing(lessons.run.lesson.ids).best) == (0, 0)
+    assert (earned(lessons), lessons.progress.store.progress_in(lessons.run.lesson.ids).best) == (
+        0,
+        0,
+    )
 
 
 def test_a_test_has_no_show_me(person: Person, opened) -> None:

@@ -62,7 +62,7 @@ def test_undo_takes_back_the_winning_vote_and_keeps_the_best(board, undo):
     assert headlines(board) == ["Solved in 2 moves"]
     undo(board)
     assert (headlines(board), used(board)) == ([], 2)
-    assert board.place.lessons.progress.store.standing(board.run.lesson.ids).best == 2
+    assert board.place.lessons.progress.store.progress_in(board.run.lesson.ids).best == 2
 
 
 def test_undo_stops_at_the_preparation_after_a_restart(board, undo):

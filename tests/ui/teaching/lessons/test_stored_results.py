@@ -96,7 +96,7 @@ def test_a_student_who_heeds_the_warning_still_gets_a_result(person: Person) -> 
     assert ENDS_RESULTS in person.question().details
     person.answer("cancel")
     play(person, *WIN)
-    assert lessons.progress.store.standing(lessons.run.lesson.ids).best == 2
+    assert lessons.progress.store.progress_in(lessons.run.lesson.ids).best == 2
 
 
 @pytest.mark.parametrize("name", [NAME, "figure-8"])

@@ -83,7 +83,7 @@ def click(button: object) -> None:
 def done_steps(person: Person) -> frozenset[str]:
     lessons = person.window.lessons
     assert lessons.run is not None
-    return lessons.progress.store.standing(lessons.run.lesson.ids).steps
+    return lessons.progress.store.progress_in(lessons.run.lesson.ids).steps
 
 
 def test_the_button_adds_the_code_to_the_students_file(
@@ -120,7 +120,7 @@ def test_an_exercise_in_the_last_step_waits_for_the_main_button(
     ids = lessons.run.lesson.ids
     assert done_steps(person) == set()
     person.window.panels["lessons"].view.buttons.on.click()
-    assert "write-it" in lessons.progress.store.standing(ids).steps
+    assert "write-it" in lessons.progress.store.progress_in(ids).steps
 
 
 def test_a_step_with_other_work_links_to_the_exercise_at_its_end(
@@ -136,7 +136,8 @@ def test_a_step_with_other_work_links_to_the_exercise_at_its_end(
     (exercise,) = page.widget().findChildren(WritingLink)
     assert exercise.findChild(WritingCard).isHidden()
     assert (
-        lessons.run.current.step.id in lessons.progress.store.standing(lessons.run.lesson.ids).steps
+        lessons.run.current.step.id
+        in lessons.progress.store.progress_in(lessons.run.lesson.ids).steps
     )
     click(exercise.link)
     assert not exercise.findChild(WritingCard).isHidden()

@@ -28,7 +28,7 @@ OPTIONAL = (
 
 def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
     """Return the first sentence of the recap, and whether the lesson is finished without skipped steps."""
-    done = store.standing(lesson).steps
+    done = store.progress_in(lesson).steps
     skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
     if skipped and not store.problem:
         steps = f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}"

@@ -41,7 +41,7 @@ def result_card(run: LessonRun, lessons: LessonController) -> ResultCard | None:
         is_shown = result.state == "won" and not run.current.study
         return ResultCard(result.sentence, tone="good") if is_shown else None
     store = lessons.progress.store
-    best, known = store.standing(lesson.ids).best, best_known(lesson)
+    best, known = store.progress_in(lesson.ids).best, best_known(lesson)
     has_seen = has_seen_solution(store, lesson)
     words = score_words(account, known, best, has_seen_solution=has_seen, unit=lesson.rules.unit)
     card = ResultCard(*words, tone="" if account.by_lesson else "good")

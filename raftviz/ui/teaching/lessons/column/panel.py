@@ -391,7 +391,7 @@ class LessonPanel(View):
         run = self.lessons.run
         rules = run.lesson.rules if run and not run.is_finished else None
         if run is not None and rules is not None and not self.lessons.side_trips.solution:
-            best = self.lessons.progress.store.standing(run.lesson.ids).best
+            best = self.lessons.progress.store.progress_in(run.lesson.ids).best
             self.counter.show_account(run.observer.count_actions(), rules, best)
         else:
             self.counter.hide()

@@ -340,7 +340,7 @@ class LessonController(QObject):
             if (is_open or self.resume(challenge.name)) and self.run:
                 self._context.show_panel(PanelId.LESSON)
                 self._context.arrangement.uncover_stage()
-                best = store.standing(challenge.ids).best
+                best = store.progress_in(challenge.ids).best
                 self.side_trips.play_solution(story_of_solution(self.run, loader.session, best))
                 self._controller.show_status(loader.notice)
 

@@ -171,7 +171,7 @@ class ProgressRecorder:
         lesson = run.lesson
         if not (lesson.is_challenge and self._stores(run)) or run.is_slide:
             return False
-        stays_open = not lesson.lists_moves and self.store.standing(lesson.ids).best
+        stays_open = not lesson.lists_moves and self.store.progress_in(lesson.ids).best
         return not (stays_open or has_seen_solution(self.store, lesson))
 
     def _save_solution(self, run: "LessonRun") -> None:

@@ -42,7 +42,9 @@ def _can_go_on(context: AppContext) -> bool:
 def _has_solution(context: AppContext) -> bool:
     lessons = context.get(LessonController)
     lesson = lessons.run.lesson if lessons.run else None
-    return bool(lesson and lesson.is_challenge and lessons.progress.store.standing(lesson.ids).best)
+    return bool(
+        lesson and lesson.is_challenge and lessons.progress.store.progress_in(lesson.ids).best
+    )
 
 
 def _lesson(context: AppContext) -> "Lesson":

@@ -43,7 +43,7 @@ def play(person: Person, *moves: acts.Action) -> None:
 
 def stored_best(person: Person) -> int:
     lessons = person.window.lessons
-    return lessons.progress.store.standing(lessons.run.lesson.ids).best
+    return lessons.progress.store.progress_in(lessons.run.lesson.ids).best
 
 
 def test_another_route_with_the_best_known_count_earns_the_star(person: Person) -> None:

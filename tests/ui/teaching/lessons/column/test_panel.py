@@ -113,9 +113,9 @@ class TestTheWholeWay:
         play(person)
         assert all(part in card(place).verdict.text() for part in ("answer: No.", "It is down."))
         lessons = person.window.lessons
-        standing = lessons.progress.store.standing(lessons.run.lesson.ids)
-        assert (standing.correct_answers, standing.answered_questions) == (0, 1)
-        assert standing.steps == {"crash-it", "who-will-lead"}
+        lesson_progress = lessons.progress.store.progress_in(lessons.run.lesson.ids)
+        assert (lesson_progress.correct_answers, lesson_progress.answered_questions) == (0, 1)
+        assert lesson_progress.steps == {"crash-it", "who-will-lead"}
 
 
 MANY = """
@@ -262,7 +262,7 @@ class TestHelp:
         assert progress is not None
         run = person.window.lessons.run
         assert run is not None
-        assert progress.standing(run.lesson.ids).answered_questions == 0
+        assert progress.progress_in(run.lesson.ids).answered_questions == 0
 
     def test_a_word_leads_to_the_glossary(self, person: Person, place: LessonPanel) -> None:
         person.window.lessons.follow_link("word:majority")

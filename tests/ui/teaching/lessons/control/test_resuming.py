@@ -142,13 +142,13 @@ class TestChangedLesson:
         assert changed.run.number == 2
 
     def test_the_added_step_before_it_counts_as_finished(self, changed) -> None:
-        assert "added" in changed.progress.store.standing(changed.run.lesson.ids).steps
+        assert "added" in changed.progress.store.progress_in(changed.run.lesson.ids).steps
 
     def test_a_step_that_the_student_has_skipped_stays_open(self, lessons, path) -> None:
         lessons.steps.go(1)
         path.write_text(HEAD + "# Added\n\nA text.\n\n" + CRASH + PREDICTION, encoding="utf-8")
         ids = reopen(lessons).lesson.ids
-        assert lessons.progress.store.standing(ids).steps == {"added"}
+        assert lessons.progress.store.progress_in(ids).steps == {"added"}
 
     def test_the_panel_says_that_it_has_changed(self, changed) -> None:
         assert shown_notice(changed) == STEP_BEGINS_AGAIN

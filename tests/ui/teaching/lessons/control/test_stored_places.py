@@ -37,7 +37,7 @@ def stored_places() -> Iterator:
             for student in store.students():
                 store.student = student
                 for name, ids in LESSONS.items():
-                    done = len(store.standing(ids).steps)
+                    done = len(store.progress_in(ids).steps)
                     if store.shown_steps(ids) or 0 < done < len(ids.steps):
                         marks = () if name == "why-agree" else pytest.mark.long
                         yield pytest.param(release, student, name, marks=marks)

@@ -49,7 +49,7 @@ def progress(person: Person) -> ProgressStore:
 
 
 def steps_done(person: Person, lesson: str) -> frozenset[str]:
-    return progress(person).standing(shipped_ids(lesson)).steps
+    return progress(person).progress_in(shipped_ids(lesson)).steps
 
 
 def dialog(person: Person) -> StudentsDialog:

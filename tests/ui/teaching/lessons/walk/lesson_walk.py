@@ -78,7 +78,7 @@ class LessonWalk(CuriousStudent):
         if number + 1 < len(self.lesson.steps):
             assert run.number == number + 1, f"the main button does not leave step {number + 1}"
         else:
-            self.stored_steps = self._lessons.progress.store.standing(self.lesson.ids).steps
+            self.stored_steps = self._lessons.progress.store.progress_in(self.lesson.ids).steps
 
     def _taking(self, detour):
         if any(link.startswith("button:") for link in links_of(self._run.current.step.blocks)):
