@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place,
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import ACTIVITIES
 from raftviz.teaching.lessons.running.client_plan import client_plan
+from raftviz.teaching.lessons.running.demonstration import Demonstration
 from raftviz.teaching.lessons.running.folding import Folding, PassageFolder
 from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
 from raftviz.teaching.lessons.running.look_ahead import DeadEnd, LookAhead
@@ -43,7 +44,6 @@ from raftviz.teaching.lessons.running.open_questions import (
 )
 from raftviz.teaching.lessons.running.passage_texts import PassageText, work_of
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
-from raftviz.teaching.lessons.running.replays import Demonstration
 from raftviz.teaching.lessons.running.reveals import RevealPlayer
 from raftviz.teaching.lessons.running.run_progress import LessonState, RunProgress
 from raftviz.teaching.lessons.running.solver import StepSolver
