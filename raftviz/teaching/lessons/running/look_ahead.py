@@ -54,7 +54,7 @@ from raftviz.teaching.lessons.running.trials import (
     Plan,
     StepTrial,
     action_of,
-    rests_of,
+    remainders_of,
     solution_of,
     word_of,
 )
@@ -449,12 +449,12 @@ class LookAhead:
             for number, event in self.actions(step.student_start, at).items()
             if self._kind(event.act) in planned
         }
-        yield from rests_of(solution, [event.act.word for event in actions.values()])
+        yield from remainders_of(solution, [event.act.word for event in actions.values()])
         ticked = {
             max((number for number in actions if number < done.count), default=-1)
             for done in step.done_tasks.values()
         }
-        for rest in rests_of(
+        for rest in remainders_of(
             solution, [actions[position].act.word for position in sorted(ticked - {-1})]
         ):
             yield rest

@@ -264,8 +264,8 @@ def word_of(placed: NumberedStatement) -> str:
     return placed.statement.act.word if isinstance(placed.statement, ActionStatement) else ""
 
 
-def rests_of(solution: Plan, performed: Sequence[str]) -> Iterator[Plan]:
-    """Yield what can be left of a solution after actions of these kinds, the most probable rest first.
+def remainders_of(solution: Plan, performed: Sequence[str]) -> Iterator[Plan]:
+    """Yield what can be left of a solution after actions of these kinds, the most probable first.
 
     A student can choose other servers and another order. So an action can stand for each action of its kind.
     """
