@@ -15,8 +15,8 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.raft.server import Server
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import Slide
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.exams.exam import Exam

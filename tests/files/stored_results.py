@@ -7,8 +7,8 @@ from typing import Any
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import Slide
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText

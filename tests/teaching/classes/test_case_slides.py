@@ -8,8 +8,8 @@ import pytest
 
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import CASE_NEEDS_LESSON, Slide, read_plan
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.classes.class_vote import case_vote_text
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.classes.slide_text import slide_text

@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.asked_question import asked_question
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam

@@ -6,7 +6,7 @@ from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.asked_question import asked_question
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.classes.what_if.fresh_cluster import current_settings, fresh_cluster
 from raftviz.teaching.classes.what_if.recovery import Recovery

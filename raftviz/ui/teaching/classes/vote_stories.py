@@ -8,7 +8,7 @@ from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_t
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
-from raftviz.teaching.classes.asked_question import ClassQuestion
+from raftviz.teaching.classes.class_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slide_text import slide_frame

@@ -7,7 +7,7 @@ After the answer to a case, the same place compares its moves with Raft.
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
+from raftviz.teaching.classes.class_question import ClassQuestion, asked_question
 from raftviz.teaching.classes.class_vote import WrongVote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slide_text import slide_text

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.changes.change import SAVES
-from raftviz.teaching.classes.asked_question import RIGHT, asked_question
+from raftviz.teaching.classes.class_question import RIGHT, asked_question
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.classes.slide_show import SlideShow

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.asked_question import asked_question
+from raftviz.teaching.classes.class_question import asked_question
 from raftviz.ui.teaching.classes.vote_stories import OTHER_CLUSTER, following_answer
 from raftviz.ui.teaching.decisions.played_consequence import SAME_CLUSTER
 from tests.ui.teaching.classes.class_votes import MOMENT, ask

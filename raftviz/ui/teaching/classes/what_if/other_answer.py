@@ -3,7 +3,7 @@
 from functools import partial
 
 from raftviz.core.session.detour import Detour
-from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
+from raftviz.teaching.classes.class_question import ClassQuestion, asked_question
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
