@@ -17,7 +17,7 @@ _TEXT = instance_of(str)
 
 
 @attrs.frozen
-class StoryPlace:
+class SaveLocation:
     """Where a story will be saved."""
 
     plan: Path | None
@@ -29,7 +29,7 @@ class StoryPlace:
 class StoryBackup:
     """What is needed to continue editing a story."""
 
-    place: StoryPlace
+    location: SaveLocation
     original: Slide
     parts: Sequence[Slide] = attrs.field(validator=min_len(1))
     proposed_title: str = attrs.field(validator=_TEXT)
@@ -37,10 +37,10 @@ class StoryBackup:
     """The unfinished sentences, by the names of their steps."""
 
     @classmethod
-    def of(cls, story: Story, place: StoryPlace, typed: Mapping[str, str]) -> "StoryBackup":
+    def of(cls, story: Story, location: SaveLocation, typed: Mapping[str, str]) -> "StoryBackup":
         """Return the copy of a story."""
         first, slides = story.parts[0], [part.slide for part in story.parts]
-        return cls(place, first.original, slides, first.proposed_title, typed)
+        return cls(location, first.original, slides, first.proposed_title, typed)
 
     @classmethod
     def read(cls, data: bytes) -> "StoryBackup":
@@ -48,8 +48,10 @@ class StoryBackup:
         try:
             fields = json.loads(data)
             original, *parts = read_plan(str(fields["slides"]).encode()).slides
-            place = StoryPlace(Path(fields["plan"]) if fields["plan"] else None, fields["number"])
-            return cls(place, original, parts, fields["proposed_title"], fields["typed"])
+            location = SaveLocation(
+                Path(fields["plan"]) if fields["plan"] else None, fields["number"]
+            )
+            return cls(location, original, parts, fields["proposed_title"], fields["typed"])
         except (ValueError, TypeError, KeyError, RecursionError, ScriptError) as error:
             raise SlideError("its automatic copy is damaged") from error
 
@@ -57,8 +59,8 @@ class StoryBackup:
     def text(self) -> str:
         """The contents of the file."""
         fields = {
-            "plan": str(self.place.plan or ""),
-            "number": self.place.number,
+            "plan": str(self.location.plan or ""),
+            "number": self.location.number,
             "proposed_title": self.proposed_title,
             "typed": self.typed,
             "slides": ClassPlan("Draft", (self.original, *self.parts)).text,
@@ -67,7 +69,7 @@ class StoryBackup:
 
     def restoring(self, lesson_folders: Sequence[Path]) -> StoryChange:
         """Return the story with all edits. Raises SlideError."""
-        parts, folder = [], self.place.plan.parent if self.place.plan else None
+        parts, folder = [], self.location.plan.parent if self.location.plan else None
         for slide in self.parts:
             part = yield from reading_story(slide, folder, lesson_folders)
             parts.append(

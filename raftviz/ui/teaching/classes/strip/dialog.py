@@ -19,7 +19,7 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.moments import question_directive
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.story import Story, StoryChange, starting_story
-from raftviz.teaching.classes.story_backup import StoryBackup, StoryPlace
+from raftviz.teaching.classes.story_backup import SaveLocation, StoryBackup
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft
 from raftviz.teaching.classes.story_lesson import saving_lesson
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -63,7 +63,7 @@ class StoryStrip(Dialog):
         draft: Story,
         save: Callable[..., str],
         sources: Mapping[str, Callable[[], Drafting]],
-        place: StoryPlace,
+        location: SaveLocation,
         *,
         is_restored: bool = False,
     ) -> None:
@@ -71,7 +71,7 @@ class StoryStrip(Dialog):
         super().__init__(title, context.window, width=1188, height=700)
         self._context, self._save, self._sources = context, save, sources
         self._saved, self._lesson_name, self._news = draft, "", ""
-        self._place, self._unedited = place, None if is_restored else draft
+        self._location, self._unedited = location, None if is_restored else draft
         self._filing = context.get(DocumentController)
         self.edits = StoryEdits(draft, context.controller.clock, self)
         self.picture, self.row = ScaledPicture(), StopRow(context, draft, self)
@@ -362,7 +362,7 @@ class StoryStrip(Dialog):
             story = story.described(*self._texts)
         if story is self._unedited and not (typed or self.edits.is_busy):
             return ""
-        return StoryBackup.of(story, self._place, typed).text
+        return StoryBackup.of(story, self._location, typed).text
 
     def _forget_draft(self, *_: object) -> None:
         if self._filing.draft is self:

@@ -14,7 +14,7 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slides import lesson_slide
 from raftviz.teaching.classes.story import Story
-from raftviz.teaching.classes.story_backup import StoryBackup, StoryPlace
+from raftviz.teaching.classes.story_backup import SaveLocation, StoryBackup
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft, played_story, reading_story
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -96,7 +96,7 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
             add(story)
         else:
             context.open_dialog(
-                StoryStrip(context, Story((story,)), add, sources, StoryPlace(plans.path))
+                StoryStrip(context, Story((story,)), add, sources, SaveLocation(plans.path))
             )
 
     context.run_task(
@@ -113,7 +113,7 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
     show = plans.show
     assert show is not None
     slide = show.slides[number]
-    save, place = partial(_replace_slide, plans, slide, number), StoryPlace(plans.path, number)
+    save, location = partial(_replace_slide, plans, slide, number), SaveLocation(plans.path, number)
     draft: StoryDraft | None = None
     question: Question | None = None
 
@@ -128,7 +128,7 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
 
     def ask(error: Exception | None = None) -> None:
         if draft is not None:
-            context.open_dialog(StoryStrip(context, Story((draft,)), save, {}, place))
+            context.open_dialog(StoryStrip(context, Story((draft,)), save, {}, location))
             return
         dialog = TextSlideDialog(context, slide, save, question)
         if error:
@@ -159,14 +159,14 @@ def restore_story(context: AppContext, plans: ClassPlans, path: Path) -> None:
             ("close", "Close", nothing),
         )
         return
-    place, original = backup.place, backup.original
-    if place.plan and place.plan != plans.path and path_exists(str(place.plan)):
-        plans.open(str(place.plan), keeps_run=True)
+    location, original = backup.location, backup.original
+    if location.plan and location.plan != plans.path and path_exists(str(location.plan)):
+        plans.open(str(location.plan), keeps_run=True)
     save: Callable[..., str] = plans.add
     sources = {}
-    if place.number is None:
+    if location.number is None:
         reading = partial(reading_story, original, plans.folder, plans.lesson_folders)
         sources[description_of(original)] = reading
     else:
-        save = partial(_replace_slide, plans, original, place.number)
-    context.open_dialog(StoryStrip(context, story, save, sources, place, is_restored=True))
+        save = partial(_replace_slide, plans, original, location.number)
+    context.open_dialog(StoryStrip(context, story, save, sources, location, is_restored=True))
