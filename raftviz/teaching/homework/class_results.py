@@ -36,7 +36,7 @@ from raftviz.teaching.homework.student_record import (
     StudentRecord,
     choose_file,
     is_late,
-    student_facts,
+    student_problems,
 )
 from raftviz.teaching.homework.submission_files import problem
 from raftviz.teaching.homework.work_matching import why_unmatched
@@ -108,7 +108,7 @@ class ClassResults:
         students, problems = students_with_files(roster, index, files, problems)
         for student in students:
             problems += choose_file(student, choice)
-            problems += student_facts(student, has_roster=roster is not None)
+            problems += student_problems(student, has_roster=roster is not None)
             problems += second_tries(self._assignment, student)
         students.sort(key=lambda record: (alphabetical(record.name), alphabetical(record.id)))
         problems += self._assign_changes(students, index, changes)
@@ -165,7 +165,7 @@ class ClassResults:
         # A change that was made without the roster has the id that the student has typed.
         by_id = {id_key(file.student_id): record for record in students for file in record.files}
         by_id |= {id_key(record.id): record for record in students}
-        facts = []
+        problems = []
         for change in changes:
             listed = index.with_id(change.student_id)
             student = by_id.get(id_key(listed.id if listed else change.student_id))
@@ -179,7 +179,7 @@ class ClassResults:
                     f"your change for {change.name} ({change.student_id}) in "
                     f"“{item.title if item else change.item_id}” is not used, because {reason}"
                 )
-                facts.append(problem("", ProblemCause.CHANGED_POINTS, words, is_graded=True))
+                problems.append(problem("", ProblemCause.CHANGED_POINTS, words, is_graded=True))
         for at, item in enumerate(self._assignment.items):
             for student in students:
                 if (
@@ -190,8 +190,8 @@ class ClassResults:
                         f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points in "
                         f"“{item.title}”. This now counts as {points:g} of {item.points:g}"
                     )
-                    facts.append(student.fact(ProblemCause.CHANGED_POINTS, words))
-        return facts
+                    problems.append(student.problem(ProblemCause.CHANGED_POINTS, words))
+        return problems
 
     def _item_of(self, change: PointChange) -> AssignmentItem | None:
         """Return the item of a change. If an id comes from a text, correcting a typo changes the id."""
@@ -238,7 +238,7 @@ class ClassResults:
                 words = (
                     f"the work of {by_id[id_].label} is identical to that of {others}{exception}"
                 )
-                yield by_id[id_].fact(ProblemCause.IDENTICAL, words)
+                yield by_id[id_].problem(ProblemCause.IDENTICAL, words)
 
     def _with_checks(self, file: GradedFile) -> GradedFile:
         passes, notes = {}, [*file.notes]

@@ -58,11 +58,11 @@ def students_with_files(
     students = {
         id_key(student.id): StudentRecord(student.id, student.name, student) for student in listed
     }
-    facts = [*problems]
+    all_problems = [*problems]
     for claim in _claims(files, index):
         file = claim.file
         if claim.conflict:
-            facts.append(_refusal(claim))
+            all_problems.append(_refusal(claim))
             continue
         student = students.setdefault(claim.key, StudentRecord(file.student_id, file.name))
         if claim.doubt:
@@ -70,11 +70,11 @@ def students_with_files(
             note = problem(file.file, claim.cause, words, is_graded=True)
             file = attrs.evolve(file, notes=(*file.notes, note))
         student.files.append(file)
-    facts = [_with_uploader(fact, index) for fact in facts]
-    for fact in facts:
-        if fact.student_id:
-            students[id_key(fact.student_id)].has_refused_upload = True
-    return [*students.values()], facts
+    all_problems = [_with_uploader(file_problem, index) for file_problem in all_problems]
+    for file_problem in all_problems:
+        if file_problem.student_id:
+            students[id_key(file_problem.student_id)].has_refused_upload = True
+    return [*students.values()], all_problems
 
 
 def _refusal(claim: Claim) -> FileProblem:
@@ -86,14 +86,14 @@ def _refusal(claim: Claim) -> FileProblem:
     return problem(file.file, ProblemCause.OTHER_ID, words)
 
 
-def _with_uploader(fact: FileProblem, index: RosterIndex) -> FileProblem:
-    upload = upload_of(fact.file)
+def _with_uploader(file_problem: FileProblem, index: RosterIndex) -> FileProblem:
+    upload = upload_of(file_problem.file)
     uploader = index.uploader(upload)
     if not (name := uploader.name if uploader else upload.name):
-        return fact
+        return file_problem
     remark = ", who is not in the roster" if index.is_outsider(upload) else ""
-    sentence = f"uploaded by {name}{remark}: {fact.sentence}"
-    return attrs.evolve(fact, sentence=sentence, student_id=uploader.id if uploader else "")
+    sentence = f"uploaded by {name}{remark}: {file_problem.sentence}"
+    return attrs.evolve(file_problem, sentence=sentence, student_id=uploader.id if uploader else "")
 
 
 def _claims(files: Sequence[GradedFile], index: RosterIndex) -> list[Claim]:

@@ -240,21 +240,21 @@ class ProblemCause(StrEnum):
 
 @attrs.frozen
 class FileProblem:
-    """A fact that the teacher should know about."""
+    """Something that the teacher should check, such as a damaged or a late file."""
 
     file: str
-    """The file, after the archive that contains it. It is empty if the fact is not about a file."""
+    """The file, after the archive that contains it. It is empty if the problem is not about a file."""
     cause: ProblemCause
     sentence: str
     is_graded: bool = False
     """False if the table lacks the points of this file."""
     student_id: str = ""
-    """The id in the row that the fact is about, if there is one."""
+    """The id in the row that the problem is about, if there is one."""
 
 
 @attrs.frozen
 class SplitWork:
-    """The fact that some of a student's best results are not in the file that counts."""
+    """The finding that some of a student's best results are not in the file that counts."""
 
     student_id: str
     sentence: str

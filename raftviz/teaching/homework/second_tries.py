@@ -18,7 +18,7 @@ _FirstAnswers = dict[AnswerResult, GradedFile]
 
 
 def second_tries(assignment: Assignment, student: StudentRecord) -> Iterator[FileProblem]:
-    """Yield a fact for each question to which the student's files have different first answers."""
+    """Yield a problem for each question to which the student's files have different first answers."""
     if len(student.files) < 2:
         return
     for at, item in enumerate(assignment.items):
@@ -27,7 +27,7 @@ def second_tries(assignment: Assignment, student: StudentRecord) -> Iterator[Fil
                 f"in “{item.title}”, the files of {student.label} have different first answers. "
                 f"{_question_text(student, answers)}"
             )
-            yield student.fact(ProblemCause.SECOND_TRY, words)
+            yield student.problem(ProblemCause.SECOND_TRY, words)
 
 
 def differing_answers(

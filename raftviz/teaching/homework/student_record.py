@@ -50,8 +50,8 @@ class StudentRecord:
         """Return the result of each file for the item with this index."""
         return [file.score.items[at] for file in self.files]
 
-    def fact(self, cause: ProblemCause, sentence: str) -> FileProblem:
-        """Return a fact about the student and the file that counts."""
+    def problem(self, cause: ProblemCause, sentence: str) -> FileProblem:
+        """Return a problem about the student and the file that counts."""
         file_problem = problem(
             self.files[0].file if self.files else "", cause, sentence, is_graded=True
         )
@@ -68,27 +68,27 @@ def is_late(student: StudentRecord) -> bool:
     return upload.is_late or is_marked
 
 
-def student_facts(student: StudentRecord, *, has_roster: bool) -> Iterator[FileProblem]:
+def student_problems(student: StudentRecord, *, has_roster: bool) -> Iterator[FileProblem]:
     """Yield what the teacher should know about a student."""
     if not student.files:
         if not student.has_refused_upload:
-            yield student.fact(ProblemCause.MISSING, f"no file of {student.label} was graded")
+            yield student.problem(ProblemCause.MISSING, f"no file of {student.label} was graded")
         return
     file = student.files[0]
     yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
     if is_late(student):
-        yield student.fact(
+        yield student.problem(
             ProblemCause.LATE, f"the platform marks the work of {student.label} as late"
         )
     if has_roster and student.listed is None:
         words = (
             f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
         )
-        yield student.fact(ProblemCause.UNKNOWN_ID, words)
+        yield student.problem(ProblemCause.UNKNOWN_ID, words)
 
 
 def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]:
-    """Move the file that counts to the front, and return the facts about the choice."""
+    """Move the file that counts to the front, and return the problems about the choice."""
     if len(student.files) < 2:
         return []
     reason = "no other has more points"
@@ -106,17 +106,17 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
         f"{len(others) + 1} files belong to the student id {student.id}. The file {names[best.file]} "
         f"of {best.name} counts, because {reason}"
     )
-    facts = [student.fact(ProblemCause.DUPLICATE, words)]
+    problems = [student.problem(ProblemCause.DUPLICATE, words)]
     for file in others:
         words = (
             f"the file {names[file.file]} of {file.name} belongs to the same student id {student.id} as "
             f"{names[best.file]}, which counts instead. Points: {points_text(file)} in the first, and "
             f"{points_text(best)} in the second"
         )
-        facts.append(
+        problems.append(
             attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.id)
         )
-    return facts
+    return problems
 
 
 def _in_order(files: list[GradedFile], *, is_reversed: bool) -> tuple[list[GradedFile], str] | None:

@@ -92,8 +92,13 @@ def test_of_two_files_of_a_student_the_better_one_counts(tmp_path, prefix):
 def test_the_facts_about_two_files_of_a_student_name_these_files(tmp_path):
     hand_in(tmp_path, submission("a1"))
     hand_in(tmp_path, submission("A1", evidence=work(0)), "z")
-    problems = [fact for fact in grade(tmp_path).problems if fact.cause is ProblemCause.DUPLICATE]
-    assert [f"{Path(fact.file).name} of" in fact.sentence for fact in problems] == [True, True]
+    problems = [
+        problem for problem in grade(tmp_path).problems if problem.cause is ProblemCause.DUPLICATE
+    ]
+    assert [f"{Path(problem.file).name} of" in problem.sentence for problem in problems] == [
+        True,
+        True,
+    ]
 
 
 def test_a_file_that_is_named_twice_is_no_duplicate(tmp_path):

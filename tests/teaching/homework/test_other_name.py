@@ -106,5 +106,5 @@ def test_the_file_does_not_name_the_other_student() -> None:
 @pytest.mark.slow
 def test_the_report_lists_the_file_and_keeps_its_points(tmp_path: Path) -> None:
     book = grade(hand_in(tmp_path, submission(has_other_name=True)))
-    facts = [(fact.cause, fact.is_graded, fact.student_id) for fact in book.problems]
-    assert (facts, book.rows[0].points) == ([(ProblemCause.EARLIER_NAME, True, "1")], (6,))
+    problems = [(problem.cause, problem.is_graded, problem.student_id) for problem in book.problems]
+    assert (problems, book.rows[0].points) == ([(ProblemCause.EARLIER_NAME, True, "1")], (6,))

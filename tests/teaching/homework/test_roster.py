@@ -1,4 +1,4 @@
-"""Reading rosters, and the rows, facts and tables that they give."""
+"""Reading rosters, and the rows, problems and tables that they give."""
 
 import pytest
 

@@ -20,7 +20,9 @@ def listed(browser, window, choice=FileChoice.BEST, **changes):
         graded("Ada", *window, file="window", handed_in_s=2),
         choice=choice,
     )
-    return [fact.sentence for fact in book.problems if fact.cause is ProblemCause.SECOND_TRY]
+    return [
+        problem.sentence for problem in book.problems if problem.cause is ProblemCause.SECOND_TRY
+    ]
 
 
 @pytest.mark.parametrize("choice", FileChoice)
@@ -45,7 +47,7 @@ def test_work_that_was_not_checked_is_not_compared():
     assert not listed([WRONG], [RIGHT], is_checked=False)
 
 
-def test_each_question_has_its_own_fact():
+def test_each_question_has_its_own_problem():
     files = ([attrs.evolve(first, key=key) for key in "abc"] for first in (WRONG, RIGHT))
     assert len(listed(*files)) == 3
 
