@@ -547,7 +547,7 @@
       [this.worded, this.told] = [last, last - (waves?.sinceMain[last] ?? 0)];
     }
 
-    /** Whether the step buttons stop here: after news, unless its wave continues. */
+    /** Whether the step buttons stop here: after a significant event, unless its wave continues. */
     get isAtStep() {
       return !this.count || (this.isVisible[this.count] && !this.waves?.toNext[this.count]);
     }

@@ -248,7 +248,7 @@ def measure_presses(rounds: int = 10) -> Figures:
 
 
 def _press_until_quiet(controller: SessionController) -> list[float]:
-    """Return the seconds for each press, including the last one, which finds no more news."""
+    """Return the seconds for each press, including the last one, which finds no further step."""
 
     def press() -> None:
         controller.step_whole()

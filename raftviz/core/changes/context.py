@@ -29,7 +29,7 @@ MINOR_REASONS = {
 """If an event also has other reasons, its title and its headline do not mention these reasons."""
 
 ROUTINE_REASONS = {*MINOR_REASONS, why.FOLLOW_LEADER, why.HEAR_HEARTBEAT, why.SEND_HEARTBEAT}
-"""A wave tells these reasons only if their event has no other news."""
+"""A wave tells these reasons only if their event has no other change."""
 
 _SHARED = (Kind.VOTE, Kind.COPY, Kind.DELETION, Kind.KNOWN_COMMIT)
 """The kinds of changes that a request can cause on several servers."""

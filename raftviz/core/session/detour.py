@@ -75,9 +75,9 @@ class Detour(Session):
         """Whether a step shows a whole wave, as in free play."""
         return not (self.is_on_whiteboard or self.spoilers.secrecy.hides_explanations)
 
-    def is_news(self, moment: Moment) -> bool:
+    def is_worth_a_step(self, moment: Moment) -> bool:
         """Also stop at each retry and at its response, even if the cluster can do without them."""
-        return super().is_news(moment) or shows_retry(moment)
+        return super().is_worth_a_step(moment) or shows_retry(moment)
 
     def go_back(self) -> None:
         """Take a step back, but not into the past of the slide."""

@@ -51,10 +51,10 @@ def other_timeouts(moment: Moment) -> Iterator[acts.Action]:
     yield from (acts.Elect(server) for server in servers if server not in shown)
     led_term = max(leader_terms(world).values(), default=0)
     for server in servers:
-        is_news = (
+        has_effect = (
             len(shown) < SHOWN_ELECTIONS or world.hosts[server].server.current_term <= led_term
         )
-        if is_news or _changes_leaders(moment, server):
+        if has_effect or _changes_leaders(moment, server):
             yield acts.Elect(server)
 
 

@@ -22,9 +22,9 @@ from raftviz.core.session.due_timeouts import (
 from raftviz.core.session.edits import dispatch_together
 from raftviz.core.session.leadership import working_leader
 from raftviz.core.session.moves import is_within_move
-from raftviz.core.session.news import matters, moments_ahead, told_news
 from raftviz.core.session.retries import failed_requests, is_repeated, sent_retries
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import after_main_event, matters, moments_ahead
 from raftviz.core.session.steps import is_heartbeat
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
@@ -104,7 +104,7 @@ def _awaits_move(session: Session) -> bool:
 
 
 def quiet_sentence(moment: Moment) -> str:
-    """Say that no news follows, without contradicting the messages that are still on their way."""
+    """Say that no significant event follows, without contradicting the messages that are still on their way."""
     flights = moment.state.flights.values()
     return QUIET if all(isinstance(flight, HeldFlight) for flight in flights) else ONLY_ROUTINE
 
@@ -112,10 +112,10 @@ def quiet_sentence(moment: Moment) -> str:
 def _standstill_with_clock(session: Session) -> str:
     """Return the sentence for a quiet cluster, or for one that only repeats an attempt that has failed."""
     moment = session.moment
-    following = next(filter(session.is_news, moments_ahead(moment)), None)
+    following = next(filter(session.is_worth_a_step, moments_ahead(moment)), None)
     if following is None:
         return QUIET
-    sentence = _repetition(following.branch[told_news(following).count - 1])
+    sentence = _repetition(following.branch[after_main_event(following).count - 1])
     if not (sentence and _was_attempted(sentence, moment)):
         return ""
     ahead = moments_ahead(moment, _FUTILE_ELECTIONS)

@@ -19,17 +19,17 @@ from raftviz.core.session.lesson_hooks import NO_LESSON, LessonHooks
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.narration import Narration
-from raftviz.core.session.news import (
+from raftviz.core.session.significance import (
     MOST_EVENTS_A_STEP,
-    is_news,
+    after_last_significant,
+    after_main_event,
+    ends_fine_step,
     moments_ahead,
-    newest_news,
-    told_news,
 )
 from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
 from raftviz.core.session.undo import Cursor
-from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at, wave_reach
+from raftviz.core.session.waves import Wave, belongs_to_wave, ends_wave, wave_at, wave_reach
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
@@ -72,8 +72,8 @@ class HistoryCursor(BranchSimulator):
         self._rests_at: Cursor | None = None
         self._time_us = 0.0
         self._milestones = Milestones(history, checker)
-        self._has_news_ahead = lru_cache(maxsize=1)(
-            lambda moment, is_news, _tells_waves: any(map(is_news, moments_ahead(moment)))
+        self._has_step_ahead = lru_cache(maxsize=1)(
+            lambda moment, is_wanted, _tells_waves: any(map(is_wanted, moments_ahead(moment)))
         )
         self._wave_at = lru_cache(maxsize=2)(wave_at)
         self._stepped_to: Cursor | None = None
@@ -142,8 +142,8 @@ class HistoryCursor(BranchSimulator):
         self._rests_at = None
 
     @property
-    def tells_news(self) -> bool:
-        """Whether the user explores a run with a clock freely, so that a pause tells the newest news."""
+    def is_free_play(self) -> bool:
+        """Whether the user explores a run with a clock freely, so that a pause tells the last significant event."""
         secrecy, staging = self.spoilers.secrecy, self.staging
         has_author = staging.is_lesson or staging.is_slide or self.spoilers.has_author
         return not (has_author or secrecy.hides_explanations or self.is_on_whiteboard)
@@ -151,7 +151,7 @@ class HistoryCursor(BranchSimulator):
     @property
     def tells_waves(self) -> bool:
         """Whether a step shows a whole wave."""
-        return self.tells_news
+        return self.is_free_play
 
     @property
     def can_hold(self) -> bool:
@@ -185,9 +185,9 @@ class HistoryCursor(BranchSimulator):
             tells_cause = self.has_passed_events and not self.is_violation(self.count - 1)
             if tells_cause and (wave := self.wave_of(self.moment)):
                 return wave.last_decision
-            return told_news(self.moment) if tells_cause else self.moment
-        if self.tells_news:
-            return newest_news(self.moment, self.milestones)
+            return after_main_event(self.moment) if tells_cause else self.moment
+        if self.is_free_play:
+            return after_last_significant(self.moment, self.milestones)
         return self.milestones.told_moment(self.moment)
 
     @property
@@ -270,22 +270,22 @@ class HistoryCursor(BranchSimulator):
             pass
         self.advance_to(max(self._time_us, self.branch.time_at(len(self.branch)) + REST_US))
 
-    def is_news(self, moment: Moment) -> bool:
-        """Return whether the last event before a moment is news."""
-        return is_wave_news(moment) if self.tells_waves else is_news(moment)
+    def is_worth_a_step(self, moment: Moment) -> bool:
+        """Return whether the last event before a moment is significant for this cursor's kind of steps."""
+        return belongs_to_wave(moment) if self.tells_waves else ends_fine_step(moment)
 
     @property
     def is_at_step(self) -> bool:
         """Whether a step stops after the last event."""
-        stops = ends_wave if self.tells_waves else self.is_news
+        stops = ends_wave if self.tells_waves else self.is_worth_a_step
         return self.is_violation(self.count - 1) or stops(self.moment)
 
     @property
     def is_quiet(self) -> bool:
-        """Whether the cursor is at the end of a branch with a clock, and the simulation would add no news."""
+        """Whether the cursor is at the end of a branch with a clock, and the simulation would add no significant event."""
         if not self.at_end or self.is_recording or self.is_on_whiteboard or self._involves_user:
             return False
-        return not self._has_news_ahead(self.moment, self.is_news, self.tells_waves)
+        return not self._has_step_ahead(self.moment, self.is_worth_a_step, self.tells_waves)
 
     @property
     def most_skipped(self) -> int:
@@ -293,7 +293,7 @@ class HistoryCursor(BranchSimulator):
         return MOST_SKIPPED if self._involves_user else MOST_EVENTS_A_STEP
 
     def step_message(self, *, back: bool = False) -> None:
-        """Move to the next or the previous news, or on the whiteboard to such a message. A quiet cluster stays."""
+        """Move to the next or the previous step, which on the whiteboard is one message. A quiet cluster stays."""
         end = len(self.branch)
         for _ in range(self.most_skipped):
             count = self.count
@@ -305,7 +305,7 @@ class HistoryCursor(BranchSimulator):
         self.has_passed_events = True
 
     def step_whole(self, *, back: bool = False) -> None:
-        """Move by one whole move on the whiteboard, and by one wave or news with the clock."""
+        """Move by one whole move on the whiteboard, and by one wave or fine step with the clock."""
         step_over_move(partial(self.step_message, back=back), lambda: [self.moment])
         if not self.count and back:
             self.go_to_start()

@@ -8,7 +8,7 @@ from collections.abc import Hashable
 import attrs
 
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
-from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
+from raftviz.core.session.waves import belongs_to_wave, continues_wave, wave_reach
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
@@ -138,12 +138,12 @@ class HoldFinder:
     def __init__(self) -> None:
         self.holds: list[HoldPosition] = []
         self.is_in_wave = False
-        """Whether further news can still move the last hold. Otherwise, only important events matter."""
+        """Whether further events can still move the last hold. Otherwise, only important events matter."""
 
     def note(self, moment: Moment, *, is_important: bool, is_violation: bool) -> bool:
         """Read the last event before a moment, and return whether it belongs to an important wave."""
         previous = self.holds[-1].count if self.is_in_wave else 0
-        if not (is_violation or is_wave_news(moment)):
+        if not (is_violation or belongs_to_wave(moment)):
             self.is_in_wave = self.is_in_wave and moment.count - previous < wave_reach(moment)
             return False
         continues = self.is_in_wave and continues_wave(previous - 1, moment)

@@ -273,19 +273,19 @@ class LinkedCursors:
         self._go(left, right, now)
 
     def step_message(self, *, back: bool = False) -> None:
-        """Move to the next or the previous news of either side.
+        """Move to the next or the previous step of either side.
 
         If both sides play the same moves, go to the end of the next or the previous move instead.
         """
         if times := self.move_times:
             self._step_move(times, back=back)
             return
-        is_news_due = back
+        is_step_due = back
         for _ in range(min(at.most_skipped for at in self.cursors)):
-            if not is_news_due and all(at.at_end for at in self.cursors):
+            if not is_step_due and all(at.at_end for at in self.cursors):
                 if all(at.is_quiet for at in self.cursors):
                     break
-                is_news_due = True
+                is_step_due = True
             counts = [at.count for at in self.cursors]
             (self.step_back if back else self.step)()
             latest = [at for at in self.cursors if at.branch.time_at(at.count) == at.time_us]
@@ -295,7 +295,7 @@ class LinkedCursors:
             cursor.has_passed_events = True
 
     def step_whole(self, *, back: bool = False) -> None:
-        """Move to the next or the previous news, and on until neither side is in the middle of a move."""
+        """Move to the next or the previous step, and on until neither side is in the middle of a move."""
         step = partial(self.step_message, back=back)
         step_over_move(step, lambda: [cursor.moment for cursor in self.cursors])
 

@@ -255,8 +255,8 @@ def _of_client(branch: Branch, number: int, changes: dict[ChangeKind, Change]) -
         return Milestone(number, MilestoneKind.RESPONSE, Weight.RESULT, request)
     if ChangeKind.RETRY in changes:
         return Milestone(number, MilestoneKind.RETRY, Weight.STEP, request)
-    is_news = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
-    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request) if is_news else None
+    has_effect = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
+    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request) if has_effect else None
 
 
 def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None:

@@ -11,8 +11,8 @@ import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import moments_ahead
-from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
+from raftviz.core.session.significance import moments_ahead
+from raftviz.core.session.waves import belongs_to_wave, continues_wave, wave_reach
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.sentences import Phrase, paragraph
 from raftviz.system.wide_text import SENTENCE_END, estimated_words
@@ -59,14 +59,14 @@ def caption_note(written: Moment, text: str, end_us: int) -> CaptionNote:
 def _counts_of_step(moment: Moment) -> tuple[int, int]:
     """Return the count at which the newest wave is complete, and the count before the next wave."""
     count, end = moment.count, len(moment.branch)
-    while count and not is_wave_news(moment_after(moment, count)):
+    while count and not belongs_to_wave(moment_after(moment, count)):
         count -= 1
     if actions := [*moment.branch.act_numbers(count, moment.count)]:
         count = actions[-1] + 1
     recorded = (moment_after(moment, later + 1) for later in range(moment.count, end))
     # A script can end in the middle of a wave.
     ahead = [*islice(moments_ahead(moment_after(moment, end)), wave_reach(moment))]
-    for later in filter(is_wave_news, chain(recorded, ahead)):
+    for later in filter(belongs_to_wave, chain(recorded, ahead)):
         if not (count and continues_wave(count - 1, later)):
             return min(count, end), later.count - 1
         count = later.count

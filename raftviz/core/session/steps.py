@@ -1,4 +1,4 @@
-"""The steps within a move, and the disk writes that steps go past. With the clock, steps end at ``news``."""
+"""The steps within a move, and the disk writes that steps go past. With the clock, see ``significance``."""
 
 from collections.abc import Callable
 
@@ -14,7 +14,7 @@ from raftviz.core.sim.pending_events import WRITE, pending_events
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 
 MOST_SKIPPED = 200
-"""The maximum number of events in one step, if raftviz cannot find out whether news will follow."""
+"""The maximum number of events in one step, if raftviz cannot find out whether a significant event will follow."""
 
 
 def is_write_next(moment: Moment) -> bool:
@@ -39,7 +39,7 @@ def is_write_next(moment: Moment) -> bool:
 
 
 def before_write(moment: Moment) -> Moment:
-    """After a write that steps go past, return the moment after its cause, unless the write is news itself."""
+    """After a write that steps go past, return the moment after its cause, unless the write is significant itself."""
     last = moment.last
     if last is None or not _is_passed_write(moment, moment.count - 1) or is_notable(last):
         return moment

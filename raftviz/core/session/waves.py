@@ -1,7 +1,8 @@
-"""Group news into *waves*. In free play, in what-ifs and on pages, one step shows one wave.
+"""Group significant events into *waves*. In free play, in what-ifs and on pages, one step shows one wave.
 
-A wave is the requests that one event has sent, or the responses to them. Any other news interrupts it, and
-the rest is a wave of its own. So rivals are told in their true order, and each message is in flight at a stop.
+A wave is the requests that one event has sent, or the responses to them. Any other significant event
+interrupts it, and the rest is a wave of its own.
+So rivals are told in their true order, and each message is in flight at a stop.
 A win, a commit, a step down, a deletion and a violation end a wave, too.
 
 The grouping depends only on the run. Therefore, steps in both directions stop at the same positions.
@@ -18,14 +19,14 @@ import attrs
 from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import (
+from raftviz.core.session.retries import request_of, shows_retry
+from raftviz.core.session.significance import (
+    ends_fine_step,
     ends_short_write,
-    has_news,
-    is_news,
+    is_significant,
     moments_ahead,
     notes_refusal,
 )
-from raftviz.core.session.retries import request_of, shows_retry
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.reasons import ALREADY_DURABLE
@@ -42,14 +43,14 @@ _Source = tuple[int, str]
 """The number of the event that has caused a wave, and which of its effects the wave contains."""
 
 
-class _News(NamedTuple):
+class _WaveEvent(NamedTuple):
     number: int
     record: Record
 
 
 @attrs.frozen
 class Wave:
-    """The ``numbers`` of the news in a wave, in order. ``end`` is the moment after them, or after a violation."""
+    """The ``numbers`` of a wave's significant events, in order. ``end`` is the moment after them, or after a violation."""
 
     numbers: tuple[int, ...]
     end: Moment
@@ -62,51 +63,53 @@ class Wave:
         return moment_after(self.end, next(deciding, self.numbers[-1]) + 1)
 
 
-def is_wave_news(moment: Moment) -> bool:
+def belongs_to_wave(moment: Moment) -> bool:
     """Return whether the last event before a moment with a clock belongs to a wave."""
     last = moment.last
     if last is None or notes_refusal(last):
         return False
     if isinstance(last.event, ActionPerformed):
-        return is_news(moment)
+        return ends_fine_step(moment)
     is_slow_write = isinstance(last.event, Wrote) and not ends_short_write(last, moment)
-    return is_slow_write or has_news(moment) or (moment.staging.is_slide and shows_retry(moment))
+    return (
+        is_slow_write or is_significant(moment) or (moment.staging.is_slide and shows_retry(moment))
+    )
 
 
 def ends_wave(moment: Moment) -> bool:
     """Return whether a step stops after the last event. At the end of a branch, this simulates aside."""
-    if not is_wave_news(moment):
+    if not belongs_to_wave(moment):
         return False
     if moment.history.own_rules:  # They cannot run aside, so each of their events is a wave.
         return True
-    following = _first_news(islice(_ahead(moment), wave_reach(moment)))
+    following = _first_in_wave(islice(_ahead(moment), wave_reach(moment)))
     return following is None or not continues_wave(moment.count - 1, following)
 
 
 def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> Wave | None:
-    """Return the wave of the last event before a moment, or None if this event is no news.
+    """Return the wave of the last event before a moment, or None if this event is in no wave.
 
     The wave reaches up to this event, or up to the count ``until``. The ``violating`` events end their waves.
     """
-    if not is_wave_news(moment):
+    if not belongs_to_wave(moment):
         return _interrupted_wave(moment, violating) if moment.count - 1 in violating else None
     number, record = moment.count - 1, moment.branch[moment.count - 1]
     source = _source(number, record, moment)
-    news = [_News(number, record)]
-    for earlier in _adjacent_news(source, moment, _earlier(moment, since=source[0])):
-        if not _joins(earlier, news[0], moment, violating):
+    events = [_WaveEvent(number, record)]
+    for earlier in _adjacent_events(source, moment, _earlier(moment, since=source[0])):
+        if not _joins(earlier, events[0], moment, violating):
             break
-        news.insert(0, earlier)
-    for later in _adjacent_news(source, moment, range(moment.count, until)):
-        if not _joins(news[-1], later, moment, violating):
+        events.insert(0, earlier)
+    for later in _adjacent_events(source, moment, range(moment.count, until)):
+        if not _joins(events[-1], later, moment, violating):
             break
-        news.append(later)
-    return Wave(tuple(number for number, _ in news), moment_after(moment, news[-1].number + 1))
+        events.append(later)
+    return Wave(tuple(number for number, _ in events), moment_after(moment, events[-1].number + 1))
 
 
 def _interrupted_wave(moment: Moment, violating: Collection[int]) -> Wave | None:
     """Return the wave that would go on, if the last event had not exceeded the time limit of a property."""
-    earlier = _first_news(_after(moment, _earlier(moment)[: wave_reach(moment)]))
+    earlier = _first_in_wave(_after(moment, _earlier(moment)[: wave_reach(moment)]))
     if (
         earlier is None
         or _is_parted(earlier.count - 1, moment.count - 1, violating)
@@ -122,18 +125,20 @@ def _is_parted(earlier: int, later: int, violating: Collection[int]) -> bool:
 
 
 def continues_wave(number: int, later: Moment) -> bool:
-    """Return whether the news before a moment joins the wave of the previous news, which has this ``number``."""
-    news, following = (_News(at, later.branch[at]) for at in (number, later.count - 1))
+    """Return whether the last event before a moment joins the wave of the previous significant event, ``number``."""
+    previous, following = (_WaveEvent(at, later.branch[at]) for at in (number, later.count - 1))
     return (
         following.number - number <= wave_reach(later)
-        and _source(*news, later) == _source(*following, later)
-        and _joins(news, following, later)
+        and _source(*previous, later) == _source(*following, later)
+        and _joins(previous, following, later)
     )
 
 
-def _joins(news: _News, following: _News, moment: Moment, violating: Collection[int] = ()) -> bool:
-    """Return whether a wave goes on between two adjacent news of the same source."""
-    number, record = news
+def _joins(
+    previous: _WaveEvent, following: _WaveEvent, moment: Moment, violating: Collection[int] = ()
+) -> bool:
+    """Return whether a wave goes on between two adjacent significant events of the same source."""
+    number, record = previous
     if (
         moment.history.own_rules
         or _is_by_user(record)
@@ -180,18 +185,18 @@ def _is_by_user(record: Record) -> bool:
 
 
 def wave_reach(moment: Moment) -> int:
-    """Return the number of events after a wave among which further news can still join it."""
+    """Return the number of events after a wave among which further events can still join it."""
     return _MOST_BETWEEN * moment.history.settings.servers
 
 
-def _first_news(moments: Iterable[Moment]) -> Moment | None:
-    return next(filter(is_wave_news, moments), None)
+def _first_in_wave(moments: Iterable[Moment]) -> Moment | None:
+    return next(filter(belongs_to_wave, moments), None)
 
 
-def _adjacent_news(source: _Source, moment: Moment, numbers: range) -> Iterator[_News]:
-    """Yield the news of a source among these events, until other news or a long gap interrupts it.
+def _adjacent_events(source: _Source, moment: Moment, numbers: range) -> Iterator[_WaveEvent]:
+    """Yield the significant events of a source, until another significant event or a long gap interrupts them.
 
-    Sources are faster to find than news, so other events are only checked if they lie inside the wave.
+    A source is faster to check than significance, so other events are only checked if they lie inside the wave.
     """
     passed: list[int] = []
     reach, last = wave_reach(moment), moment.count - 1
@@ -201,10 +206,10 @@ def _adjacent_news(source: _Source, moment: Moment, numbers: range) -> Iterator[
         record = moment.branch[number]
         if not (_can_follow(source, number, record) and _source(number, record, moment) == source):
             passed.append(number)
-        elif is_wave_news(moment_after(moment, number + 1)):
-            if _first_news(_after(moment, passed)):
+        elif belongs_to_wave(moment_after(moment, number + 1)):
+            if _first_in_wave(_after(moment, passed)):
                 return
-            yield _News(number, record)
+            yield _WaveEvent(number, record)
             passed, last = [], number
 
 

@@ -57,11 +57,11 @@ def predicted_decision(run: Session, start: Cursor, question: DecisionQuestion) 
 
 
 def decisions_between(
-    run: Session, start: Cursor, end: Cursor, news_count: int
+    run: Session, start: Cursor, end: Cursor, main_count: int
 ) -> list[DecisionQuestion]:
     """Return the decisions between two positions without routine, as questions that begin at ``start``.
 
-    With the clock, those about the last of ``news_count`` events come first. Of several decisions with the same
+    With the clock, those about the last of ``main_count`` events come first. Of several decisions with the same
     reason and the same answer, only the first one is returned.
     """
     if not _can_decide(run):
@@ -81,7 +81,7 @@ def decisions_between(
             question = DecisionQuestion(
                 0, text, "", (), "", message=attrs.evolve(message, nth=nth), decision_name=name
             )
-            rank = has_clock and arrival.count != news_count, _rank(decision)
+            rank = has_clock and arrival.count != main_count, _rank(decision)
             found.append((rank, decision, attrs.evolve(question, within_us=within_us)))
     distinct: dict[object, DecisionQuestion] = {}
     for _, decision, question in sorted(found, key=itemgetter(0)):

@@ -17,8 +17,8 @@ import attrs
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.detour import Detour
-from raftviz.core.session.news import told_news
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import after_main_event
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
@@ -119,8 +119,8 @@ class StoryDraft:
         if not index or step.name in ADDED_STOPS or not self.is_on_first_branch(index):
             return []
         _, start = self._anchor(self._before_cause(index))
-        news_count = told_news(self.moment_at(index)).count
-        return decisions_between(self.prepared.session, start, step.cursor, news_count)
+        main_count = after_main_event(self.moment_at(index)).count
+        return decisions_between(self.prepared.session, start, step.cursor, main_count)
 
     def endings(self) -> dict[str, str]:
         """Return the conditions for ``running_on`` by their labels. The empty one means the end of the branch."""
@@ -305,9 +305,9 @@ class StoryDraft:
 
     def _before_cause(self, index: int) -> int:
         """Return the last step before the event that a step tells. Others can end during its disk write."""
-        news_count = told_news(self.moment_at(index)).count
+        main_count = after_main_event(self.moment_at(index)).count
         return max(
-            (at for at in range(index) if self.steps[at].cursor.count < news_count), default=-1
+            (at for at in range(index) if self.steps[at].cursor.count < main_count), default=-1
         )
 
     def _anchor(self, index: int) -> tuple[str, Cursor]:

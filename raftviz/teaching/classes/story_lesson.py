@@ -7,7 +7,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.session.news import told_news
+from raftviz.core.session.significance import after_main_event
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.decisions.decision import ACCEPT
@@ -168,7 +168,7 @@ class _LessonWriter:
         if is_early and prediction and pause.count > prediction.asked.count:
             self._waiting.append((step.cursor.count, sentence))
             return
-        told = told_news(draft.moment_at(at)).count - 1
+        told = after_main_event(draft.moment_at(at)).count - 1
         self._add(pause, sentence, () if step.name in draft.choices.sentences else (told,))
 
     def _ask(self, draft: StoryDraft, prediction: Prediction, sentence: str) -> None:
@@ -193,7 +193,7 @@ class _LessonWriter:
             if pause.count < asked.count and sentence not in draft.choices.sentences.values():
                 sentence = ""  # It tells a move that students play after their answer.
             usual = step_sentence(self._session, pause, is_before_vote=True)
-            told = told_news(slide_moment(self._session, pause)).count - 1
+            told = after_main_event(slide_moment(self._session, pause)).count - 1
             self._add(pause, sentence or usual, (told,))
             directive = self._fixed_question(draft, prediction)
         self._parts[-1].append(directive_text(directive.name, directive.lines, directive.rest))

@@ -4,8 +4,8 @@ from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.session.milestone_index import Milestones
 from raftviz.core.session.milestones import MilestoneKind as Kind
 from raftviz.core.session.moves import last_move
-from raftviz.core.session.news import told_news
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import after_main_event
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Partition
 from raftviz.core.sim.decisions import decision as d
@@ -44,7 +44,7 @@ def sentence_before(session: Session, cursor: Cursor, question: Question) -> str
     step, milestones = slide_moment(session, cursor), session.milestones
     if not _gives_away(step, milestones, question):
         return step_sentence(session, cursor)
-    told = told_news(step)
+    told = after_main_event(step)
     milestone = milestones.at(told.branch, told.count - 1)
     if milestone and milestone.kind is Kind.COMMIT and not step.network.is_whiteboard:
         return str(milestone_words(milestone, told).sentence)  # The picture shows this commit.
@@ -68,7 +68,7 @@ def _gives_away(step: Moment, milestones: Milestones, question: Question) -> boo
     if not step.count:
         return False
     move = last_move(step)
-    last = step.count if move else told_news(step).count
+    last = step.count if move else after_main_event(step).count
     first = move.first if move else last - 1
     told = milestones.between(step.branch, first, last)
     kinds: set[Kind | None] = {milestone.kind for milestone in told} or {None}

@@ -15,9 +15,9 @@ from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.moves import PlayedMove, is_within_move, last_move, rests
-from raftviz.core.session.news import is_news, told_news
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import after_main_event, ends_fine_step
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import (
     Compact,
@@ -94,7 +94,8 @@ def finding_steps(
         moment = moment_after(last, count)
         # The end of a disk write tells its cause, which can have a step already.
         if not is_within_move(moment) and (
-            count in harms or (is_news(moment) and told_news(moment).count not in outline[1:])
+            count in harms
+            or (ends_fine_step(moment) and after_main_event(moment).count not in outline[1:])
         ):
             found.add(count)
         yield
@@ -114,10 +115,10 @@ def _outlining(session: Session, start: Cursor, end: Cursor) -> Generator[None, 
     found = {start.count, end.count}
     for number in {*actions, *results}:
         later = (moment_after(last, count) for count in range(number + 1, end.count))
-        step = next((at for at in later if not is_within_move(at) and is_news(at)), last)
+        step = next((at for at in later if not is_within_move(at) and ends_fine_step(at)), last)
         has_clock = not moment_after(last, number + 1).network.is_whiteboard
         # A step shows all events during a disk write, and tells one. Each result needs its own picture.
-        is_told = told_news(step).count == number + 1
+        is_told = after_main_event(step).count == number + 1
         is_alone = is_told and results.isdisjoint(range(number + 1, step.count))
         found.add(number + 1 if has_clock and number in results and not is_alone else step.count)
         yield
@@ -143,10 +144,10 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
     harms = session.checker.violations_at(moment.branch, moment.count)
     if any(harm.event == moment.count - 1 for harm in harms):
         return caption_at(shown, session.milestones).phrase
-    if not (is_news(moment) or session.milestones.at(moment.branch, moment.count - 1)):
+    if not (ends_fine_step(moment) or session.milestones.at(moment.branch, moment.count - 1)):
         waiting = () if is_before_vote else _waiting_clients(moment)
         return paragraph(state_caption(shown).phrase, *waiting)
-    told = moment_after(shown, told_news(moment).count)
+    told = moment_after(shown, after_main_event(moment).count)
     number, sentence = told.count - 1, event_caption(told, harms).phrase
     milestone = session.milestones.at(told.branch, number)
     is_other = milestone and milestone.kind is not MilestoneKind.STEP_DOWN

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.session.news import age_us
+from raftviz.core.session.significance import age_us
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions

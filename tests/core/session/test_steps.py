@@ -2,8 +2,8 @@
 
 from raftviz.core.session.event_search import ImportantEventSearch
 from raftviz.core.session.moves import moves_until
-from raftviz.core.session.news import age_us
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import age_us
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.events import Delivered, TimedOut, Wrote
 from raftviz.core.sim.settings import Settings

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.changes.detection import shown_state
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import is_news
+from raftviz.core.session.significance import ends_fine_step
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.staging import Staging
@@ -91,9 +91,11 @@ def test_a_what_if_on_a_slide_has_the_stops_of_free_play():
         assert detour.count == free.count
 
 
-def test_a_lesson_stops_at_each_news():
+def test_a_lesson_stops_at_each_significant_event():
     session = led("crash S1")
     session.spoilers.staged = lambda: Staging(is_lesson=True)
     stops = [session.count for _ in presses(session)]
     played = range(stops[0], session.count + 1)
-    assert [count for count in played if is_news(moment_after(session.moment, count))] == stops
+    assert [
+        count for count in played if ends_fine_step(moment_after(session.moment, count))
+    ] == stops

@@ -1,6 +1,6 @@
 """Disturb each live slide of both classes, let Raft go on, and check the bar's last words with the clock.
 
-The oracle uses only the simulator. It knows nothing of news, of due moves or of looking ahead.
+The oracle uses only the simulator. It knows nothing of significance, of due moves or of looking ahead.
 
 Wherever a slide pauses, the campaign crashes and isolates each server, and loses each message. Each what-if
 must end, and running the clock must confirm its last sentence.

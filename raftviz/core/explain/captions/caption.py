@@ -4,7 +4,7 @@ If a user pauses or steps, the sentence tells whatever happens at this instant. 
 stops on a *resting caption*: the most important sentence that is still true. The stage then outlines what
 this sentence names. A caption never decides what the stage draws.
 
-If the user pauses outside lessons and slides, the sentence tells the wave of the ``newest_news``. *History* and
+If the user pauses outside lessons and slides, the sentence tells the wave of the last significant event. *History* and
 the outlines take their event from the same ``Caption``.
 
 If your code pauses the playback, for example after a finished task, call ``come_to_rest``. The window then
@@ -190,7 +190,7 @@ def shown_caption(
         caption = caption_of_wave(wave, cursor.violations)
     else:
         caption = event_caption(explained, cursor.violations)
-        if cursor.tells_news:
+        if cursor.is_free_play:
             caption = attrs.evolve(caption, subject=only_named(caption))
     argument = caption.subject.argument or shown_majorities(cursor.moment)
     return attrs.evolve(caption, subject=replace(caption.subject, argument=argument))

@@ -43,7 +43,7 @@ from raftviz.core.scenario.action_grammar import link_words
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.moves import PlayedMove, last_move, rests
-from raftviz.core.session.news import matters
+from raftviz.core.session.significance import matters
 from raftviz.core.session.steps import last_step
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.actions.types import Cut, Restore

@@ -11,7 +11,7 @@ from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, milestone_at
-from raftviz.core.session.news import age_us
+from raftviz.core.session.significance import age_us
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import NETWORK, Moment

@@ -198,8 +198,8 @@ class SharedRun:
     closing: Cursor | None = None
     """In a step, the moment of the texts after the last question or task."""
     proof: tuple[str, ...] = ()
-    tells_news: bool = False
-    """Whether a pause tells the newest news, as in free play. Lessons and slides tell the last milestone."""
+    is_free_play: bool = False
+    """Whether a pause tells the last significant event, as in free play. Lessons and slides tell the last milestone."""
     diagrams: tuple[DiagramCue, ...] = ()
     case_end: Moment | None = None
     """If the step has a case, its last position with the secrecy of the open case."""
@@ -285,7 +285,7 @@ def shared_session(
         )
     secrecy = of_slide(sides[0].spoilers.secrecy.shown_details)
     is_whole = from_us is None and to_us is None
-    return SharedRun(title, stretches, is_whole=is_whole, secrecy=secrecy, tells_news=True)
+    return SharedRun(title, stretches, is_whole=is_whole, secrecy=secrecy, is_free_play=True)
 
 
 def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> SharedRun:

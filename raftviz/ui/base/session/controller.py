@@ -413,7 +413,7 @@ class SessionController(SessionSelector):
         self.step(back=True)
 
     def step_whole(self, *, back: bool = False) -> None:
-        """Go to the next or the previous move, or with the clock to such news. Say if none follows."""
+        """Go to the next or the previous move, or with the clock to such a step. Say if none follows."""
         cursor = self.comparing.beside or self.session
         session, before = self.session, (self.session.cursor, self._state)
         self.travel(partial(cursor.step_whole, back=back))

@@ -21,7 +21,7 @@ from raftviz.core.explain.pages.waiting_clients import waiting_note, waiting_rea
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.narration import CaptionNote
-from raftviz.core.session.news import age_us
+from raftviz.core.session.significance import age_us
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.history import Moment
@@ -34,7 +34,7 @@ from raftviz.ui.base.session.player import SessionPlayer
 DECISION_CAPTION = "You see only what your server knows."
 """Replaces the usual sentence, which would repeat the message. It ends with the viewpoint."""
 
-_OLD_NEWS_US = ms(300)
+_OLD_CAPTION_US = ms(300)
 """At this age, an event gives way to the reason why clients still wait."""
 
 
@@ -64,7 +64,7 @@ class ExplainedEventFollower(QObject):
         self._waiting = ""
         """Why clients wait, if this replaces the sentence about the event."""
         self._quiet_at: Cursor | None = None
-        """The position at which a step of the user has found no more news."""
+        """The position at which a step of the user has found no further significant event."""
         self._viewpoint: Viewpoint | None = None
         self._is_reading = False
         """Whether too many milestones up to the displayed time are unread, after a long jump."""
@@ -131,7 +131,7 @@ class ExplainedEventFollower(QObject):
         return note if note and self._held_moment.count <= note.last_count else None
 
     def note_quiet(self) -> None:
-        """After a step has found no more news, tell why clients wait."""
+        """After a step has found no further significant event, tell why clients wait."""
         self._quiet_at = self._player.session.cursor
         self.follow()
 
@@ -141,7 +141,7 @@ class ExplainedEventFollower(QObject):
             return waiting_reasons(session.moment)
         self._quiet_at = None
         note = waiting_note(session.moment)
-        return note if note and age_us(self._held_moment, session.moment) > _OLD_NEWS_US else ""
+        return note if note and age_us(self._held_moment, session.moment) > _OLD_CAPTION_US else ""
 
     @property
     def tells_argument(self) -> bool:

@@ -194,7 +194,7 @@ class HistoryList(QListWidget):
         if (
             follows
             and present == self.present_row
-            and rows[present].kind is not HistoryRowKind.NEWS
+            and rows[present].kind is not HistoryRowKind.LAST_SIGNIFICANT
         ):
             follows = self.visualItemRect(self.item(present)).intersects(self.viewport().rect())
         while self.count() > len(rows):

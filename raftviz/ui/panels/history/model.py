@@ -19,7 +19,7 @@ from raftviz.ui.panels.history.rows import (
     line_of,
     mark_rows,
     move_rows,
-    with_news,
+    with_last_significant,
 )
 
 
@@ -123,4 +123,4 @@ class HistoryModel:
         wave = self.wave(session, told.count - 1) if has_seen_more else shown
         if (marked := line_of(rows, told.count - 1, wave)) >= 0:
             return rows, rows[marked].number + 1
-        return with_news(rows, caption, shown), told.count
+        return with_last_significant(rows, caption, shown), told.count

@@ -25,7 +25,7 @@ class HistoryRowKind(Enum):
 
     EVENT = auto()  # the key of the lines that are folded into it
     MOVE = auto()  # the number of the event that explains the move best
-    NEWS = auto()
+    LAST_SIGNIFICANT = auto()
     EARLIER = auto()
     BOOKMARK = auto()  # the bookmark
     FORK = auto()  # the other branch
@@ -49,7 +49,11 @@ class Row:
     @property
     def is_line(self) -> bool:
         """Whether the row tells what has happened, so that *Why?* can explain it."""
-        return self.kind in (HistoryRowKind.EVENT, HistoryRowKind.MOVE, HistoryRowKind.NEWS)
+        return self.kind in (
+            HistoryRowKind.EVENT,
+            HistoryRowKind.MOVE,
+            HistoryRowKind.LAST_SIGNIFICANT,
+        )
 
 
 def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
@@ -136,7 +140,7 @@ def history_rows(
     return rows
 
 
-def with_news(rows: list[Row], caption: Caption, wave: Wave | None) -> list[Row]:
+def with_last_significant(rows: list[Row], caption: Caption, wave: Wave | None) -> list[Row]:
     """Add a line for the event or the wave of the caption, if the chronicle omits or folds it."""
     moment, headline = caption.explained, caption.headline
     if moment is None or moment.last is None or not headline.sentence:
@@ -148,15 +152,15 @@ def with_news(rows: list[Row], caption: Caption, wave: Wave | None) -> list[Row]
     text = str(headline.phrase.items[0])
     if wave and wave.numbers[1:] and not headline.is_violation:
         text = shown_text(short_wave_text(wave), moment)
-    news = Row(
-        HistoryRowKind.NEWS,
+    added = Row(
+        HistoryRowKind.LAST_SIGNIFICANT,
         text,
         number,
         margin=moment.history.times.number(moment.last.time_us, 0),
         term=rows[at - 1].term if at else 0,
         is_violation=headline.is_violation,
     )
-    return [*rows[:at], news, *rows[at:]]
+    return [*rows[:at], added, *rows[at:]]
 
 
 def with_omitted(rows: list[Row], number: int, sentences: list[str]) -> list[Row]:

@@ -14,7 +14,7 @@ from raftviz.core.explain.events.outcomes import protection_note, silence
 from raftviz.core.explain.pages.waiting_clients import waiting_note
 from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.session.moves import rests
-from raftviz.core.session.news import age_us
+from raftviz.core.session.significance import age_us
 from raftviz.core.session.steps import last_step
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S

@@ -230,7 +230,7 @@ class PageExport:
         stage = StageTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         stage.has_bug_badge = PagePart.BUG_BADGE in run.parts
         stage.is_quiet = bool(run.lesson)
-        sentences = SentenceTracks(self._texts, stretch, tells_news=run.tells_news)
+        sentences = SentenceTracks(self._texts, stretch, is_free_play=run.is_free_play)
         pauses = PauseTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, bookmark), bookmark.name, bookmark.note, "bookmark")
@@ -261,7 +261,7 @@ class PageExport:
                     lacks_leader=not leads,
                     all_follow=follow,
                 )
-                if run.tells_news:
+                if run.is_free_play:
                     pauses.note(shown, told, *stage.noted_subjects[moment.count], sentences.wave)
                     if sentences.wave:
                         subject = sentences.wave.subject.shown_at(moment)
@@ -296,7 +296,7 @@ class PageExport:
         return {
             **sentences.data,
             **stage.data,
-            **(pauses.data if run.tells_news else {}),
+            **(pauses.data if run.is_free_play else {}),
             "rests": rests,
             "captions": sentences.captions() if run.shows_notes else [],
             **sheets,

@@ -1,4 +1,4 @@
-"""Lists what a pause tells in the shared page of a run: the newest news, as in the window's free play.
+"""Lists what a pause tells in the shared page of a run: the last significant event, as in the window's free play.
 
 The outlines in a pause are limited to what its sentence names.
 """
@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.captions.caption import Caption, only_named
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
-from raftviz.core.session.news import newest_news
+from raftviz.core.session.significance import after_last_significant
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.stage.layout import StageLayout
@@ -21,7 +21,7 @@ from raftviz.ui.teaching.share.stage_tracks import outlined
 
 
 class PauseTracks:
-    """Collects the news and the outlines. Call ``note`` for each moment, in order.
+    """Collects the significant events and the outlines. Call ``note`` for each moment, in order.
 
     During playback, the cards show the checks and deletions of the last milestone. Only where a pause
     shows others, the page gets a second picture of the logs.
@@ -42,14 +42,14 @@ class PauseTracks:
             *self._milestones.minor_between(*period),
             *(milestone.number for milestone in self._milestones.between(*period)),
         }
-        """The events after which the newest news can change."""
+        """The events after which the last significant event can change."""
         self._checked: dict[int, bool] = {}
         self._logs = LogTracks(drawings, family, stretch, areas)
         self._ring = areas.ring[2:], text_scale
         self._ages: list[int] = []
-        """For each moment, the number of events since the newest news."""
+        """For each moment, the number of events since the last significant event."""
         self._subjects, self._has_logs = ValueTrack(), ValueTrack()
-        self._news_count, self._news_subject = -1, NO_SUBJECT
+        self._significant_count, self._significant_subject = -1, NO_SUBJECT
         self._logs_differ = False
 
     @property
@@ -74,14 +74,14 @@ class PauseTracks:
         moment = state.moment
         count = moment.count - self._start
         if moment.count - 1 in self._candidates:
-            news = newest_news(moment, self._milestones, self._checked)
-            if news.count != self._news_count:
-                about = subject if count and news is moment else subject_of(news)
-                self._news_count = news.count
-                self._news_subject = replace(about.unmarked(), named_indexes=frozenset())
+            significant = after_last_significant(moment, self._milestones, self._checked)
+            if significant.count != self._significant_count:
+                about = subject if count and significant is moment else subject_of(significant)
+                self._significant_count = significant.count
+                self._significant_subject = replace(about.unmarked(), named_indexes=frozenset())
                 if not (count or state.is_whiteboard):
                     subject = about.shown_at(moment)
-            paused, playing = focus_of(state, self._news_subject), focus_of(state, played)
+            paused, playing = focus_of(state, self._significant_subject), focus_of(state, played)
             self._logs_differ = (paused.check, paused.deletions) != (
                 playing.check,
                 playing.deletions,
@@ -90,12 +90,12 @@ class PauseTracks:
             subject = wave.subject if count else wave.subject.shown_at(moment)
         elif not state.is_whiteboard:
             subject = only_named(Caption(told, subject, moment))
-        self._ages.append(min(count, moment.count - self._news_count))
+        self._ages.append(min(count, moment.count - self._significant_count))
         self._subjects.note(count, _named_outlines(subject, state))
         has_logs = self._logs_differ and not state.is_whiteboard
         self._has_logs.note(count, has_logs)
         if has_logs:
-            self._logs.note([(count, beside_ring(state, *self._ring), self._news_subject)])
+            self._logs.note([(count, beside_ring(state, *self._ring), self._significant_subject)])
 
 
 def _named_outlines(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:

@@ -27,8 +27,13 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests
-from raftviz.core.session.news import is_news, matters, newest_news, told_news
 from raftviz.core.session.notability import Notability, notability
+from raftviz.core.session.significance import (
+    after_last_significant,
+    after_main_event,
+    ends_fine_step,
+    matters,
+)
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.secrecy.rules import Secrecy
@@ -58,8 +63,8 @@ _Texts = tuple[int, ...]
 class SentenceTracks:
     """Collects the texts about each event. Call ``prepare`` for the next moments, then ``note`` for each."""
 
-    def __init__(self, texts: Table, stretch: Stretch, *, tells_news: bool = False) -> None:
-        self._texts, self._stretch, self._tells_news = texts, stretch, tells_news
+    def __init__(self, texts: Table, stretch: Stretch, *, is_free_play: bool = False) -> None:
+        self._texts, self._stretch, self._is_free_play = texts, stretch, is_free_play
         self._milestones = milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
         self._told = {
@@ -76,7 +81,7 @@ class SentenceTracks:
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
         self._is_visible: list[int] = []
-        """0 if an event is no news. Otherwise 1, plus the number of events since the one that its step tells."""
+        """0 if an event is not significant. Otherwise 1, plus the number of events since the one that its step tells."""
         self._waves = WaveTracks(stretch)
         self.wave: Caption | None = None
         """The caption of the wave up to the last noted moment, if its event belongs to one."""
@@ -105,7 +110,7 @@ class SentenceTracks:
         return {
             "events": [*zip(*self._events, strict=True)],
             "isVisible": self._is_visible,
-            "waves": self._waves.data if self._tells_news else None,
+            "waves": self._waves.data if self._is_free_play else None,
             "milestones": told,
             "stops": [count - start for count in self._stops if count not in self._told],
             "silence": self._silence,
@@ -118,7 +123,7 @@ class SentenceTracks:
         self._captions = {
             moment.count: self._waves.note(moment, violations.get(moment.count, ()))
             for moment in moments
-            if self._tells_news
+            if self._is_free_play
             and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
         }
         mains = {
@@ -126,7 +131,7 @@ class SentenceTracks:
             for count, caption in self._captions.items()
             if caption and (main := caption.explained) and self._wave_has_steps(count, main)
         }
-        # ``notable_decision`` omits heartbeats, but in a wave they are news.
+        # ``notable_decision`` omits heartbeats, but in a wave they are significant.
         self._wave_steps = {count: decision_at(*main) for count, main in mains.items()}
 
     def _wave_has_steps(self, count: int, main: Moment) -> bool:
@@ -149,14 +154,14 @@ class SentenceTracks:
         last = moment.last
         if moment.secrecy.hides_conclusions:
             self._secret[moment.secrecy.hides_explanations] = moment
-        tells_news = self._tells_news and not moment.network.is_whiteboard
+        is_free_play = self._is_free_play and not moment.network.is_whiteboard
         tells_waves = moment.count in self._captions
         self.wave = self._captions.get(moment.count)
         if self.wave:
             told, texts = self._about_wave(self.wave, moment)
-        elif not count and tells_news:
+        elif not count and is_free_play:
             told, texts = self._about(
-                newest_news(moment, self._milestones), violated, has_steps=True
+                after_last_significant(moment, self._milestones), violated, has_steps=True
             )
         elif not count or moment.network.is_whiteboard:
             told, texts = self._about(
@@ -169,8 +174,8 @@ class SentenceTracks:
             told, texts = self._about(moment, violated, has_steps=has_steps)
         if violated or not count or self.wave:
             self._is_visible.append(1)
-        elif not tells_waves and is_news(moment):
-            self._is_visible.append(1 + min(moment.count - told_news(moment).count, count))
+        elif not tells_waves and ends_fine_step(moment):
+            self._is_visible.append(1 + min(moment.count - after_main_event(moment).count, count))
         else:
             self._is_visible.append(0)
         self._events.append((moment.time_us - self._before_us, *texts))
@@ -215,7 +220,7 @@ class SentenceTracks:
     def _is_repeated(self, moment: Moment, last: Record, *, is_idle: bool) -> bool:
         """Return whether the last event is routine, so that its reason decides its sentence.
 
-        If it ``is_idle``, it is already known to be no news.
+        If it ``is_idle``, it is already known to be insignificant.
         """
         because = last.because
         is_routine = (is_idle or not self._has_all_steps) and moment.count not in self._by_count
@@ -312,5 +317,5 @@ class SentenceTracks:
                 heading = None
 
     def _lines(self, moment: Moment) -> list[ChronicleLine]:
-        chronicle = Chronicle(self._milestones, moment.branch, tells_waves=self._tells_news)
+        chronicle = Chronicle(self._milestones, moment.branch, tells_waves=self._is_free_play)
         return chronicle.lines(moment, most=_MOST_LINES)

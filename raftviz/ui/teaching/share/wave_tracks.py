@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from raftviz.core.explain.captions.caption import Caption, wave_caption
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.news import age_us, newest_news
+from raftviz.core.session.significance import after_last_significant, age_us
 from raftviz.core.session.stretch import Stretch
-from raftviz.core.session.waves import Wave, continues_wave, is_wave_news, wave_at
+from raftviz.core.session.waves import Wave, belongs_to_wave, continues_wave, wave_at
 from raftviz.core.sim.history import Moment
 
 
@@ -35,7 +35,7 @@ class WaveTracks:
         }
 
     def note(self, moment: Moment, violated: Sequence[Violation]) -> Caption | None:
-        """Return the caption of the wave up to this moment, or None if its event is no news."""
+        """Return the caption of the wave up to this moment, or None if its event is in no wave."""
         wave, count = self._wave_until(moment), moment.count - self._start
         if wave is None:
             return None
@@ -51,12 +51,14 @@ class WaveTracks:
 
     def _wave_until(self, moment: Moment) -> Wave | None:
         if moment.count == self._start:
-            return wave_at(newest_news(moment, self._milestones), self._violating, moment.count)
+            return wave_at(
+                after_last_significant(moment, self._milestones), self._violating, moment.count
+            )
         previous = self._numbers[-1] if self._numbers else -1
         has_violation = any(previous <= number < moment.count for number in self._violating)
         if previous < self._start or has_violation:  # Only these rare cases need to look back.
             return wave_at(moment, self._violating)
-        if not is_wave_news(moment):
+        if not belongs_to_wave(moment):
             return None
         earlier = self._numbers if continues_wave(previous, moment) else ()
         return Wave((*earlier, moment.count - 1), moment)

@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import age_us, is_news, told_news
 from raftviz.core.session.session import Session
+from raftviz.core.session.significance import after_main_event, age_us, ends_fine_step
 from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.units import ms
@@ -47,7 +47,9 @@ def test_a_pause_tells_nothing_older_than_the_last_step_or_milestone():
     session.advance_to(session.time_us + ms(1500))
     end = session.moment
     moments = (moment_after(end, count) for count in range(1, end.count + 1))
-    steps = {moment.count: told_news(moment).count for moment in moments if is_news(moment)}
+    steps = {
+        moment.count: after_main_event(moment).count for moment in moments if ends_fine_step(moment)
+    }
     steps = {at: told for at, told in steps.items() if not end.branch[at - 1].has(SEND_HEARTBEAT)}
     for _ in range(100):
         session.seek(random.randrange(ms(5), end.time_us))
@@ -101,12 +103,12 @@ def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
         assert 0 <= box.top() < box.bottom() <= listed.viewport().height()
 
 
-def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
+def test_the_line_for_a_minor_event_ends_with_the_pause(shared_window):
     person = shared_window.open(long_run())
     person.window.controller.seek(ms(230))
-    assert rows(person, HistoryRowKind.NEWS)
+    assert rows(person, HistoryRowKind.LAST_SIGNIFICANT)
     person.window.controller.play()
-    assert not rows(person, HistoryRowKind.NEWS)
+    assert not rows(person, HistoryRowKind.LAST_SIGNIFICANT)
 
 
 def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_window):

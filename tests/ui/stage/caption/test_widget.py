@@ -122,7 +122,7 @@ def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
 
 
 @pytest.mark.usefixtures("qapp")
-def test_a_session_that_opens_after_its_start_explains_its_newest_news() -> None:
+def test_a_session_that_opens_after_its_start_explains_its_last_significant_event() -> None:
     session = Session.of_settings(Settings())
     session.advance_to(300_000)
     assert SessionController(session).explained_moment.last.has(FOLLOWER_COMMITS)

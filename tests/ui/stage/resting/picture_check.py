@@ -12,8 +12,8 @@ from PySide6.QtGui import QFont, QFontMetricsF
 from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.findings.receipts import receipts_at, with_torn_tickets
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import age_us
 from raftviz.core.session.selection import PickedClient, PickedServer
+from raftviz.core.session.significance import age_us
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box

@@ -47,7 +47,7 @@ def test_the_caption_says_why_the_passenger_waits(cut_off):
     assert note in cut_off.window.caption_widget.accessibleDescription()
 
 
-def test_a_step_without_news_says_why_the_passenger_waits(cut_off):
+def test_a_step_without_a_significant_event_says_why_the_passenger_waits(cut_off):
     run(cut_off, "heal", 0)
     before = None
     while before != cut_off.session.cursor:
@@ -56,7 +56,7 @@ def test_a_step_without_news_says_why_the_passenger_waits(cut_off):
     assert cut_off.window.caption_widget.sentence == waiting_note(cut_off.session.moment) != ""
 
 
-def test_old_news_gives_way_to_the_waiting_passenger(cut_off):
+def test_an_old_caption_gives_way_to_the_waiting_passenger(cut_off):
     run(cut_off)
     assert cut_off.window.caption_widget.sentence == waiting_note(cut_off.session.moment) != ""
 

@@ -40,7 +40,7 @@ def test_each_event_has_the_outlines_of_the_window(pane):
         assert entries == ([0, 0, places] if places else []), number
 
 
-def test_the_page_of_a_period_begins_with_the_newest_news(tmp_path):
+def test_the_page_of_a_period_begins_with_the_last_significant_event(tmp_path):
     session = session_of(REPAIR)
     data = block_of(write_page(tmp_path / "end.html", whole(session, ms(275), ms(285))), "data")
     session.seek(ms(275))

@@ -73,8 +73,8 @@ def test_each_event_has_the_lines_and_the_outlined_servers_of_the_window(exporte
         first, second, rest = caption_lines(widget)
         line = check + outcome
         assert (sentence, f"{others} {remark}".strip()) == (first, rest), count
-        # A page has no second line for a heartbeat without news.
-        assert line == second or not (line or session.is_news(session.moment)), count
+        # A page has no second line for an insignificant heartbeat.
+        assert line == second or not (line or session.is_worth_a_step(session.moment)), count
         outlined = [*caption.subject.actors] if caption.subject.is_outlined else []
         assert value_at(pane["subjects"], count)[0] == outlined, count
 

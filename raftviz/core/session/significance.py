@@ -1,8 +1,8 @@
-"""Decide which events are *news*.
+"""Decide which events are *significant*.
 
-News changes more than a timer, or sends a message that will do so. So a user sees each such message in
-flight, and can drop it. Where users explore freely, ``waves`` groups the news into steps. In lessons and
-stored stories, an author can refer to any of them, so each has a step: ``is_news`` lists these.
+A significant event changes more than a timer, or sends a message that will do so. So a user sees each such
+message in flight, and can drop it. Where users explore freely, ``waves`` groups these events into steps. In
+lessons and stored stories, an author can refer to any of them, so they take *fine steps* (``ends_fine_step``).
 """
 
 from collections.abc import Iterator
@@ -35,16 +35,16 @@ from raftviz.raft.reasons import NOTE_REFUSAL
 from raftviz.raft.server import Leader, Server
 
 MOST_EVENTS_A_STEP = 5_000
-"""A step ends after this number of events without news, so that the window stays responsive."""
+"""A step ends after this number of insignificant events, so that the window stays responsive."""
 
 _QUIET_ELECTIONS = 4
-"""A cluster is quiet if it has no news for the time of this number of elections."""
+"""A cluster is quiet if it has no significant event for the time of this number of elections."""
 
 _SEARCHED_EVENTS = 100
-"""After a milestone, news is searched among this number of the first and of the last minor events."""
+"""After a milestone, a significant event is searched among this number of the first and of the last minor events."""
 
 
-def is_news(moment: Moment) -> bool:
+def ends_fine_step(moment: Moment) -> bool:
     """Return whether a step of a lesson, a story or the whiteboard stops after the last event."""
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard:
@@ -53,11 +53,11 @@ def is_news(moment: Moment) -> bool:
         # The next event of the same instant shows the effect of these actions.
         is_followed = moment.count < len(branch) and branch[moment.count].time_us == last.time_us
         return not (last.event.note or (is_followed and isinstance(last.event.act, Drop | Wake)))
-    return bool(_news_of_step(moment))
+    return bool(_significant_in_step(moment))
 
 
-def told_news(moment: Moment) -> Moment:
-    """Return the moment after the event that the sentence of a step tells: its most important news."""
+def after_main_event(moment: Moment) -> Moment:
+    """Return the moment after the event that a step's caption describes: the most important significant one."""
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard or not ends_short_write(last, moment):
         return before_write(moment)
@@ -68,19 +68,19 @@ def told_news(moment: Moment) -> Moment:
 
     worth_telling = (
         number
-        for number in _news_of_step(moment)
+        for number in _significant_in_step(moment)
         if is_notable(branch[number]) or not isinstance(branch[number].event, Wrote)
     )
     return moment_after(moment, max(worth_telling, key=rank, default=last.cause) + 1)
 
 
-def newest_news(
+def after_last_significant(
     moment: Moment, milestones: Milestones, checked: dict[int, bool] | None = None
 ) -> Moment:
-    """Return the moment after the newest news, even if its step still waits for a disk write.
+    """Return the moment after the last significant event, even if its step still waits for a disk write.
 
     A heartbeat counts only when it has changed something. A violation stays until the next milestone.
-    Calls for the same branch can share ``checked``, which remembers whether each searched event is news.
+    Calls for the same branch can share ``checked``, which remembers whether each searched event is significant.
     """
     checked = {} if checked is None else checked
     branch, count = moment.branch, moment.count
@@ -93,7 +93,7 @@ def newest_news(
         if number not in checked:
             after = moment_after(moment, number + 1)
             is_minor = ends_short_write(branch[number], after) or notes_refusal(branch[number])
-            checked[number] = not is_minor and has_news(after)
+            checked[number] = not is_minor and is_significant(after)
         if checked[number]:
             return moment_after(moment, number + 1)
     return moment_after(moment, known)
@@ -110,7 +110,7 @@ def age_us(told: Moment, shown: Moment) -> int:
     if not shown.history.times.is_exact:
         return 0
     is_on_event = told.count < shown.count and shown.time_us == shown.branch.time_at(shown.count)
-    if is_on_event and (_saves_since(told, shown) or told.count == told_news(shown).count):
+    if is_on_event and (_saves_since(told, shown) or told.count == after_main_event(shown).count):
         return 0  # One step shows events together with their disk writes.
     return max(0, shown.time_us - shown.branch.time_at(told.count))
 
@@ -121,8 +121,8 @@ def _saves_since(told: Moment, shown: Moment) -> bool:
     return last.cause < told.count and ends_short_write(last, shown)
 
 
-def _news_of_step(moment: Moment) -> list[int]:
-    """Return the numbers of the events whose news a step shows if it stops at this moment.
+def _significant_in_step(moment: Moment) -> list[int]:
+    """Return the numbers of the significant events that a step shows if it stops at this moment.
 
     The messages of an event leave when its disk write ends. So the event is shown after a short write.
     To keep their order, the events during this write are shown then, too.
@@ -142,7 +142,9 @@ def _news_of_step(moment: Moment) -> list[int]:
     unsaved = (write.cause for write in writes if _is_short(write.cause, write.done_us, moment))
     numbers = range(first, min(unsaved, default=count))
     moments = (moment_after(moment, number + 1) for number in numbers)
-    return [at.count - 1 for at in moments if has_news(at) and not _awaits_other_followers(at)]
+    return [
+        at.count - 1 for at in moments if is_significant(at) and not _awaits_other_followers(at)
+    ]
 
 
 def ends_short_write(record: Record, moment: Moment) -> bool:
@@ -157,8 +159,8 @@ def _is_short(cause: int, done_us: int, moment: Moment) -> bool:
     return done_us - moment.branch[cause].time_us < moment.network.quality.latency_us[0]
 
 
-def has_news(moment: Moment) -> bool:
-    """Return whether the last event is news. An action is not counted, because it has a step of its own."""
+def is_significant(moment: Moment) -> bool:
+    """Return whether the last event is significant. An action is not counted, because it has a step of its own."""
     last = moment.branch[moment.count - 1]
     event = last.event
     is_hidden = not moment.secrecy.shows("other_servers") and last.part > 1
@@ -199,9 +201,9 @@ def _changes_state(record: Record, moment: Moment) -> bool:
 
 
 def _awaits_other_followers(moment: Moment) -> bool:
-    """Return whether the same request is about to bring its news to another follower.
+    """Return whether the same request is about to change another follower.
 
-    If their responses do not matter, all followers learn the news in one step.
+    If their responses do not matter, one step shows the change of all followers.
     """
     record = moment.branch[moment.count - 1]
     flight = record.event.flight if isinstance(record.event, Delivered) else None

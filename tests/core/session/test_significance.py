@@ -1,4 +1,4 @@
-"""Steps stop at news, and Raft goes on by itself until nothing more would happen."""
+"""Steps stop at significant events, and Raft goes on by itself until nothing more would happen."""
 
 import pytest
 
