@@ -91,7 +91,7 @@ class EntryPage:
         """Let each line of the roll call describe only its stopped requests, if it has any, and no later retry."""
         assert self.roll_call is not None
         retold = {
-            line.server: line_of(then, line.topic, stopped, decides=line.decides)
+            line.server: line_of(then, line.wording, stopped, decides=line.decides)
             for line in self.lines
             if line.fate is not Fate.NEVER_SENT
             if (stopped := [exchange for exchange in line.exchanges if exchange.is_stopped])

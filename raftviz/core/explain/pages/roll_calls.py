@@ -23,7 +23,7 @@ from raftviz.core.explain.causes.fates import (
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_words as words
 from raftviz.core.explain.pages.answer import RollCall, RollLine
-from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, RollTopic, sum_up
+from raftviz.core.explain.pages.roll_words import ExchangeLine, RollSummary, RollWording, sum_up
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import (
@@ -72,7 +72,7 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
     host = (past if end < 0 else past.before(end)).host(candidate)
     count = _votes(then, host.server, what, end)
     kind = raft.PreVoteRequest if is_pre_vote else raft.RequestVoteRequest
-    topic = attrs.evolve(words.PRE_VOTES if is_pre_vote else words.VOTES, term=term)
+    wording = attrs.evolve(words.PRE_VOTES if is_pre_vote else words.VOTES, term=term)
     fact = "pre_granted" if is_pre_vote else "granted"
 
     def exchanges(voter: int) -> list[Exchange]:
@@ -90,8 +90,8 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
         asked = past if end < 0 else past.before(end)
         return own or [unsent_exchange(asked, candidate, voter, (kind,))]
 
-    label = say("{noun}[ in <term> {term}]", noun=say(topic.label), term=term)
-    roll_call = _counted(then, topic, candidate, count, label, exchanges)
+    label = say("{noun}[ in <term> {term}]", noun=say(wording.label), term=term)
+    roll_call = _counted(then, wording, candidate, count, label, exchanges)
     if isinstance(then.host(candidate).server.role, Leader) and not count.is_reached:
         # A changed rule has let it win, so the responses decide, and not what is missing.
         heard = Fate.COUNTED, Fate.REFUSED
@@ -152,9 +152,9 @@ def copies_roll_call(
 
 def missing_copy_roll_call(past: RunPast, leader: int, index: int, *servers: int) -> RollCall:
     """Return what has become of the requests with which a leader copies an entry to servers that lack it."""
-    topic = words.copies(index)
+    wording = words.copies(index)
     found = (_deciding(past, _copies(past, leader, server, index)) for server in servers)
-    return RollCall(tuple(words.line_of(past, topic, each, decides=True) for each in found))
+    return RollCall(tuple(words.line_of(past, wording, each, decides=True) for each in found))
 
 
 def commit_roll_call(past: RunPast, leader: int, index: int, since: int, *servers: int) -> RollCall:
@@ -315,7 +315,7 @@ def _votes(past: RunPast, server: Server, what: Counted, end: int) -> QuorumCoun
 
 def _counted(
     past: RunPast,
-    topic: RollTopic,
+    wording: RollWording,
     asker: int,
     count: QuorumCount,
     label: Phrase,
@@ -328,12 +328,12 @@ def _counted(
         is_missed = any(voter in group.voters and group.missing != 0 for group in count.groups)
         decides = is_counted if count.is_reached else is_missed and voter not in count.agreed
         if voter == asker:
-            lines.append(words.own_line(past, topic, asker, is_counted=is_counted, count=count))
+            lines.append(words.own_line(past, wording, asker, is_counted=is_counted, count=count))
             continue
         found = exchanges(voter)
         if is_counted:
             answered = [each for each in found if each.fate in (Fate.COUNTED, Fate.REFUSED)]
-            if topic is not words.READ:  # Only for a read is a refusal as good as an agreement.
+            if wording is not words.READ:  # Only for a read is a refusal as good as an agreement.
                 answered = [each for each in answered if each.agrees] or answered
             first = answered[-1] if answered else Exchange(asker, voter, Fate.COUNTED)
             found = [attrs.evolve(first, fate=Fate.COUNTED)]
@@ -341,7 +341,7 @@ def _counted(
             main, *others = _deciding(past, found)
             is_in_vain = main.fate is Fate.COUNTED
             found = [attrs.evolve(main, fate=Fate.ARRIVED) if is_in_vain else main, *others]
-        lines.append(words.line_of(past, topic, found, decides=decides))
+        lines.append(words.line_of(past, wording, found, decides=decides))
     return RollCall(tuple(lines), count, label)
 
 

@@ -18,7 +18,7 @@ from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
 
 
 @attrs.frozen
-class RollTopic:
+class RollWording:
     """The templates for one kind of roll call, such as that of votes.
 
     ``label`` names what is counted, and ``request`` names the message. ``agreed`` says what a server did if it agreed,
@@ -35,21 +35,21 @@ class RollTopic:
     term: int = 0
 
 
-VOTES = RollTopic(
+VOTES = RollWording(
     "<votes>", "<vote> request", "<voted> for {leader}", "<voted> for itself", "<vote>"
 )
-PRE_VOTES = RollTopic(
+PRE_VOTES = RollWording(
     "pre-<votes>", "pre-<vote> request", "would <vote> for {leader}", "would <vote> for itself"
 )
-READ = RollTopic("confirmations", "<heartbeat>", "confirmed {leader} as the <leader>")
-CONTACTS = RollTopic("responses", "<heartbeat>", "responded")
-HEARTBEATS = RollTopic("", "<heartbeat>", "responded", refused="rejected the <heartbeat>")
+READ = RollWording("confirmations", "<heartbeat>", "confirmed {leader} as the <leader>")
+CONTACTS = RollWording("responses", "<heartbeat>", "responded")
+HEARTBEATS = RollWording("", "<heartbeat>", "responded", refused="rejected the <heartbeat>")
 
 
-def copies(index: int) -> RollTopic:
+def copies(index: int) -> RollWording:
     """Return the templates for a roll call of the copies of an entry."""
     stored = "stored {index:entry}"
-    return RollTopic("", "copy", stored, stored, refused="rejected the message", index=index)
+    return RollWording("", "copy", stored, stored, refused="rejected the message", index=index)
 
 
 @attrs.frozen
@@ -57,7 +57,7 @@ class ExchangeLine(RollLine):
     """A line of a roll call, with the exchanges that it describes. The first sets its fate; the others are earlier."""
 
     exchanges: tuple[Exchange, ...] = ()
-    topic: RollTopic = VOTES
+    wording: RollWording = VOTES
 
 
 @attrs.frozen
@@ -122,7 +122,7 @@ _SITUATIONS = {
 
 
 def line_of(
-    past: RunPast, topic: RollTopic, exchanges: Sequence[Exchange], *, decides: bool
+    past: RunPast, wording: RollWording, exchanges: Sequence[Exchange], *, decides: bool
 ) -> ExchangeLine:
     """Return the roll call's line for the receiver of these exchanges. The first exchange sets the line's fate."""
     if barrier := _barrier(past, exchanges[0]):
@@ -132,7 +132,7 @@ def line_of(
     events = tuple(dict.fromkeys(event for exchange in exchanges for event in exchange.events))
     line = ExchangeLine(
         main.receiver, main.fate, NOTHING_SAID, NOTHING_SAID, events, blamed, decides,
-        tuple(exchanges), topic,
+        tuple(exchanges), wording,
     )  # fmt: skip
     text = _filled(past, _WORDS[_situation(past, line)][0], [line])
     cause = _reason(past, main) if main.fate in (Fate.REFUSED, Fate.IGNORED) else NOTHING_SAID
@@ -152,11 +152,11 @@ def line_of(
 
 
 def own_line(
-    past: RunPast, topic: RollTopic, server: int, *, is_counted: bool, count: QuorumCount
+    past: RunPast, wording: RollWording, server: int, *, is_counted: bool, count: QuorumCount
 ) -> RollLine:
     """Return the line for the candidate or leader itself, which says whether its own vote or copy counts."""
     if is_counted:
-        text = past.say("{server} " + topic.own, server=server, index=topic.index)
+        text = past.say("{server} " + wording.own, server=server, index=wording.index)
         return RollLine(server, Fate.COUNTED, text)
     is_saving = bool(past.host(server).disk.writes)
     template = "{server} {be} still saving" if is_saving else "{server} has not counted itself"
@@ -219,7 +219,7 @@ def _without_futile_repeat(past: RunPast, line: ExchangeLine) -> ExchangeLine:
     main, *earlier = line.exchanges
     is_pending = main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) and not main.blamed
     if past.is_over and is_pending and line.blamed:
-        return line_of(past, line.topic, earlier, decides=line.decides)
+        return line_of(past, line.wording, earlier, decides=line.decides)
     return line
 
 
@@ -267,7 +267,7 @@ def _situation(past: RunPast, line: ExchangeLine) -> str:
     """Return the key in ``_WORDS`` whose templates describe a line."""
     main = line.exchanges[0]
     if main.fate is Fate.COUNTED:
-        return _counted_situation(past, line.topic, main)
+        return _counted_situation(past, line.wording, main)
     if _barrier(past, main):
         return "doomed"
     if main.fate is Fate.ON_ITS_WAY:
@@ -275,8 +275,8 @@ def _situation(past: RunPast, line: ExchangeLine) -> str:
     if main.fate is Fate.CRASHED and main.flight is None:
         return "unsent by crash" if main.concerns_response else "stopped sender"
     if main.fate is Fate.NEVER_SENT:
-        is_held_back = line.topic.index and line.exchanges[1:]
-        return "unsent entry" if is_held_back else _unsent_situation(past, line.topic, main)
+        is_held_back = line.wording.index and line.exchanges[1:]
+        return "unsent entry" if is_held_back else _unsent_situation(past, line.wording, main)
     return _SITUATIONS[main.fate][main.concerns_response]
 
 
@@ -291,29 +291,29 @@ def _barrier(past: RunPast, exchange: Exchange) -> Blame:
     return tuple(fault for fault in faults if fault < past.moment.count)
 
 
-def _counted_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
+def _counted_situation(past: RunPast, wording: RollWording, exchange: Exchange) -> str:
     """Return the key in ``_WORDS`` for a counted server. A bug can count a refusal, an old vote or a missing copy."""
     request = exchange.request
     if request is None or request.unknown:
         return "counted"
     wrongly = "counted somehow" if past.moment.hides_bug else "miscounted"
-    if topic.index:
+    if wording.index:
         host = past.as_of(exchange.arrived).host(exchange.receiver)
-        is_stored = host.server.log.last_index >= topic.index or "log" in host.unknown
+        is_stored = host.server.log.last_index >= wording.index or "log" in host.unknown
         return "counted" if is_stored else wrongly
-    if topic.term and exchange.agrees is False:
+    if wording.term and exchange.agrees is False:
         return wrongly
-    return "old vote" if term_of(request.message) < topic.term else "counted"
+    return "old vote" if term_of(request.message) < wording.term else "counted"
 
 
-def _unsent_situation(past: RunPast, topic: RollTopic, exchange: Exchange) -> str:
+def _unsent_situation(past: RunPast, wording: RollWording, exchange: Exchange) -> str:
     if exchange.ended >= 0:
         return "stopped sender"
-    if topic is HEARTBEATS and past.leader_until(exchange.sender) >= 0:
+    if wording is HEARTBEATS and past.leader_until(exchange.sender) >= 0:
         return "no more"
     if past.moment.network.is_whiteboard:
         return "no move"
-    return "unsent entry" if topic.index else "unsent"
+    return "unsent entry" if wording.index else "unsent"
 
 
 def _direction(line: ExchangeLine) -> str:
@@ -325,15 +325,19 @@ def _direction(line: ExchangeLine) -> str:
 
 def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Text) -> Phrase:
     line, naming = lines[0], past.moment.naming
-    topic, main, direction = line.topic, line.exchanges[0], _direction(line)
+    wording, main, direction = line.wording, line.exchanges[0], _direction(line)
     servers, is_many = naming.mentions(each.server for each in lines), bool(lines[1:])
-    values: dict[str, object] = {"leader": main.sender, "server": line.server, "index": topic.index}
+    values: dict[str, object] = {
+        "leader": main.sender,
+        "server": line.server,
+        "index": wording.index,
+    }
     for key in ("request", "agreed", "refused", "response"):
-        values[key] = past.say(getattr(topic, key), **values)
-    is_stored = main.agrees and (not topic.index or _has_stored(main, topic.index))
+        values[key] = past.say(getattr(wording, key), **values)
+    is_stored = main.agrees and (not wording.index or _has_stored(main, wording.index))
     about = "{server}: the {request}"
     if main.concerns_response:
-        is_told = is_stored and topic.agreed != "responded" and main.response
+        is_told = is_stored and wording.agreed != "responded" and main.response
         about = "{server} {agreed}, but its response" if is_told else "{server}: its response"
     is_repeated = main.is_stopped and sum(each.is_stopped for each in line.exchanges) > 1
     values["s"] = "s" if is_many or is_repeated else ""
@@ -342,8 +346,8 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
         "from": "the {response}{s} from {servers}",
         "between": "the messages to and from {servers}",
     }[direction]
-    plural = "copies" if topic.index else topic.request + "s"
-    whose = past.say("{leader}'s" if topic.request == HEARTBEATS.request else "the", **values)
+    plural = "copies" if wording.index else wording.request + "s"
+    whose = past.say("{leader}'s" if wording.request == HEARTBEATS.request else "the", **values)
     requests = say(plural) if values["s"] else values["request"]
     values |= {"servers": servers, "whose": whose, "requests": requests}
     is_plural = bool(values["s"]) or direction == "between"
