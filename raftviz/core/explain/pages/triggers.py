@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blame_for_stop
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import WhySentence
-from raftviz.core.explain.wordings.event_text import event_sentence, message_words
+from raftviz.core.explain.wordings.event_text import event_sentence, message_description
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.core.sim.links.network import Flight
@@ -46,7 +46,7 @@ def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySente
         yield WhySentence(text, blamed)
     sent = decision_of(past.moment, flight)
     sent = sent if sent >= 0 else past.record(number).cause
-    message = about_message(message_words(flight.message, flight.unknown), flight.id)
+    message = about_message(message_description(flight.message, flight.unknown), flight.id)
     text = past.say("{source} had sent {message}.", source=flight.source, message=message)
     yield WhySentence(text, (sent,) if sent >= 0 else ())
     changes = past.index.facts.backwards(("changed in flight", flight.id), number)

@@ -12,7 +12,7 @@ from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
-from raftviz.core.explain.wordings.event_text import event_sentence, lost_words, message_words
+from raftviz.core.explain.wordings.event_text import event_sentence, lost_words, message_description
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.clients.client import DONE, Client
@@ -209,7 +209,7 @@ def _loss(event: Lost, moment: Moment) -> EventClause:
     else:
         template, who, other = "{message} from {other} to {me} {fate}", flight.target, flight.source
     values = {
-        "message": capitalized(message_words(flight.message, flight.unknown)),
+        "message": capitalized(message_description(flight.message, flight.unknown)),
         "other": naming.mention(other),
         "fate": lost_words(flight, event.why, naming),
     }

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.core.explain.wordings.bug_text import bug_sentence
-from raftviz.core.explain.wordings.event_text import entry_content, message_words, timer_words
+from raftviz.core.explain.wordings.event_text import entry_content, message_description, timer_words
 from raftviz.core.explain.wordings.field_text import value_words
 from raftviz.core.explain.wordings.setting_text import differences_at
 from raftviz.core.sim.clients.client import Client
@@ -187,7 +187,7 @@ def _flight_lines(moment: Moment) -> Iterator[str]:
     naming = moment.naming
     targets: dict[str, list[str]] = {}
     for flight in moment.state.flights.values():
-        words = message_words(flight.message, flight.unknown)
+        words = message_description(flight.message, flight.unknown)
         if isinstance(flight.message, RequestVoteResponse) and "term" not in flight.unknown:
             words = f"{words} (term {flight.message.term})"
         state = "Held" if isinstance(flight, HeldFlight) else "In flight"

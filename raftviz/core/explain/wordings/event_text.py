@@ -40,7 +40,7 @@ def lost_words(flight: Flight, why: str, naming: Naming) -> Phrase:
     return say(fate, receiver=naming.mention(flight.target))
 
 
-def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> Text:
+def message_description(message: messages.Message, unknown: Set[str] = NOTHING) -> Text:
     """Return a message in a few words, such as “a heartbeat” or “a vote request for term 2”.
 
     ``unknown`` contains the names of fields that a recording does not contain.
@@ -208,8 +208,10 @@ def _received_words(flight: Flight, naming: Naming) -> Text:
             would = "would" if granted else "would not"
             return tell("a pre-<vote> response: {source} {would} vote for {target}", would=would)
     if _is_own_booking(flight, naming):
-        return message_words(flight.message)
-    return tell("{message} from {source}", message=message_words(flight.message, flight.unknown))
+        return message_description(flight.message)
+    return tell(
+        "{message} from {source}", message=message_description(flight.message, flight.unknown)
+    )
 
 
 def timer_words(before: object) -> Text:
