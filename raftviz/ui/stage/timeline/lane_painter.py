@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.event_codes import DOWN, MessageCode, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.stage.timeline.scene import Arrows, Band, Split, TimelinePicture
-from raftviz.ui.stage.timeline.shown_messages import MessageBand
+from raftviz.ui.stage.timeline.shown_messages import MessageStream
 
 _DASHES = {RoleCode.LEARNER: (2.6, (5.0, 1.6)), RoleCode.NOT_A_MEMBER: (1.4, (8.0, 6.0))}
 """The widths and dash patterns of the lines of servers that do not vote."""
@@ -109,7 +109,7 @@ class _Chart:
             fill.setAlphaF(0.13 if side == largest else 0.28)
             colored(self.painter, None, fill).drawRoundedRect(box, 5, 5)
 
-    def stream(self, stream: MessageBand) -> None:
+    def stream(self, stream: MessageStream) -> None:
         """Paint a band in the place of messages that are too dense for arrows."""
         scale, lanes, theme = self.picture.scale, self.picture.lanes, self.style.theme
         left = max(scale.x(stream.start_us), -20.0)

@@ -19,7 +19,11 @@ from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.timeline import bookmark_flags
 from raftviz.ui.stage.timeline.election_timers import TimerBar, running_timer
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
-from raftviz.ui.stage.timeline.shown_messages import MessageBand, arrows_and_streams, heartbeats_fit
+from raftviz.ui.stage.timeline.shown_messages import (
+    MessageStream,
+    arrows_and_streams,
+    heartbeats_fit,
+)
 
 _LOST_PX = 16.0
 _MIN_BAND_PX = 2.0
@@ -113,7 +117,7 @@ class TimelinePicture:
     """Whether the history does not contain the first events, because they were deleted."""
     times: TimeDisplay = SINCE_START
     known_count: int = NEVER
-    streams: tuple[MessageBand, ...] = ()
+    streams: tuple[MessageStream, ...] = ()
     timers: tuple[TimerBar, ...] = ()
 
 

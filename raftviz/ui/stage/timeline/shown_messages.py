@@ -30,8 +30,8 @@ _ALWAYS_NEEDED = (MessageCode.VOTE_REQUEST, MessageCode.VOTE_GRANTED, MessageCod
 
 
 @attrs.frozen
-class MessageBand:
-    """A band that stands for ``count`` messages between the lanes ``top`` and ``bottom``."""
+class MessageStream:
+    """A shaded area that stands for ``count`` messages between the lanes ``top`` and ``bottom``."""
 
     start_us: int
     end_us: int
@@ -53,7 +53,7 @@ def cell_us(scale: TimeScale) -> int:
 
 def arrows_and_streams(
     index: TimelineIndex, rows: Ints, scale: TimeScale, known_count: int, *, heartbeats: bool
-) -> tuple[Ints, tuple[MessageBand, ...]]:
+) -> tuple[Ints, tuple[MessageStream, ...]]:
     """Return those of these rows of ``legs`` that are arrows, and the streams that contain the others.
 
     A message that an action changed is always an arrow. No event after ``known_count`` counts.
@@ -129,7 +129,7 @@ def _is_changed(index: TimelineIndex, rows: Ints, known_count: int) -> NDArray[n
     return is_changed
 
 
-def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> MessageBand:
+def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> MessageStream:
     since, end, source, target, term = (
         index.legs.column(field)[rows] for field in ("since", "end", "source", "target", "term")
     )
@@ -137,6 +137,6 @@ def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> MessageBand:
     usual_term = np.sort(term)[
         (len(term) + np.count_nonzero(term == 0) - 1) // 2
     ]  # clients have term 0
-    return MessageBand(
+    return MessageStream(
         *map(int, (since[0], end.max(), lanes.min(), lanes.max(), usual_term, len(rows)))
     )

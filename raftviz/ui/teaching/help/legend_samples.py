@@ -51,7 +51,7 @@ from raftviz.ui.stage.timeline.scene import (
     TimelinePicture,
     timeline_picture,
 )
-from raftviz.ui.stage.timeline.shown_messages import MessageBand
+from raftviz.ui.stage.timeline.shown_messages import MessageStream
 from raftviz.ui.teaching.help.diagram_samples import DIAGRAM_SAMPLES, DiagramSample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
@@ -173,7 +173,10 @@ SAMPLES: dict[str, Sample] = {
     "fate:lost": _arrow(MessageCode.ENTRIES, MessageFate.LOST),
     "fate:held": _arrow(MessageCode.ENTRIES, MessageFate.FLYING, held=True),
     "stream": attrs.evolve(
-        _quiet(), lanes=_PAIR, bands=_FOLLOWERS, streams=(MessageBand(24_000, 92_000, 1, 2, 2, 50),)
+        _quiet(),
+        lanes=_PAIR,
+        bands=_FOLLOWERS,
+        streams=(MessageStream(24_000, 92_000, 1, 2, 2, 50),),
     ),
     "timer_bar": _band(timers=(TimerBar(1, 16_000, 96_000, 0, has_expired=True),)),
     "act": _band(marks=(ActionMark(WIDTH / 2, 1, 0),)),
