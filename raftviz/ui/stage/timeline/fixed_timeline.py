@@ -28,7 +28,7 @@ from raftviz.ui.stage.timeline import marker_painter, scene
 from raftviz.ui.stage.timeline.election_timers import with_timer_remainders
 from raftviz.ui.stage.timeline.hit_test import mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
-from raftviz.ui.stage.timeline.labels import Pill, Word
+from raftviz.ui.stage.timeline.labels import Pill, PlacedLabel
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in
@@ -103,18 +103,18 @@ class FixedTimeline:
             timers=tuple(with_timer_remainders(picture.timers, self._start_us)),
             ticks=ticks(scale, 84 * style.unit, axis),
         )
-        pills, words = placed_labels(index, picture, style, (), describe=_told_action)
+        pills, labels = placed_labels(index, picture, style, (), describe=_told_action)
         pills = tuple(_at_end(pill, picture) for pill in pills)
         if row:
-            words = tuple(_above(word, lanes.y(0), style) for word in words)
-        words += tuple(
+            labels = tuple(_above(label, lanes.y(0), style) for label in labels)
+        labels += tuple(
             _load_labels(
-                picture, style, [pill.box for pill in pills] + [word.box for word in words]
+                picture, style, [pill.box for pill in pills] + [label.box for label in labels]
             )
         )
-        words += tuple(_result_counts(picture, style, self._results))
-        words += tuple(
-            _outcome_labels(self._outcomes, picture, style, [word.box for word in words])
+        labels += tuple(_result_counts(picture, style, self._results))
+        labels += tuple(
+            _outcome_labels(self._outcomes, picture, style, [label.box for label in labels])
         )
         with clipped(painter, QRectF(style.gutter, 0, width - style.gutter, height)):
             painter.translate(style.gutter, 0)
@@ -127,7 +127,7 @@ class FixedTimeline:
             marker_painter.paint_signs(painter, picture, style, ())
             marker_painter.paint_axis(painter, picture, style, -NEVER)
             marker_painter.paint_terms(painter, pills, style, NoCache())
-            marker_painter.paint_words(painter, words, style)
+            marker_painter.paint_labels(painter, labels, style)
         marker_painter.paint_names(painter, picture, style, index.naming, clients=index.has_clients)
 
     def _paint_writes(self, painter: QPainter, picture: TimelinePicture, style: Style) -> None:
@@ -221,7 +221,7 @@ def _leases(history: History, branch: Branch, head_us: int) -> Iterator[tuple[in
 
 def _outcome_labels(
     outcomes: list[RequestOutcome], picture: TimelinePicture, style: Style, taken: list[Box]
-) -> Iterator[Word]:
+) -> Iterator[PlacedLabel]:
     """Yield labels such as “get x: 1” at the clients' line, where they have room. Stale reads come first.
 
     The label of a write ends at its dot, and that of a read begins there, so a read can closely follow a write.
@@ -237,11 +237,11 @@ def _outcome_labels(
             box = Box(max(0, min(left, picture.scale.width - wide)), top, wide, metrics.height())
             if not any(map(box.grown(4, 0).touches, taken)):
                 taken.append(box)
-                yield Word(text, box, "broken" if outcome.is_stale else "text")
+                yield PlacedLabel(text, box, "broken" if outcome.is_stale else "text")
                 break
 
 
-def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Word]:
+def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[PlacedLabel]:
     """Return a label such as “6 tickets” for each dot that stands for several results.
 
     A label's number includes the neighboring dots under the label. Overlapping labels are merged.
@@ -254,7 +254,7 @@ def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Wo
         dots[last if x - last < 3 * style.unit else x] += 1
     top = picture.lanes.y(0) - 5 * style.unit - metrics.ascent()
 
-    def labels(gap: float) -> Iterator[Word]:
+    def labels(gap: float) -> Iterator[PlacedLabel]:
         groups: list[list[float]] = []
         for x in dots:
             if not groups or x - groups[-1][-1] >= gap:
@@ -265,21 +265,23 @@ def _result_counts(picture: TimelinePicture, style: Style, noun: str) -> list[Wo
                 text = f"{count} {noun}"
                 wide = metrics.horizontalAdvance(text)
                 left = min((group[0] + group[-1] - wide) / 2, picture.scale.width - wide)
-                yield Word(text, Box(max(left, 0), top, wide, metrics.ascent()))
+                yield PlacedLabel(text, Box(max(left, 0), top, wide, metrics.ascent()))
 
     room = metrics.horizontalAdvance(f"{dots.total()} {noun} ")
     for gap in (room / 2, room):
-        words = [*labels(gap)]
-        if not any(left.box.grown(4, 0).touches(right.box) for left, right in pairwise(words)):
-            return words
+        placed = [*labels(gap)]
+        if not any(left.box.grown(4, 0).touches(right.box) for left, right in pairwise(placed)):
+            return placed
     return [*labels(inf)]
 
 
-def _above(word: Word, y: float, style: Style) -> Word:
+def _above(label: PlacedLabel, y: float, style: Style) -> PlacedLabel:
     """If a label is on the clients' line at ``y``, move it up, so that it covers no result."""
-    if word.box.y > y:
-        return word
-    return attrs.evolve(word, box=word.box.moved(0, y - 4 * style.unit - word.box.h - word.box.y))
+    if label.box.y > y:
+        return label
+    return attrs.evolve(
+        label, box=label.box.moved(0, y - 4 * style.unit - label.box.h - label.box.y)
+    )
 
 
 def _at_end(pill: Pill, picture: TimelinePicture) -> Pill:
@@ -292,7 +294,7 @@ def _at_end(pill: Pill, picture: TimelinePicture) -> Pill:
     return attrs.evolve(pill, box=pill.box.moved(band.x1 - 2 - pill.box.w - pill.box.x, 0))
 
 
-def _load_labels(picture: TimelinePicture, style: Style, taken: list[Box]) -> Iterator[Word]:
+def _load_labels(picture: TimelinePicture, style: Style, taken: list[Box]) -> Iterator[PlacedLabel]:
     """Yield labels such as “7 entries” below the lowest arrows of batches, where they have room."""
     arrows, metrics = picture.arrows, QFontMetricsF(style.font)
     is_lowest = arrows.y1 >= arrows.y1[arrows.load > 1].max(initial=0) - 1
@@ -303,4 +305,4 @@ def _load_labels(picture: TimelinePicture, style: Style, taken: list[Box]) -> It
         fits = 0 <= box.x <= picture.scale.width - wide and box.y + box.h <= picture.lanes.bottom
         if fits and not any(map(box.grown(6, 0).touches, taken)):
             taken.append(box)
-            yield Word(text, box)
+            yield PlacedLabel(text, box)

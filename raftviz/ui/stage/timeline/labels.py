@@ -33,7 +33,7 @@ _NOTE_MARGIN_PX = 16.0
 
 
 @attrs.frozen
-class Word:
+class PlacedLabel:
     """A label and the rectangle that it covers."""
 
     text: str
@@ -74,7 +74,7 @@ class Pill:
 
 
 @attrs.frozen
-class Saying:
+class UnplacedLabel:
     """A label for an action or a violation. It has no position yet.
 
     The label belongs to the point ``x`` on a server's line. ``lane`` is the number of the
@@ -87,7 +87,7 @@ class Saying:
     tone: Literal["text", "broken"] = "text"
 
     @classmethod
-    def of_violation(cls, violation: Violation, scale: TimeScale) -> "Saying":
+    def of_violation(cls, violation: Violation, scale: TimeScale) -> "UnplacedLabel":
         """Return the label for a violated property."""
         return cls(scale.x(violation[0]), 0, f"{violation[2]} is violated", "broken")
 
@@ -103,44 +103,42 @@ def merged_violations(violations: Sequence[Violation], us_per_px: float) -> tupl
     )
 
 
-def placed_words(
-    said: Sequence[Saying],
+def place_event_labels(
+    unplaced: Sequence[UnplacedLabel],
     lanes: Lanes,
     width: float,
     sizes: LabelSizes,
     pills: Sequence[Pill] = (),
     flags: Sequence[Box] = (),
-) -> tuple[Word, ...]:
+) -> tuple[PlacedLabel, ...]:
     """Place as many labels as possible. They cover no label, no bookmark and no action's symbol.
 
     Violations are placed first, and can cover symbols. Then follow the labels that concern all servers,
     and the labels of each server. If a label does not fit, its end is left out.
     """
     taken = _Taken([*(pill.box for pill in pills), *flags])
-    near = [saying for saying in said if -_OFFSCREEN_PX < saying.x < width]
+    near = [label for label in unplaced if -_OFFSCREEN_PX < label.x < width]
     arm = 4 * sizes.unit
     symbols = [
-        Box.around(saying.x, lanes.y(saying.lane), arm, 1)
-        for saying in near
-        if saying.tone == "text"
+        Box.around(label.x, lanes.y(label.lane), arm, 1) for label in near if label.tone == "text"
     ]
 
-    def word_of(saying: Saying) -> Word | None:
-        for text in _shortened(saying.text):
-            for place in _places(saying, sizes.measure(text), lanes, sizes, pills):
-                box = _kept_in(place, saying, width, sizes)
-                is_whole = box.x + box.w <= width or saying.tone == "broken"
+    def place_label(label: UnplacedLabel) -> PlacedLabel | None:
+        for text in _shortened(label.text):
+            for place in _places(label, sizes.measure(text), lanes, sizes, pills):
+                box = _kept_in(place, label, width, sizes)
+                is_whole = box.x + box.w <= width or label.tone == "broken"
                 if is_whole and box.y + box.h <= lanes.bottom and taken.leaves(box):
                     taken.add(box)
-                    return Word(text, box, saying.tone)
+                    return PlacedLabel(text, box, label.tone)
         return None
 
-    near.sort(key=lambda saying: (saying.lane, saying.x, saying.text))
-    placed = [word_of(saying) for saying in near if saying.tone == "broken"]
+    near.sort(key=lambda label: (label.lane, label.x, label.text))
+    placed = [place_label(label) for label in near if label.tone == "broken"]
     for symbol in symbols:
         taken.add(symbol, margin=1)
-    placed += [word_of(saying) for saying in near if saying.tone == "text" and saying.text]
-    return tuple(word for word in placed if word and word.box.x + word.box.w >= 0)
+    placed += [place_label(label) for label in near if label.tone == "text" and label.text]
+    return tuple(label for label in placed if label and label.box.x + label.box.w >= 0)
 
 
 def _shortened(text: str) -> Iterator[str]:
@@ -151,7 +149,7 @@ def _shortened(text: str) -> Iterator[str]:
         yield f"{' '.join(words[:_FEWEST_WORDS])} …"
 
 
-def note_box(free: Box, size: tuple[float, float], words: Sequence[Word]) -> Box | None:
+def note_box(free: Box, size: tuple[float, float], labels: Sequence[PlacedLabel]) -> Box | None:
     """Return the place for a text at half the height of the area ``free``.
 
     The text must be to the right of all labels at this height. If there is not enough room, return
@@ -159,7 +157,7 @@ def note_box(free: Box, size: tuple[float, float], words: Sequence[Word]) -> Box
     """
     wide, high = size
     row = Box(free.x, free.y + (free.h - high) / 2, free.w, high)
-    ends = (word.box.x + word.box.w for word in words if word.box.touches(row))
+    ends = (label.box.x + label.box.w for label in labels if label.box.touches(row))
     left, right = max([free.x, *ends]), free.x + free.w
     if right - left < wide + _NOTE_MARGIN_PX:
         return None
@@ -189,25 +187,25 @@ class _Taken:
         return range(int(box.y // _STRETCH_PX), int((box.y + box.h) // _STRETCH_PX) + 1)
 
 
-def _kept_in(box: Box, saying: Saying, width: float, sizes: LabelSizes) -> Box:
+def _kept_in(box: Box, label: UnplacedLabel, width: float, sizes: LabelSizes) -> Box:
     """Keep a label inside the timeline, and return the rectangle of the label.
 
     If the label extends beyond the right edge of the timeline, move it to the left of its
     symbol.
     """
-    before = saying.x - 8 * sizes.unit - box.w
+    before = label.x - 8 * sizes.unit - box.w
     return box if box.x + box.w <= width or before < 0 else Box(before, box.y, box.w, box.h)
 
 
 def _places(
-    saying: Saying, wide: float, lanes: Lanes, sizes: LabelSizes, pills: Sequence[Pill]
+    label: UnplacedLabel, wide: float, lanes: Lanes, sizes: LabelSizes, pills: Sequence[Pill]
 ) -> Iterator[Box]:
     """Yield the rectangles in which a label can be placed, the best one first."""
     unit, high = sizes.unit, sizes.height
-    y, start = lanes.y(saying.lane), saying.x + 8 * unit
+    y, start = lanes.y(label.lane), label.x + 8 * unit
     low = min(high, lanes.strip)
     above_all = Box(start, lanes.y(0) - low / 2, wide, low)
-    if not saying.lane or lanes.is_compact:
+    if not label.lane or lanes.is_compact:
         yield above_all
         return
     fits_between_lines = lanes.pitch >= high + 13 * unit
@@ -215,7 +213,7 @@ def _places(
         yield Box(start, y - high - 6 * unit, wide, high)
     for pill in pills:
         # The line of a server that is not running shows nothing that a label could hide.
-        if pill.plain and pill.lane == saying.lane and 0 <= pill.box.x - saying.x <= 16 * unit:
+        if pill.plain and pill.lane == label.lane and 0 <= pill.box.x - label.x <= 16 * unit:
             yield Box(pill.box.x + pill.box.w + 4 * unit, y - high / 2, wide, high)
     if fits_between_lines:
         yield Box(start, y + 6 * unit, wide, high)

@@ -15,7 +15,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.icons import paint_flag
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.timeline.labels import Pill, Violation, Word, note_box
+from raftviz.ui.stage.timeline.labels import Pill, PlacedLabel, Violation, note_box
 from raftviz.ui.stage.timeline.server_names import server_names
 
 if TYPE_CHECKING:
@@ -78,22 +78,22 @@ def paint_timers(painter: QPainter, picture: "TimelinePicture", style: Style) ->
             painter.drawEllipse(QPointF(end, top + high / 2), 0.8 * high, 0.8 * high)
 
 
-def paint_words(painter: QPainter, words: Sequence[Word], style: Style) -> None:
+def paint_labels(painter: QPainter, labels: Sequence[PlacedLabel], style: Style) -> None:
     """Paint the labels of actions and violations."""
     ground = QColor(style.theme.surface)
     ground.setAlpha(225)
-    for word in words:
-        box = QRectF(*word.box)
+    for label in labels:
+        box = QRectF(*label.box)
         colored(painter, None, ground).drawRoundedRect(box.adjusted(-2, 0, 2, 0), 3, 3)
-        write(painter, box, word.text, style.font, getattr(style.theme, word.tone))
+        write(painter, box, label.text, style.font, getattr(style.theme, label.tone))
 
 
 def paint_end_note(
-    painter: QPainter, picture: "TimelinePicture", words: Sequence[Word], style: Style
+    painter: QPainter, picture: "TimelinePicture", labels: Sequence[PlacedLabel], style: Style
 ) -> None:
     """In the empty parts before and after the history, paint texts that explain why they are empty.
 
-    The texts do not cover the labels in ``words``.
+    The texts do not cover the ``labels``.
     """
     notes = [(picture.end_note, max(0.0, picture.head_x), picture.scale.width)]
     if picture.begins_later:
@@ -101,7 +101,7 @@ def paint_end_note(
     lanes, metrics = picture.lanes, QFontMetricsF(style.font)
     for text, left, right in notes:
         size = metrics.horizontalAdvance(text), metrics.height()
-        box = note_box(Box(left, lanes.top, right - left, lanes.height), size, words)
+        box = note_box(Box(left, lanes.top, right - left, lanes.height), size, labels)
         if box is not None:
             write(painter, QRectF(*box), text, style.font, style.theme.muted)
 

@@ -82,7 +82,7 @@ def placed_labels(
     *,
     terms: bool = True,
     describe: Callable[[TimelineIndex, ActionMark], Text] = hit_test.mark_words,
-) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
+) -> tuple[tuple[labels.Pill, ...], tuple[labels.PlacedLabel, ...]]:
     """Return the labels of terms and roles, and the labels of actions and violations."""
     lanes, scale = picture.lanes, picture.scale
     acted = frozenset(mark.event for mark in picture.marks)
@@ -91,7 +91,7 @@ def placed_labels(
     # If a server has the label “crashed”, the action needs no second label.
     told = _crashes_in(index, picture) & {pill.event for pill in pills}
     marks = [mark for mark in picture.marks if mark.event not in told]
-    said = [labels.Saying.of_violation(violation, scale) for violation in violations]
+    unplaced = [labels.UnplacedLabel.of_violation(violation, scale) for violation in violations]
     sizes = _label_sizes(style.font, style)
     for mark in marks:
         text = str(describe(index, mark))
@@ -100,9 +100,9 @@ def placed_labels(
             right = mark.x + sizes.measure(text) + 12 * style.unit
             if has_result(index, scale.time_us(mark.x), scale.time_us(right), picture.known_count):
                 text = ""
-        said.append(labels.Saying(mark.x, mark.lane, text))
+        unplaced.append(labels.UnplacedLabel(mark.x, mark.lane, text))
     flags = bookmark_flags.flag_boxes(picture.flags, lanes)
-    return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
+    return pills, labels.place_event_labels(unplaced, lanes, scale.width, sizes, pills, flags)
 
 
 def _label_sizes(font: QFont, style: Style) -> labels.LabelSizes:
@@ -133,13 +133,13 @@ class TimelineRenderer:
     read: int = attrs.field(init=False)
     picture: TimelinePicture = attrs.field(init=False)
     pills: tuple[labels.Pill, ...] = attrs.field(init=False)
-    words: tuple[labels.Word, ...] = attrs.field(init=False)
+    event_labels: tuple[labels.PlacedLabel, ...] = attrs.field(init=False)
 
     def __attrs_post_init__(self) -> None:
         self.read = len(self.index)
         self._violations = labels.merged_violations(self._violations, self.scale.us_per_px)
         self.picture = picture = self._painted_chart()
-        self.pills, self.words = placed_labels(
+        self.pills, self.event_labels = placed_labels(
             self.index, picture, self.style, self._violations, terms=self.shows_terms
         )
 
@@ -174,22 +174,22 @@ class TimelineRenderer:
         painter.drawPixmap(0, 0, self._chart.pixmap)
         if moment.secrecy.shows("timers"):
             marker_painter.paint_timers(painter, picture, style)
-        marker_painter.paint_end_note(painter, picture, self.words, style)
+        marker_painter.paint_end_note(painter, picture, self.event_labels, style)
         if rows := {*self._rows_of(message), *([hovered] if isinstance(hovered, int) else [])}:
             place = (self.scale, picture.lanes, self.head_us, self.known_count)
             paint_subject(painter, picture, arrows(self.index, np.array([*rows]), *place), style)
-        pills, words = list(self.pills), list(self.words)
+        pills, event_labels = list(self.pills), list(self.event_labels)
         if moment.known_us < self.head_us:
             x = self.scale.x(moment.known_us)
             later = QRectF(x, 0, self.scale.width - x, picture.lanes.bottom)
             painter.fillRect(later, QColor(style.theme.raised))
-            pills, words = self._labels_until(x)
+            pills, event_labels = self._labels_until(x)
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(painter, picture, style, cursor_us, begins_us=begins_us)
         marker_painter.paint_cursor(painter, picture, style, cursor_us)
         marker_painter.paint_terms(painter, pills, style, self._kept)
         marker_painter.paint_flags(painter, picture, style)
-        marker_painter.paint_words(painter, words, style)
+        marker_painter.paint_labels(painter, event_labels, style)
         painter.restore()
         clients, lanes = self.index.has_clients, picture.lanes
         box = QRectF(0, lanes.top - 1, style.gutter, lanes.bottom - lanes.top + style.axis)
@@ -203,17 +203,17 @@ class TimelineRenderer:
         names = tuple(map(self.index.history.naming.name, range(1, lanes.servers + 1)))
         self._kept.paint(painter, box, (lanes, clients, names), paint_names_in)
 
-    def _labels_until(self, x: float) -> tuple[list[labels.Pill], list[labels.Word]]:
+    def _labels_until(self, x: float) -> tuple[list[labels.Pill], list[labels.PlacedLabel]]:
         """Return the labels to the left of ``x``. Their places do not reveal the events after it."""
         bands = (attrs.evolve(band, x1=min(band.x1, x)) for band in self.picture.bands)
         marks = (mark for mark in self.picture.marks if mark.x <= x)
         known = attrs.evolve(self.picture, bands=tuple(bands), marks=tuple(marks))
-        pills, words = placed_labels(
+        pills, event_labels = placed_labels(
             self.index, known, self.style, self._violations, terms=self.shows_terms
         )
         return (
             [pill for pill in pills if pill.box.x + pill.box.w <= x],
-            [word for word in words if word.box.x + word.box.w <= x],
+            [label for label in event_labels if label.box.x + label.box.w <= x],
         )
 
     def _enter_chart(self, painter: QPainter) -> None:

@@ -155,7 +155,7 @@ def _timeline(
     def paint_words(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
         marker_painter.paint_flags(painter, picture, style)
-        marker_painter.paint_words(painter, words, style)
+        marker_painter.paint_labels(painter, words, style)
 
     def paint_cursor(painter: QPainter, style: Style) -> None:
         marker_painter.paint_cursor(painter, picture, style, int(start_us))

@@ -17,7 +17,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline import hit_test
 from raftviz.ui.stage.timeline.bookmark_flags import flag_boxes
-from raftviz.ui.stage.timeline.labels import Saying, placed_words
+from raftviz.ui.stage.timeline.labels import UnplacedLabel, place_event_labels
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.server_names import server_names
 from tests.ui.stage.timeline.sample_bookmarks import SIZES, mark
@@ -105,8 +105,8 @@ def test_at_no_height_a_label_covers_the_line_of_a_running_server(
     style: Style, height: int
 ) -> None:
     lanes = style.lanes(5, height)
-    said = [Saying(20.0 * at, 1 + at % 5, "make it time out now") for at in range(20)]
-    words = placed_words(said, lanes, 400, SIZES)
+    said = [UnplacedLabel(20.0 * at, 1 + at % 5, "make it time out now") for at in range(20)]
+    words = place_event_labels(said, lanes, 400, SIZES)
     assert words
     for word in words:
         assert word.box.x + word.box.w <= 400

@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.time_axis import Lanes
 from raftviz.ui.stage.timeline import fixed_timeline
 from raftviz.ui.stage.timeline.election_timers import TimerBar, with_timer_remainders
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
-from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, Saying, placed_words
+from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, UnplacedLabel, place_event_labels
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.chart_recorder import recorded
 from tests.tools.experiments.lease_study import EXACT, SLOW, lease_run
@@ -111,7 +111,7 @@ def test_results_are_called_responses_if_no_seats_are_sold() -> None:
 def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> None:
     words = []
     monkeypatch.setattr(
-        fixed_timeline.marker_painter, "paint_words", lambda *given: words.extend(given[1])
+        fixed_timeline.marker_painter, "paint_labels", lambda *given: words.extend(given[1])
     )
     run = run_study(shipped_study("pipelining"), (7, 0))
     timeline = FixedTimeline(run.history, run.branch, ms(100), ms(500))
@@ -183,7 +183,7 @@ def test_a_result_comes_from_a_server_that_a_drawn_request_has_reached(monkeypat
 def test_a_pill_does_not_push_the_label_of_a_server_to_the_clients() -> None:
     lanes, sizes = Lanes(3, top=20, height=260, strip=20), LabelSizes(lambda _: 90, 20, 1)
     pill = Pill(1, "term 1", 1, plain=False, box=Box(2, lanes.y(1) - 9, 50, 18))
-    (word,) = placed_words([Saying(0, 1, "S1 times out")], lanes, 600, sizes, [pill])
+    (word,) = place_event_labels([UnplacedLabel(0, 1, "S1 times out")], lanes, 600, sizes, [pill])
 
     assert abs(word.box.y + word.box.h / 2 - lanes.y(1)) <= sizes.height
 

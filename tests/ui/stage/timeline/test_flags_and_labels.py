@@ -22,11 +22,11 @@ from raftviz.ui.stage.timeline.bookmark_flags import (
 from raftviz.ui.stage.timeline.labels import (
     LabelSizes,
     Pill,
-    Saying,
-    Word,
+    PlacedLabel,
+    UnplacedLabel,
     note_box,
     pills,
-    placed_words,
+    place_event_labels,
 )
 from raftviz.ui.stage.timeline.scene import Band, TimelinePicture, timeline_picture
 from tests.core.session.branches import fork, grow, played
@@ -105,12 +105,16 @@ def test_the_right_edge_cuts_off_no_label_of_a_bookmark() -> None:
 PILLS = LabelSizes(lambda text: text_width(text, 10), 13, 1)
 
 
-def labels(shown: TimelinePicture, said: Sequence[Saying], lanes: Lanes) -> list[tuple[str, Box]]:
+def labels(
+    shown: TimelinePicture, said: Sequence[UnplacedLabel], lanes: Lanes
+) -> list[tuple[str, Box]]:
     """Return every label with its rectangle."""
     acted = frozenset(action_mark.event for action_mark in shown.marks)
     some = pills(shown.bands, acted, lanes, shown.scale.width, PILLS)
     found = [(pill.text, pill.box) for pill in some]
-    found += [(w.text, w.box) for w in placed_words(said, lanes, shown.scale.width, SIZES, some)]
+    found += [
+        (w.text, w.box) for w in place_event_labels(said, lanes, shown.scale.width, SIZES, some)
+    ]
     found += [(flag.text, flag.label) for flag in shown.flags if flag.label]
     found += [("flag", flag.box(lanes)) for flag in shown.flags]
     return found
@@ -134,10 +138,10 @@ def overlaps(found: Sequence[tuple[str, Box]]) -> list[str]:
     return [f"{a} and {b}" for (a, p), (b, q) in combinations(found, 2) if p.touches(q)]
 
 
-def event_labels_of(shown: TimelinePicture) -> list[Saying]:
-    violated = Saying.of_violation((ms(450), (1, 2), "Election Safety"), shown.scale)
+def event_labels_of(shown: TimelinePicture) -> list[UnplacedLabel]:
+    violated = UnplacedLabel.of_violation((ms(450), (1, 2), "Election Safety"), shown.scale)
     marks = [
-        Saying(action_mark.x, action_mark.lane, f"you did something at {action_mark.event}")
+        UnplacedLabel(action_mark.x, action_mark.lane, f"you did something at {action_mark.event}")
         for action_mark in shown.marks
     ]
     return [violated, *marks]
@@ -182,24 +186,24 @@ def test_a_label_moves_if_its_best_position_is_occupied() -> None:
     lanes = attrs.evolve(LANES, height=22 + 5 * 16.0)
     pill = Pill(2, "crashed", 1, plain=True, box=Box(202, lanes.y(2) - 6, 50, 12))
     above = Pill(1, "term 1", 1, plain=False, box=Box(190, lanes.y(1) - 6, 60, 12))
-    said = [Saying(200, 2, "you crashed S2")]
-    (word,) = placed_words(said, lanes, 1_000, SIZES, [pill, above])
+    said = [UnplacedLabel(200, 2, "you crashed S2")]
+    (word,) = place_event_labels(said, lanes, 1_000, SIZES, [pill, above])
 
     assert word.box.x >= pill.box.x + pill.box.w
     assert word.box.y == lanes.y(2) - SIZES.height / 2
 
 
 def test_a_label_that_fits_nowhere_is_left_out() -> None:
-    said = [Saying(200.0 + n, 0, f"you did {n}") for n in range(9)]
+    said = [UnplacedLabel(200.0 + n, 0, f"you did {n}") for n in range(9)]
 
-    assert len(placed_words(said, LANES, 1_000, SIZES)) == 1
+    assert len(place_event_labels(said, LANES, 1_000, SIZES)) == 1
 
 
 def test_the_note_in_the_empty_part_of_the_timeline_avoids_labels() -> None:
     free, size = Box(200, 40, 300, 100), (110.0, 16.0)
     beside, above = (
-        Word("crash S1", Box(190, 80, 90, 16)),
-        Word("restart S1", Box(190, 44, 300, 16)),
+        PlacedLabel("crash S1", Box(190, 80, 90, 16)),
+        PlacedLabel("restart S1", Box(190, 44, 300, 16)),
     )
     alone, moved = note_box(free, size, [above]), note_box(free, size, [above, beside])
 
@@ -210,14 +214,14 @@ def test_the_note_in_the_empty_part_of_the_timeline_avoids_labels() -> None:
 
 
 def test_the_note_is_hidden_if_labels_leave_no_room() -> None:
-    word = Word("crash S1", Box(190, 80, 250, 16))
+    word = PlacedLabel("crash S1", Box(190, 80, 250, 16))
 
     assert note_box(Box(200, 40, 300, 100), (110, 16), [word]) is None
 
 
 def test_labels_stay_above_the_lower_edge_of_the_lanes() -> None:
-    said = [Saying(200, LANES.servers, f"word {n}") for n in range(3)]
-    words = placed_words(said, LANES, 1_000, SIZES)
+    said = [UnplacedLabel(200, LANES.servers, f"word {n}") for n in range(3)]
+    words = place_event_labels(said, LANES, 1_000, SIZES)
 
     assert words
     assert all(word.box.y + word.box.h <= LANES.bottom for word in words)

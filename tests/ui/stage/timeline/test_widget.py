@@ -535,10 +535,10 @@ def test_the_label_of_a_request_makes_room_for_the_result(view: TimelineView) ->
     perform(world, act_from_text("request x=1", 5))
     view.show_moment(now(world))
     view.look_like(TimeScale(0, 1_500, view.scale.width))
-    assert view._shown().words
+    assert view._shown().event_labels
     world.run_until(ms(600))
     view.show_moment(now(world))
-    assert not view._shown().words
+    assert not view._shown().event_labels
 
 
 def reopen_after_idle_time(view: TimelineView) -> World:
