@@ -95,7 +95,7 @@ class TimelineView(TimeChart):
         self._flagged_for: tuple[object, ...] = ()
         self.shows_bookmarks = True
         self._selected: Picked | None = None
-        self._sheet: TimelineRenderer | None = None
+        self._renderer: TimelineRenderer | None = None
         self._hovered: Found | None = None
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setAccessibleName(panel_title("timeline"))
@@ -138,15 +138,15 @@ class TimelineView(TimeChart):
         if (key := (moment.branch, tuple(marked))) != self._flagged_for:
             self._flagged_for = key
             self._flagged = tuple(mark for mark in marked if mark.is_on(moment.branch))
-        sheet = self._sheet
+        renderer = self._renderer
         if (
-            sheet is None
+            renderer is None
             or not same
-            or sheet.index is not self._index
-            or sheet.scale is not self.scale
-            or (sheet.known_count, sheet.shows_terms) != _secrets(moment)
-            or not sheet.still_shows(
-                head, len(sheet.index), self._flagged, roughly=self._is_playing
+            or renderer.index is not self._index
+            or renderer.scale is not self.scale
+            or (renderer.known_count, renderer.shows_terms) != _secrets(moment)
+            or not renderer.still_shows(
+                head, len(renderer.index), self._flagged, roughly=self._is_playing
             )
         ):
             self._forget()
@@ -242,7 +242,7 @@ class TimelineView(TimeChart):
         self._forget()
 
     def _forget(self) -> None:
-        self._sheet = None
+        self._renderer = None
         self._hovered = None
         self.viewport().update()
 
@@ -254,18 +254,20 @@ class TimelineView(TimeChart):
         ratio = self.devicePixelRatioF()
         if self._moment is None or self._index is None:
             return None
-        if self._sheet is None or self._sheet.ratio != ratio:
+        if self._renderer is None or self._renderer.ratio != ratio:
             from raftviz.ui.stage.timeline.renderer import TimelineRenderer
 
             index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
             marks = (self._violations, self._flagged)
-            self._sheet = TimelineRenderer(
+            self._renderer = TimelineRenderer(
                 index, self.head_us, *look, *marks, *_secrets(self._moment)
             )
-            is_complete = self._sheet.picture.has_heartbeats and not self._sheet.picture.streams
+            is_complete = (
+                self._renderer.picture.has_heartbeats and not self._renderer.picture.streams
+            )
             self.setToolTip(HINT if is_complete else f"Zoom in to see all messages.\n{HINT}")
-        return self._sheet
+        return self._renderer
 
     # Handle Qt events
 
@@ -274,14 +276,14 @@ class TimelineView(TimeChart):
             painter.setPen(QColor(self._style.theme.muted))
             painter.drawText(area, Qt.AlignmentFlag.AlignCenter, self._progress_text)
             return
-        sheet = self._shown()
-        if sheet is None or self._moment is None:
+        renderer = self._shown()
+        if renderer is None or self._moment is None:
             self._first_painted.emit()
             return
         message = self._selected.flight_id if isinstance(self._selected, PickedMessage) else None
-        sheet.paint(painter, self._moment, self._hovered, message)
+        renderer.paint(painter, self._moment, self._hovered, message)
         if server := server_of(self._selected):
-            sheet.paint_selected(painter, server)
+            renderer.paint_selected(painter, server)
 
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
@@ -300,13 +302,13 @@ class TimelineView(TimeChart):
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
         """Return the ``ClickTarget`` at a position, or at the current time if ``at`` is None."""
-        sheet, moment = self._shown(), self._moment
-        if sheet is None or moment is None or (at is not None and at.x() < self._style.gutter):
+        renderer, moment = self._shown(), self._moment
+        if renderer is None or moment is None or (at is not None and at.x() < self._style.gutter):
             return None, QPointF()
         if at is None:
             x = self._style.gutter + min(max(self.scale.x(moment.time_us), 0), self.scale.width)
-            return ClickTarget(moment.time_us), QPointF(x, sheet.picture.lanes.bottom)
-        target = sheet.click_target(self._found(at), self._time_at(at))
+            return ClickTarget(moment.time_us), QPointF(x, renderer.picture.lanes.bottom)
+        target = renderer.click_target(self._found(at), self._time_at(at))
         if target.event is not None:
             target = attrs.evolve(target, words=self.words_at(at).partition("\n")[0])
         return target, at
@@ -326,8 +328,8 @@ class TimelineView(TimeChart):
 
     def accessible_things(self) -> list[Thing]:
         """Return the visible actions and bookmarks for screen readers."""
-        sheet = self._shown()
-        if sheet is None or self._moment is None:
+        renderer = self._shown()
+        if renderer is None or self._moment is None:
             return []
         plain = partial(shown_text, moment=self._moment)
         return [
@@ -335,17 +337,17 @@ class TimelineView(TimeChart):
                 key,
                 plain(words),
                 box.moved(self._style.gutter, 0),
-                partial(self._pick, sheet, found),
+                partial(self._pick, renderer, found),
             )
-            for key, words, box, found in sheet.accessible_items(self._moment)
+            for key, words, box, found in renderer.accessible_items(self._moment)
         ]
 
     def words_at(self, position: QPointF) -> str:
         """Return the tooltip for a position in the widget. In an empty area, return an empty text."""
-        sheet = self._shown()
-        if sheet is None or self._moment is None:
+        renderer = self._shown()
+        if renderer is None or self._moment is None:
             return ""
-        words = sheet.words_at(position.x(), position.y(), self._moment)
+        words = renderer.words_at(position.x(), position.y(), self._moment)
         return shown_text(words, self._moment)
 
     def _is_free(self, at: QPointF) -> bool:
@@ -356,10 +358,10 @@ class TimelineView(TimeChart):
         return self._found(at) is None
 
     def _found(self, position: QPointF) -> "Found | None":
-        sheet = self._shown()
-        if sheet is None or self._moment is None:
+        renderer = self._shown()
+        if renderer is None or self._moment is None:
             return None
-        return sheet.hit(position.x(), position.y(), self._moment)
+        return renderer.hit(position.x(), position.y(), self._moment)
 
     def _point_at(self, at: QPointF) -> None:
         found = self._found(at)
@@ -378,12 +380,12 @@ class TimelineView(TimeChart):
             super()._scrub_to(at)
 
     def _click(self, at: QPointF) -> None:
-        sheet, found = self._shown(), self._found(at)
-        if sheet is not None and found is not None:
-            self._pick(sheet, found)
+        renderer, found = self._shown(), self._found(at)
+        if renderer is not None and found is not None:
+            self._pick(renderer, found)
 
-    def _pick(self, sheet: "TimelineRenderer", found: "Found") -> None:
-        target = sheet.click_target(found, 0)
+    def _pick(self, renderer: "TimelineRenderer", found: "Found") -> None:
+        target = renderer.click_target(found, 0)
         if target.flight is not None:
             self.message_picked.emit(target.flight)
         elif target.marked:

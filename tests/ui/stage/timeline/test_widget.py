@@ -325,10 +325,10 @@ def test_a_jump_brings_the_cursor_back_into_view(view: TimelineView, world: Worl
 
 def test_moving_the_cursor_does_not_repaint_the_chart(view: TimelineView, world: World) -> None:
     grabbed(view)
-    kept = view._sheet  # the cached chart is the only evidence that nothing was painted again
+    kept = view._renderer  # the cached chart is the only evidence that nothing was painted again
     view.show_moment(at(world, ms(390)))
 
-    assert view._sheet is kept
+    assert view._renderer is kept
 
 
 def test_another_branch_can_be_shown(view: TimelineView, world: World) -> None:
