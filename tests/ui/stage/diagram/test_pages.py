@@ -13,7 +13,7 @@ from raftviz.core.changes.detection import kinds_of
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy, Viewpoint
-from raftviz.ui.stage.diagram.events import steps
+from raftviz.ui.stage.diagram.events import drawn_events
 from raftviz.ui.stage.diagram.events.nouns import page_nouns
 from raftviz.ui.stage.diagram.layout import pages as cutting
 from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
@@ -187,7 +187,7 @@ def test_a_page_does_not_end_with_an_action(width):
     index = index_of(end)
     *finished, _ = estimated_pages(index, end.count, width)
     assert finished
-    assert not any(index.steps[index.place(it.events.stop) - 1].is_action for it in finished)
+    assert not any(index.drawn_events[index.place(it.events.stop) - 1].is_action for it in finished)
 
 
 def test_a_copy_in_flight_continues_on_the_next_page():
@@ -203,7 +203,7 @@ def test_a_copy_in_flight_continues_on_the_next_page():
 class TestAnEstimateThatIsTooLow:
     @pytest.fixture(autouse=True)
     def _underestimate(self, monkeypatch):
-        monkeypatch.setattr(steps, "_WIDTHS", {})
+        monkeypatch.setattr(drawn_events, "_WIDTHS", {})
 
     def test_is_corrected_when_its_page_is_shown(self):
         assert {sheet.width for sheet in sheets_of(end_of(WRITES), 700)} == {700}

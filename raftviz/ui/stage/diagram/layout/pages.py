@@ -31,8 +31,8 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
+from raftviz.ui.stage.diagram.events.drawn_events import DrawnEvent, DrawnEventIndex
 from raftviz.ui.stage.diagram.events.scope import DiagramScope, FailedTerms
-from raftviz.ui.stage.diagram.events.steps import DrawnStep, StepIndex
 from raftviz.ui.stage.diagram.layout.fitting import filled_part, lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
@@ -46,7 +46,7 @@ _MEASURED = 4
 """This number of first pages are measured in advance, so that the tabs of a short run never move."""
 
 _LONG_RUN = 2_000
-"""From this number of steps on, cutting takes so long that only the shown page is measured."""
+"""From this number of drawn events on, cutting takes so long that only the shown page is measured."""
 
 _FULL, _SPARSE = 0.95, 0.8
 """A page that is cut anew aims at the first part of its room. Below the second part, it takes more events."""
@@ -66,31 +66,31 @@ class DiagramPage(NamedTuple):
 
 
 class _Cutter:
-    """Cuts the steps into pages of one width. It reads each step once, and never looks ahead."""
+    """Cuts the drawn events into pages of one width. It reads each once, and never looks ahead."""
 
-    def __init__(self, steps: Sequence[DrawnStep], room: float, *, is_roomy: bool) -> None:
-        self._steps, self.room, self._read = steps, room * (_ROOMY_SHARE if is_roomy else 1), 0
+    def __init__(self, events: Sequence[DrawnEvent], room: float, *, is_roomy: bool) -> None:
+        self._events, self.room, self._read = events, room * (_ROOMY_SHARE if is_roomy else 1), 0
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
         self.rooms: dict[int, float] = {}
         """The corrected room of each page whose estimate was wrong, by its first event."""
         self.measured: set[DiagramPage] = set()
-        self._drawn: list[DrawnStep] = []
-        """The steps of the last page. A gap is one step."""
+        self._drawn: list[DrawnEvent] = []
+        """The drawn events of the last page. A gap counts as one."""
         self._used, self._limit = 0.0, self.room_of(0)
         self._skipped: tuple[FailedTerms, ...] = ()
         self._rounds: list[int] = []
         """The timeouts since which only elections have failed."""
-        self._unfolded: tuple[list[DrawnStep], tuple[FailedTerms, ...]] | None = None
-        """The steps and gaps with the last failed round, which is drawn if the next round has a winner."""
+        self._unfolded: tuple[list[DrawnEvent], tuple[FailedTerms, ...]] | None = None
+        """The drawn events and gaps with the last failed round, which is drawn if the next round has a winner."""
 
     def room_of(self, start: int) -> float:
         return self.rooms.get(start) or max(self.room - _STARTS * bool(start), _LEAST_ROOM)
 
     def correct(self, place: int, start: int, room: float) -> None:
         """Give another room to the page at a place, and forget it and all later ones."""
-        self.rooms[start], self._read = room, bisect_left(self._steps, (start,))
+        self.rooms[start], self._read = room, bisect_left(self._events, (start,))
         del self._finished[place:]
         del self._states[bisect_left(self._states, place, key=itemgetter(1)) + 1 :]
         self._rounds, self._unfolded = [], None
@@ -98,37 +98,37 @@ class _Cutter:
 
     def pages(self, count: int, most: int = NEVER) -> list[DiagramPage]:
         """Return the pages of the first ``count`` events. Only the first ``most`` of them are sure to be cut."""
-        steps, stop = self._steps, bisect_left(self._steps, (count,))
+        events, stop = self._events, bisect_left(self._events, (count,))
         while self._read < stop and len(self._finished) < most:
-            step = steps[self._read]
+            event = events[self._read]
             self._read += 1
-            if step.opens_round or (self._rounds and not step.is_electing):
-                self._follow_rounds(step)
-            self._drawn.append(step)
-            self._used += step.width
+            if event.opens_round or (self._rounds and not event.is_electing):
+                self._follow_rounds(event)
+            self._drawn.append(event)
+            self._used += event.width
             if self._used > self._limit and len(self._drawn) > 1:
                 self._finish(self._limit)
         _, finished, skipped = self._states[bisect_left(self._states, (count,)) - 1]
         start = self._finished[finished - 1].events.stop if finished else 0
         return [*self._finished[:finished], DiagramPage(range(start, count), skipped)]
 
-    def _follow_rounds(self, step: DrawnStep) -> None:
+    def _follow_rounds(self, event: DrawnEvent) -> None:
         """Begin a round of elections, or end a series of failed ones."""
-        if step.opens_round:
+        if event.opens_round:
             if len(self._rounds) >= _FEW_ROUNDS:
-                self._skip(step.number)
-            self._rounds.append(step.number)
+                self._skip(event.number)
+            self._rounds.append(event.number)
         else:
-            if self._unfolded and step.kind is Kind.WIN:
+            if self._unfolded and event.kind is Kind.WIN:
                 winning = (it for it in self._drawn if it.number >= self._rounds[-1])
                 self._set([*self._unfolded[0], *winning], self._unfolded[1])
             self._rounds, self._unfolded = [], None
 
-    def _set(self, drawn: list[DrawnStep], skipped: tuple[FailedTerms, ...]) -> None:
+    def _set(self, drawn: list[DrawnEvent], skipped: tuple[FailedTerms, ...]) -> None:
         """Replace the content of the last page."""
         self._drawn, self._skipped, self._used = drawn, skipped, sum(it.width for it in drawn)
         self._limit = self.room_of(self._start)
-        now = self._steps[self._read - 1].number if self._read else -1
+        now = self._events[self._read - 1].number if self._read else -1
         self._states.append((max(now, self._states[-1][0]), len(self._finished), skipped))
 
     def _skip(self, stop: int) -> None:
@@ -147,7 +147,7 @@ class _Cutter:
         )
         self._unfolded = self._drawn, self._skipped
         skipped = *(it for it in self._skipped if it not in known), gap
-        self._set([*kept, DrawnStep(stop - 1, first, _GAP, Kind.DETAIL)], skipped)
+        self._set([*kept, DrawnEvent(stop - 1, first, _GAP, Kind.DETAIL)], skipped)
 
     @property
     def _start(self) -> int:
@@ -155,30 +155,30 @@ class _Cutter:
 
     def _finish(self, room: float) -> None:
         """End the page at the latest instant with the fewest messages in flight."""
-        steps, origins, moved = self._drawn, list[int](), 0.0
+        events, origins, moved = self._drawn, list[int](), 0.0
         cuts: list[tuple[int, float, int, int]] = []
-        for place in range(len(steps) - 1, 0, -1):
-            last = steps[place - 1]
-            insort(origins, steps[place].origin)
-            moved += steps[place].width
+        for place in range(len(events) - 1, 0, -1):
+            last = events[place - 1]
+            insort(origins, events[place].origin)
+            moved += events[place].width
             if cuts and (not cuts[-1][0] or self._used - moved < _LEAST_FILL * room):
                 break
             flying = bisect_left(origins, last.number + 1)
-            stop = min([steps[place].number, *origins[flying : flying + 1]])
+            stop = min([events[place].number, *origins[flying : flying + 1]])
             cuts.append((flying + last.is_action, moved, place, stop))
         *_, place, stop = min(cuts)
         own = tuple(it for it in self._skipped if it.events.start < stop)
         self._finished.append(DiagramPage(range(self._start, stop), own))
-        self._set(steps[place:], self._skipped[len(own) :])
+        self._set(events[place:], self._skipped[len(own) :])
         self._unfolded = None
 
 
-class PageIndex(StepIndex):
+class PageIndex(DrawnEventIndex):
     """The pages of a branch. It remembers the cuts for the latest widths, such as that of the drawer."""
 
     def __init__(self, branch: Branch, parent: "PageIndex | None") -> None:
         super().__init__(branch, parent)
-        self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.steps))
+        self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.drawn_events))
 
     def _cutter_for(self, width: float, sizes: DiagramSizes, *, is_roomy: bool = False) -> _Cutter:
         return self._cutters(width / sizes.font - _MARGINS, is_roomy=is_roomy)
@@ -214,7 +214,7 @@ class PageIndex(StepIndex):
                 filled_part(diagram, width, height, sizes, is_roomy=is_roomy),
                 page.events.start,
             )
-            used = sum(it.width for it in self._steps_of(page)) + _GAP * len(page.skipped)
+            used = sum(it.width for it in self._drawn_events_of(page)) + _GAP * len(page.skipped)
             room, known = _FULL * used / (filled or 1), cutter.room_of(start)
             may_grow = place < min(in_advance, len(pages) - 1) and start not in cutter.rooms
             if filled > 1 and min(used, known) > _LEAST_ROOM / 2:
@@ -224,10 +224,10 @@ class PageIndex(StepIndex):
             else:
                 cutter.measured.add(page)
 
-    def _steps_of(self, page: DiagramPage) -> Iterator[DrawnStep]:
+    def _drawn_events_of(self, page: DiagramPage) -> Iterator[DrawnEvent]:
         first = page.events.start
         for gap in (*(it.events for it in page.skipped), range(page.events.stop, NEVER)):
-            yield from self.steps[self.place(first) : self.place(gap.start)]
+            yield from self.drawn_events[self.place(first) : self.place(gap.start)]
             first = gap.stop
 
     def scope_of(
@@ -239,7 +239,7 @@ class PageIndex(StepIndex):
             moment_after(now, stop),
             first,
             tuple(it for it in violations if it.event < stop),
-            changes=(first, *(step.number for step in self._steps_of(page))),
+            changes=(first, *(event.number for event in self._drawn_events_of(page))),
             continues=stop < now.count,
             skipped=page.skipped,
             is_page=True,

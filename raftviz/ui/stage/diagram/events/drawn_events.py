@@ -24,7 +24,7 @@ _WIDTHS = {
     **dict.fromkeys((*REFUSALS, Kind.BACK_OFF, Kind.REPEATED_VOTE), 4.5),
     **dict.fromkeys((Kind.DELETION, Kind.INSTALL), 10.0),
 }  # fmt: skip
-"""For each kind, about the mean width of its first step in a broadcast. Further ones stand below it."""
+"""For each kind, about the mean width of its first event in a broadcast. Further ones stand below it."""
 
 _OTHER_WIDTH, _ACTION_WIDTH = 0.25, 2.5
 
@@ -35,7 +35,7 @@ _WITHOUT_LEADER = {
 """All that happens while elections fail."""
 
 
-class DrawnStep(NamedTuple):
+class DrawnEvent(NamedTuple):
     """An event that a diagram may draw, with its main change. Its ``width`` is a multiple of the text size."""
 
     number: int
@@ -50,12 +50,14 @@ class DrawnStep(NamedTuple):
     """Whether it is a timeout while no other election is under way."""
 
 
-class StepIndex(BranchIndex):
+class DrawnEventIndex(BranchIndex):
     """The changes of a branch, and the ends of the messages that these changes have sent."""
 
-    def __init__(self, branch: Branch, parent: "StepIndex | None") -> None:
+    def __init__(self, branch: Branch, parent: "DrawnEventIndex | None") -> None:
         super().__init__(branch, parent)
-        self.steps: list[DrawnStep] = parent.steps[: parent.place(branch.fork)] if parent else []
+        self.drawn_events: list[DrawnEvent] = (
+            parent.drawn_events[: parent.place(branch.fork)] if parent else []
+        )
         self.changes: set[int] = (
             {it for it in parent.changes if it < branch.fork} if parent else set()
         )
@@ -64,8 +66,8 @@ class StepIndex(BranchIndex):
         """Which server has refused what since the last change. A diagram omits the repeats."""
 
     def place(self, count: int) -> int:
-        """Return the number of steps among the first ``count`` events."""
-        return bisect_left(self.steps, count, key=attrgetter("number"))
+        """Return the number of drawn events among the first ``count`` events."""
+        return bisect_left(self.drawn_events, count, key=attrgetter("number"))
 
     def _note(self, number: int, record: Record) -> None:
         origin, is_action = self._origin(number, record), isinstance(record.event, ActionPerformed)
@@ -81,20 +83,20 @@ class StepIndex(BranchIndex):
             self._refusals.add((record.part, kind))
         elif kind in SAVES or not (Kind.KNOWN_COMMIT in kinds or origin in self.changes):
             return
-        is_further = any((it.origin, it.kind) == (origin, kind) for it in self.steps[-8:])
+        is_further = any((it.origin, it.kind) == (origin, kind) for it in self.drawn_events[-8:])
         width = _OTHER_WIDTH if is_further else _WIDTHS.get(kind, _OTHER_WIDTH)
         width = _ACTION_WIDTH if is_action else width
         is_timeout = kind in ELECTIONS and isinstance(record.event, TimedOut)
         is_electing = kinds <= _WITHOUT_LEADER and not is_action
         opens_round = is_timeout and not self._is_voting(number)
-        self.steps.append(
-            DrawnStep(number, origin, width, kind, is_action, is_electing, opens_round)
+        self.drawn_events.append(
+            DrawnEvent(number, origin, width, kind, is_action, is_electing, opens_round)
         )
 
     def _is_voting(self, count: int) -> bool:
         """Return whether a request for a vote or a response is in flight, or the last timeout waits for a disk."""
-        if self.steps and self.steps[-1].kind is Kind.ELECTION:
-            last = self.branch[self.steps[-1].number]
+        if self.drawn_events and self.drawn_events[-1].kind is Kind.ELECTION:
+            last = self.branch[self.drawn_events[-1].number]
             if not last.flights and self.branch[count].part != last.part:
                 return True
         return any(isinstance(it.message, ELECTING) for it in self.branch.flights(count).values())
