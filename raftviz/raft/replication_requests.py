@@ -23,7 +23,7 @@ from msgspec.structs import replace
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
-from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
+from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, SnapshotTransfer
 
 
 def send_to(
@@ -164,7 +164,7 @@ def _heartbeat(
     )
 
 
-def next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Transfer:
+def next_transfer(snapshot: Snapshot | None, transfer: SnapshotTransfer | None) -> SnapshotTransfer:
     """Begin to send a snapshot, or continue with the first part that the follower may lack (§7)."""
     if transfer is not None:
         return attrs.evolve(transfer, offset=min(transfer.offset, transfer.reported))
@@ -172,7 +172,7 @@ def next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Trans
         raise ValueError(
             "a follower needs an entry that is neither in the leader's log nor in a snapshot"
         )
-    return Transfer(
+    return SnapshotTransfer(
         snapshot.last_included_index,
         snapshot.last_included_term,
         snapshot.replica.to_text(),
@@ -180,7 +180,9 @@ def next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Trans
     )
 
 
-def chunk_of(options: Options, server: Server, transfer: Transfer) -> InstallSnapshotRequest:
+def chunk_of(
+    options: Options, server: Server, transfer: SnapshotTransfer
+) -> InstallSnapshotRequest:
     """Return a request with the part of the snapshot that the leader must send next (Figure 13)."""
     text, offset = transfer.text, transfer.offset
     data = text[offset : offset + options.chunk]

@@ -112,7 +112,7 @@ class Candidate:
 
 
 @attrs.frozen
-class Transfer:
+class SnapshotTransfer:
     """The progress of a leader that sends its snapshot to a follower in parts (§7, Figure 13).
 
     If the leader creates a newer snapshot in the meantime, it still finishes sending the old one.
@@ -147,7 +147,7 @@ class ReplicationWindow(msgspec.Struct, frozen=True, gc=False):
     start: int = 0
     overdue: int = 0
     probing: bool = False
-    transfer: Transfer | None = None
+    transfer: SnapshotTransfer | None = None
 
 
 IDLE = ReplicationWindow()

@@ -134,18 +134,20 @@ def _read_backlog(value: Json, old: tuple[Flight, ...], draft: HostBuilder) -> t
     return valid.each(value, find)
 
 
-_TRANSFER = convert.object_of(roles.Transfer, {"text": ""})
+_TRANSFER = convert.object_of(roles.SnapshotTransfer, {"text": ""})
 
 
 def _read_transfer(
-    value: Json, old: roles.Transfer | None, context: DecodeContext
-) -> roles.Transfer:
-    transfer: roles.Transfer = _TRANSFER.read(value, old, context)
+    value: Json, old: roles.SnapshotTransfer | None, context: DecodeContext
+) -> roles.SnapshotTransfer:
+    transfer: roles.SnapshotTransfer = _TRANSFER.read(value, old, context)
     return transfer if transfer.text or old is None else attrs.evolve(transfer, text=old.text)
 
 
 def _write_transfer(
-    transfer: roles.Transfer | None, old: roles.Transfer | None, context: DecodeContext
+    transfer: roles.SnapshotTransfer | None,
+    old: roles.SnapshotTransfer | None,
+    context: DecodeContext,
 ) -> Json:
     """Return the progress of a leader that sends a snapshot to a follower, as JSON data.
 
