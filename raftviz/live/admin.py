@@ -13,7 +13,7 @@ import msgspec
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions.types import ChangeMembers
 from raftviz.live import message_format
-from raftviz.live.connections import HOST, OwnGreeting
+from raftviz.live.connections import HOST, OutgoingGreeting
 from raftviz.live.database import DatabaseError, DatabaseInUseError, DataLostError, read_database
 from raftviz.live.folder import Folder
 from raftviz.live.message_format import AdminRequest, FrameReader, InvalidDataError, frame
@@ -86,7 +86,7 @@ class BlockingConnection(contextlib.AbstractContextManager["BlockingConnection"]
         try:
             self._socket.settimeout(timeout_s)
             self._socket.connect((HOST, address.port))
-            greeting = OwnGreeting(folder, address.port, self._receive())
+            greeting = OutgoingGreeting(folder, address.port, self._receive())
             self._socket.sendall(greeting.data)
             greeting.check(self._receive())
         except BaseException:

@@ -216,8 +216,8 @@ def challenge_frame(challenge: str) -> bytes:
     return frame(message_format.GREETING, Greeting(message_format.PROTOCOL, challenge=challenge))
 
 
-class OwnGreeting:
-    """The greeting with which a client answers ``first``, the first frame from the server at ``port``.
+class OutgoingGreeting:
+    """The greeting with which a process answers ``first``, the first frame from the server at ``port``.
 
     ``sender`` is the server that has opened the connection, or 0 for a client. Send nothing else until ``check``
     has accepted the response. Otherwise, another program that uses the port of a stopped server could read the
@@ -275,7 +275,7 @@ async def connect(
     try:
         async with asyncio.timeout(_RESPONSE_S):
             await loop.sock_connect(connection, (HOST, address.port))
-            greeting = OwnGreeting(folder, address.port, await receive(), sender)
+            greeting = OutgoingGreeting(folder, address.port, await receive(), sender)
             await loop.sock_sendall(connection, greeting.data)
             greeting.check(await receive())
         await loop.create_connection(lambda: protocol, sock=connection)

@@ -12,7 +12,7 @@ import pytest
 
 from raftviz.live import connections, message_format
 from raftviz.live.client import LiveClient
-from raftviz.live.connections import HOST, OwnGreeting, response_to
+from raftviz.live.connections import HOST, OutgoingGreeting, response_to
 from raftviz.live.folder import Folder
 from raftviz.live.message_format import (
     FrameReader,
@@ -62,7 +62,7 @@ def port_of(folder: Folder) -> int:
 
 
 def after_greeting(folder: Folder, first: Greeting, data: bytes, sender: int = 0) -> bytes:
-    return OwnGreeting(folder, port_of(folder), first, sender).data + data
+    return OutgoingGreeting(folder, port_of(folder), first, sender).data + data
 
 
 def without_greeting(_: Folder, __: Greeting) -> bytes:
@@ -74,12 +74,12 @@ def with_wrong_token(_: Folder, __: Greeting) -> bytes:
 
 
 def with_the_proof_for_another_server(folder: Folder, first: Greeting) -> bytes:
-    return OwnGreeting(folder, port_of(folder) - 1, first).data
+    return OutgoingGreeting(folder, port_of(folder) - 1, first).data
 
 
 def with_the_proof_for_an_earlier_connection(folder: Folder, first: Greeting) -> bytes:
     earlier = attrs.evolve(first, challenge="0" * 32)
-    return OwnGreeting(folder, port_of(folder), earlier).data
+    return OutgoingGreeting(folder, port_of(folder), earlier).data
 
 
 def with_the_proof_of_a_server(folder: Folder, first: Greeting) -> bytes:
