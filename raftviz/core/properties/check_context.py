@@ -26,8 +26,8 @@ these fields.
 
 
 @attrs.frozen
-class Breach:
-    """The description of a violation.
+class CheckFailure:
+    """What a check has found. The ``Checker`` adds the property and the event, and makes a ``Violation``.
 
     ``servers`` are the servers that violate the property. ``earlier`` is the number of the earlier
     event that contradicts the checked event, or -1. ``index`` is the log index that the violation
@@ -47,7 +47,7 @@ class Breach:
     violator: int = 0
 
 
-Check = Callable[["CheckContext"], Breach | None]
+Check = Callable[["CheckContext"], CheckFailure | None]
 """The type of a check. A check returns a description of the violation, or None."""
 
 

@@ -15,7 +15,7 @@ from raftviz.core.properties import properties
 from raftviz.core.properties import replication_timing as replication
 from raftviz.core.properties import state_machines as machines
 from raftviz.core.properties.branch_facts import BranchFacts
-from raftviz.core.properties.check_context import STATE_FIELDS, Breach, Check
+from raftviz.core.properties.check_context import STATE_FIELDS, Check, CheckFailure
 from raftviz.core.properties.client_operations import linearizability
 from raftviz.core.properties.leader_completeness import (
     earlier_leaders_complete,
@@ -100,7 +100,7 @@ CHECK_TABLE = (
 single event.
 """
 
-ClientCheck = Callable[[BranchFacts, int, Record], Breach | None]
+ClientCheck = Callable[[BranchFacts, int, Record], CheckFailure | None]
 """The type of the functions in ``CLIENT_CHECKS``. They receive the known facts, the number of an
 event and its record.
 """

@@ -11,7 +11,7 @@ from functools import partial
 
 from raftviz.core.properties.assumptions import Blame
 from raftviz.core.properties.branch_facts import BranchFacts
-from raftviz.core.properties.check_context import Breach, CheckContext, note_initial_facts
+from raftviz.core.properties.check_context import CheckContext, CheckFailure, note_initial_facts
 from raftviz.core.properties.check_table import CLIENT_CHECKS, checks_for
 from raftviz.core.properties.client_operations import note_if_checkable
 from raftviz.core.properties.clients import note_request
@@ -80,8 +80,8 @@ class Checker:
                 context = CheckContext(facts, number, record, before, after, old, new, unknown)
                 if changes := note_changes(context):
                     for raft_property, check in checks_for(changes, unknown):
-                        if (broken := check(context)) is not None:
-                            self._report(raft_property, facts, number, record, broken)
+                        if (failure := check(context)) is not None:
+                            self._report(raft_property, facts, number, record, failure)
             elif isinstance(after, Client):
                 self._check_client(facts, number, record, after)
             elif after is not before and isinstance(after, Network):
@@ -120,9 +120,9 @@ class Checker:
         if before is None or after.serial != before.serial:
             note_request(facts, after, number)
         for raft_property, check in CLIENT_CHECKS:
-            broken = check(facts, number, record)
-            if broken is not None:
-                self._report(raft_property, facts, number, record, broken)
+            failure = check(facts, number, record)
+            if failure is not None:
+                self._report(raft_property, facts, number, record, failure)
 
     def _report(
         self,
@@ -130,7 +130,7 @@ class Checker:
         facts: BranchFacts,
         number: int,
         record: Record,
-        broken: Breach,
+        failure: CheckFailure,
     ) -> None:
         """Store a violation. If the same violation of the same server was stored earlier, do nothing.
 
@@ -139,20 +139,20 @@ class Checker:
         """
         if self.history.is_bug_hunt and raft_property not in (*FIGURE_3, LINEARIZABILITY):
             return
-        violator = broken.violator or record.part
-        key = ("broken", raft_property.name, violator, broken.servers, broken.index, broken.key)
+        violator = failure.violator or record.part
+        key = ("broken", raft_property.name, violator, failure.servers, failure.index, failure.key)
         if facts.first(key, None, 0, number) is None:
             violation = Violation(
                 raft_property,
                 facts.branch.number,
                 number,
                 record.time_us,
-                broken.explanation,
-                broken.servers,
-                broken.earlier if broken.earlier < number else -1,
-                broken.index,
-                broken.assumption,
-                lost=broken.lost,
+                failure.explanation,
+                failure.servers,
+                failure.earlier if failure.earlier < number else -1,
+                failure.index,
+                failure.assumption,
+                lost=failure.lost,
                 is_difference=raft_property in RESTATED_RULES and _is_proven_safe(facts, number),
             )
             if self._blame is not None:

@@ -5,7 +5,7 @@ from functools import partial
 import attrs
 
 from raftviz.core.properties.branch_facts import BranchFacts
-from raftviz.core.properties.check_context import Breach
+from raftviz.core.properties.check_context import CheckFailure
 from raftviz.core.properties.leases import broken_lease
 from raftviz.core.properties.linearizability import (
     KeyCheck,
@@ -75,7 +75,7 @@ _Checks = tuple[LogOrder | None, DeferredSearch]
 """The two checks of a key. After the order of the log has failed once, only the search continues."""
 
 
-def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach | None:
+def linearizability(facts: BranchFacts, number: int, record: Record) -> CheckFailure | None:
     """Each operation of a client seems to happen at one moment between its request and its response.
 
     So there is an order of all operations that explains all results that clients received. If an
@@ -91,8 +91,8 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach |
         return None
     assert isinstance(record.event, Delivered)
     flight, before = record.event.flight, checked.before.result()
-    breach = _breach(before, checked.end, flight.source, facts.history.naming)
-    return attrs.evolve(breach, assumption=_broken_lease(facts, flight.cause, before))
+    failure = _failure(before, checked.end, flight.source, facts.history.naming)
+    return attrs.evolve(failure, assumption=_broken_lease(facts, flight.cause, before))
 
 
 def _broken_lease(facts: BranchFacts, answer: int, check: KeyCheck) -> BrokenAssumption | None:
@@ -246,7 +246,7 @@ def starts_with_entries(history: History) -> bool:
 # Explain violations
 
 
-def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach:
+def _failure(check: KeyCheck, end: Return, server: int, naming: Naming) -> CheckFailure:
     """Describe a violation: no order of the operations explains this response.
 
     ``check`` contains what was known about the operations before the response arrived.
@@ -275,7 +275,7 @@ def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach
             account, say("All other responses fit this order: {steps}.", steps=steps)
         )
     earlier = known[-1].event if known else -1
-    return Breach(account, frozenset({server}), earlier, key=(call.client, call.event))
+    return CheckFailure(account, frozenset({server}), earlier, key=(call.client, call.event))
 
 
 def _although(end: Return, naming: Naming) -> Phrase:

@@ -1,7 +1,7 @@
 """Check that the responses to clients are true: commands are committed and executed once (§8)."""
 
 from raftviz.core.properties.branch_facts import BranchFacts, Fact
-from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.check_context import CheckContext, CheckFailure
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Record
@@ -20,7 +20,7 @@ def note_request(facts: BranchFacts, client: Client, event: int) -> None:
         facts.first(("read", client.id, client.serial), facts.committed(), client.id, event)
 
 
-def correct_responses(context: CheckContext) -> Breach | None:
+def correct_responses(context: CheckContext) -> CheckFailure | None:
     """Clients receive only correct results, and only for committed commands.
 
     When a server sends a client the result of a command, at least one server must know that the
@@ -40,7 +40,7 @@ def correct_responses(context: CheckContext) -> Breach | None:
             and fast_read(context.facts, flight.target, message.serial) is None
             and not any(host.unknown & _OF_COMMITS for host in context.facts.hosts.values())
         ):
-            return Breach(
+            return CheckFailure(
                 say(
                     "{server} sent {target} the result of request {serial}, but {fault}.",
                     fault=_why_uncommitted(context, flight.target, message.serial),
@@ -96,7 +96,7 @@ def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:
     )
 
 
-def stays_acknowledged(context: CheckContext) -> Breach | None:
+def stays_acknowledged(context: CheckContext) -> CheckFailure | None:
     """Check the property ``correct_responses`` when a server applies entries."""
     known = context.conflict
     command: Command | None = known.value.command if known is not None else None
@@ -105,7 +105,7 @@ def stays_acknowledged(context: CheckContext) -> Breach | None:
     told = context.find(("told", command.client, command.serial))
     if told is None:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{server} sent {client} the result of the command “{text}”, and {other_server} executed this "
             "command. But {witness} applied a different entry at the same index.",
@@ -122,7 +122,7 @@ def stays_acknowledged(context: CheckContext) -> Breach | None:
     )
 
 
-def check_client_response(facts: BranchFacts, _: int, record: Record) -> Breach | None:
+def check_client_response(facts: BranchFacts, _: int, record: Record) -> CheckFailure | None:
     """Check the property ``correct_responses`` when a client receives a result."""
     before, after, event = record.before, record.after, record.event
     if not isinstance(before, Client) or not isinstance(event, Delivered):
@@ -138,7 +138,7 @@ def check_client_response(facts: BranchFacts, _: int, record: Record) -> Breach 
     if result is None or after.last_result in (result, SESSION_EXPIRED):
         return None
     server = event.flight.source
-    return Breach(
+    return CheckFailure(
         say(
             "{server} sent {other_server} the result “{last_result}” for the command “{text}”. But the "
             "correct result is “{result}”.",

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 import attrs
 
-from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
+from raftviz.core.properties.check_context import CheckContext, CheckFailure, log_holds
 from raftviz.core.properties.commit_terms import commits_at, must_keep
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -26,7 +26,7 @@ from raftviz.system.plurals import counted
 _NOTHING: Mapping[int, int] = {}
 
 
-def commit_quorum(context: CheckContext) -> Breach | None:
+def commit_quorum(context: CheckContext) -> CheckFailure | None:
     """A leader commits only entries that a majority of the servers has on disk.
 
     When a leader increases its commit index, the entry at the new index is on the disks of a majority of
@@ -45,7 +45,7 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         return None
     used = context.configurations()
     if term != leader.current_term and not any(is_quorum(confirmers(leader), one) for one in used):
-        return Breach(
+        return CheckFailure(
             say(
                 "{leader} is the <leader>[ of <term> {term}] and committed {index:entry}, which is[ from "
                 "<term> {other_term}]. A <leader> must first commit an entry from its own <term>.",
@@ -64,7 +64,7 @@ def commit_quorum(context: CheckContext) -> Breach | None:
             return None
     if has_voters(holders, used[0], _fewer_copies(context)):
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{leader} <committed> {index:entry}, but {copies}. {needed}",
             leader=context.naming.mention(leader.id),
@@ -137,7 +137,7 @@ def _majority_words(configuration: Configuration) -> Text:
     return counted(majority(len(configuration.voters)), "server")
 
 
-def durable_commits(context: CheckContext) -> Breach | None:
+def durable_commits(context: CheckContext) -> CheckFailure | None:
     """A majority of the servers always has each committed entry on disk.
 
     The disks of crashed servers count, too. So every majority contains at least one server that has
@@ -169,7 +169,7 @@ def durable_commits(context: CheckContext) -> Breach | None:
     if any(has_voters(holders, configuration, needed) for configuration in used):
         return None
     me = context.new.id
-    return Breach(
+    return CheckFailure(
         say(
             "The disk of {me} lost {index:entry}, although {server} knew that this entry was "
             "<committed>. Now {copies}. {needed}",
@@ -186,7 +186,7 @@ def durable_commits(context: CheckContext) -> Breach | None:
     )
 
 
-def correct_match_index(context: CheckContext) -> Breach | None:
+def correct_match_index(context: CheckContext) -> CheckFailure | None:
     """A leader's match index for a server is never higher than what that server has on disk.
 
     For each server f, including the leader itself: the disk of f has all entries up to
@@ -210,7 +210,7 @@ def correct_match_index(context: CheckContext) -> Breach | None:
         if match == known.get(follower) and next_index == following.get(follower):
             continue
         if next_index is not None and next_index <= match:
-            return Breach(
+            return CheckFailure(
                 say(
                     "{leader} knows that {follower} has all entries up to entry {match}. But the next entry that "
                     "{leader} will send to {follower} is {next_index:entry}.",
@@ -224,11 +224,11 @@ def correct_match_index(context: CheckContext) -> Breach | None:
                 match,
             )
         if match and not _holds_acknowledged(leader, match, context.facts.hosts[follower]):
-            return _progress_breach(context, leader, follower, match, follower)
+            return _progress_failure(context, leader, follower, match, follower)
     return None
 
 
-def progress_kept(context: CheckContext) -> Breach | None:
+def progress_kept(context: CheckContext) -> CheckFailure | None:
     """Check the property ``correct_match_index`` when a disk loses entries."""
     old, new = context.before.disk.durable.log, context.after.disk.durable.log
     if old is new:
@@ -243,13 +243,13 @@ def progress_kept(context: CheckContext) -> Breach | None:
             and match
             and not _holds_acknowledged(host.server, match, context.after)
         ):
-            breach = _progress_breach(context, host.server, me, match, host.server.id)
+            failure = _progress_failure(context, host.server, me, match, host.server.id)
             if context.runs:
-                return breach
+                return failure
             advice = lost_entries_advice(host.server.id, me, context.naming)
             return attrs.evolve(
-                breach,
-                explanation=paragraph(breach.explanation, advice),
+                failure,
+                explanation=paragraph(failure.explanation, advice),
             )
     return None
 
@@ -291,10 +291,10 @@ def _agree(log: Log, other: Log, index: int) -> bool:
     return mine == theirs or mine is None or theirs is None
 
 
-def _progress_breach(
+def _progress_failure(
     context: CheckContext, leader: Server, follower: int, match: int, other: int
-) -> Breach:
-    return Breach(
+) -> CheckFailure:
+    return CheckFailure(
         say(
             "The <leader> {leader} stores {match} as the match index of {follower}. But the disk of "
             "{follower} does not have all entries of {leader} up to entry {match}.",
@@ -309,7 +309,7 @@ def _progress_breach(
     )
 
 
-def write_before_sending(context: CheckContext) -> Breach | None:
+def write_before_sending(context: CheckContext) -> CheckFailure | None:
     """A server writes its term and vote to disk before it sends them, and entries before it confirms them.
 
     When a server sends a message to another server, the sender's disk has:
@@ -332,7 +332,7 @@ def write_before_sending(context: CheckContext) -> Breach | None:
                 if flight.target > 0
                 else ""
             )
-            return Breach(
+            return CheckFailure(
                 say(
                     "{me} sent the message {message_name}{target} before {me} had written {early} to its disk.",
                     me=context.naming.mention(me),

@@ -4,7 +4,7 @@ from itertools import pairwise
 
 import attrs
 
-from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
+from raftviz.core.properties.check_context import CheckContext, CheckFailure, log_holds
 from raftviz.core.properties.clients import fast_read
 from raftviz.core.properties.leases import broken_lease
 from raftviz.core.sim.events import Delivered
@@ -17,7 +17,7 @@ from raftviz.raft.sentences import about_servers, say
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 
-def one_change_at_a_time(context: CheckContext) -> Breach | None:
+def one_change_at_a_time(context: CheckContext) -> CheckFailure | None:
     """Before a leader changes the members, it commits the previous change and an entry of its term.
 
     Without an entry of its own term, the leader cannot know whether an earlier leader has committed
@@ -39,7 +39,7 @@ def one_change_at_a_time(context: CheckContext) -> Breach | None:
         )
     else:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{me} appended a change of the members as {index:entry}, {why}.",
             me=me,
@@ -52,14 +52,14 @@ def one_change_at_a_time(context: CheckContext) -> Breach | None:
     )
 
 
-def overlapping_majorities(context: CheckContext) -> Breach | None:
+def overlapping_majorities(context: CheckContext) -> CheckFailure | None:
     """Each majority of the new members has a server in common with each majority of the old members.
 
     So servers with different configurations cannot elect two leaders in the same term.
     """
     for old, new in pairwise(context.configurations()):
         if isinstance(context.new.role, Leader) and not majorities_overlap(old, new):
-            return Breach(
+            return CheckFailure(
                 say(
                     "{server} changed the members from {old_members} to {new_members}. These configurations have "
                     "majorities without a common server.",
@@ -74,7 +74,7 @@ def overlapping_majorities(context: CheckContext) -> Breach | None:
     return None
 
 
-def pre_vote_before_election(context: CheckContext) -> Breach | None:
+def pre_vote_before_election(context: CheckContext) -> CheckFailure | None:
     """With PreVote, a server starts an election only if a majority would vote for it.
 
     The server counts its own vote. If the leader has asked the server to take over (TimeoutNow),
@@ -100,7 +100,7 @@ def pre_vote_before_election(context: CheckContext) -> Breach | None:
             would_vote.add(event.flight.source)
     if is_quorum(would_vote, context.configuration_of(old)):
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{server} started an <election>[ in <term> {term}], but only {voters} would vote for it.",
             server=context.naming.mention(new.id),
@@ -113,7 +113,7 @@ def pre_vote_before_election(context: CheckContext) -> Breach | None:
     )
 
 
-def leader_keeps_a_majority(context: CheckContext) -> Breach | None:
+def leader_keeps_a_majority(context: CheckContext) -> CheckFailure | None:
     """With CheckQuorum, a leader regularly receives responses from a majority of the voting members.
 
     If these responses are missing for two election timeouts, the server must no longer be the
@@ -140,7 +140,7 @@ def leader_keeps_a_majority(context: CheckContext) -> Breach | None:
     for number in range(context.number - 1, facts.options_since, -1):
         record = facts.branch[number]
         if record.time_us < now - longest_us:
-            return Breach(
+            return CheckFailure(
                 say(
                     "{leader} is still the <leader>[ of <term> {term}], although it has received no response "
                     "from a majority for {whole_ms}.",
@@ -175,7 +175,7 @@ def _leads(context: CheckContext, host: object) -> bool:
     )
 
 
-def successor_has_all_entries(context: CheckContext) -> Breach | None:
+def successor_has_all_entries(context: CheckContext) -> CheckFailure | None:
     """If a leader asks another server to take over, that server has all entries of the leader on disk.
 
     If the successor is in a higher term, a newer leader may have replaced entries. Then it is enough that
@@ -196,7 +196,7 @@ def successor_has_all_entries(context: CheckContext) -> Breach | None:
     has_confirmed = leader.as_leader.match_index.get(target.id, 0) >= log.last_index
     if has_confirmed and target.disk.durable.current_term > leader.current_term:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{leader} told {target} to take over, but {target} does not have {last:entry} of {leader} on "
             "its disk.",
@@ -210,7 +210,7 @@ def successor_has_all_entries(context: CheckContext) -> Breach | None:
     )
 
 
-def current_reads(context: CheckContext) -> Breach | None:
+def current_reads(context: CheckContext) -> CheckFailure | None:
     """A server answers a read only after it has applied all entries that were committed before the read.
 
     An entry counts as committed before the read if at least one server knew this when the client
@@ -230,7 +230,7 @@ def current_reads(context: CheckContext) -> Breach | None:
         if context.new.last_applied < asked.value:
             committed = context.find(("committed", asked.value))
             other = me if committed is None else committed.server
-            return Breach(
+            return CheckFailure(
                 say(
                     "{me} answered a read of {target} without {value:entry}. But {other} knew that this entry "
                     "was <committed> before {target} sent the read.",

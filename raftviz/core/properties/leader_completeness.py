@@ -7,24 +7,24 @@ its election, even if it has since crashed or stepped down.
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.properties.branch_facts import BranchFacts, Fact
-from raftviz.core.properties.check_context import Breach, CheckContext, note_election
+from raftviz.core.properties.check_context import CheckContext, CheckFailure, note_election
 from raftviz.core.properties.commit_terms import DIVERGED, commits_at
 from raftviz.core.sim.commit_history import are_rivals
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Server
 
 
-def leader_completeness(context: CheckContext) -> Breach | None:
+def leader_completeness(context: CheckContext) -> CheckFailure | None:
     """If an entry is committed in a term, it is in the log of every leader of a higher term.
 
     This function checks a new leader. It need not have the entries that only newer leaders have committed.
     """
     note_election(context.facts, context.new, context.number)
     missing = list(_missing_commits(context.facts, context.new))[::-1]
-    return _breach(context, context.new, missing, missing[-1].event) if missing else None
+    return _failure(context, context.new, missing, missing[-1].event) if missing else None
 
 
-def earlier_leaders_complete(context: CheckContext) -> Breach | None:
+def earlier_leaders_complete(context: CheckContext) -> CheckFailure | None:
     """Check the property ``leader_completeness`` when the commit term of entries is first set or falls.
 
     If several leaders violate it, name the one that lacks the most entries.
@@ -33,7 +33,7 @@ def earlier_leaders_complete(context: CheckContext) -> Breach | None:
     for leader, event in _leaders_above(context, context.commits[0].value[0]):
         missing = [commit for commit in context.commits if _lacks(leader, commit)]
         if len(missing) > (len(worst.lost) if worst else 0):
-            worst = _breach(context, leader, missing, event)
+            worst = _failure(context, leader, missing, event)
     return worst
 
 
@@ -75,14 +75,16 @@ def _lacks(leader: Server, commit: Fact) -> bool:
     return entry.index > log.last_index or are_rivals(log[entry.index], entry)
 
 
-def _breach(context: CheckContext, leader: Server, missing: Sequence[Fact], earlier: int) -> Breach:
+def _failure(
+    context: CheckContext, leader: Server, missing: Sequence[Fact], earlier: int
+) -> CheckFailure:
     commit = missing[-1]
     term, entry = commit.value
     still_leads = leader is context.new or any(
         (host.id, host.server.current_term) == (leader.id, leader.current_term)
         for host in context.leaders()
     )
-    return Breach(
+    return CheckFailure(
         say(
             "{leader} {verb} the <leader>[ of <term> {term}], but its log {does} not have the committed "
             "{index:entry}. {server} knew[ in <term> {value}] that this entry was <committed>.",

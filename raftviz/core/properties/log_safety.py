@@ -3,13 +3,13 @@
 The docstring of each check defines a property. Each check returns the first violation in an event.
 """
 
-from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.check_context import CheckContext, CheckFailure
 from raftviz.core.properties.commit_terms import DIVERGED
 from raftviz.raft.reasons import STAY_LEADER
 from raftviz.raft.sentences import say
 
 
-def election_safety(context: CheckContext) -> Breach | None:
+def election_safety(context: CheckContext) -> CheckFailure | None:
     """In each term, at most one server is elected leader."""
     leader = context.new
     known = context.first(("leader", leader.current_term), leader.id)
@@ -20,7 +20,7 @@ def election_safety(context: CheckContext) -> Breach | None:
         if context.record.has(STAY_LEADER)
         else "was <elected> leader of"
     )
-    return Breach(
+    return CheckFailure(
         say(
             "{leader} "
             + began
@@ -35,7 +35,7 @@ def election_safety(context: CheckContext) -> Breach | None:
     )
 
 
-def log_matching(context: CheckContext) -> Breach | None:
+def log_matching(context: CheckContext) -> CheckFailure | None:
     """If two logs contain an entry with the same index and term, they are equal up to this entry.
 
     The check compares all entries that ever had the same index and term. These entries must have
@@ -67,7 +67,7 @@ def log_matching(context: CheckContext) -> Breach | None:
             )
             # A server can lose an entry in a crash, and then store a different entry with the same
             # index and term. So ``known.server`` can be the same server as ``context.new``.
-            return Breach(
+            return CheckFailure(
                 say(
                     "{server} has an entry with index {index} and <term> {term}. {other_server} had an entry "
                     "with the same index and <term>, but {differs}.",
@@ -95,7 +95,7 @@ def _has_installed_conflicting_snapshot(context: CheckContext) -> bool:
     return replaced not in (None, 0, log.snapshot_term) and not context.facts.history.is_recording
 
 
-def state_machine_safety(context: CheckContext) -> Breach | None:
+def state_machine_safety(context: CheckContext) -> CheckFailure | None:
     """No two servers ever apply different entries at the same index."""
     new, facts = context.new, context.facts
     for entry in new.log.slice_with_compacted(context.old.last_applied + 1, new.last_applied):
@@ -113,7 +113,7 @@ def state_machine_safety(context: CheckContext) -> Breach | None:
                     other_server=context.naming.mention(known.server),
                 )
             )
-            return Breach(
+            return CheckFailure(
                 say("{who} different entries at index {index}.", who=who, index=entry.index),
                 frozenset({new.id, known.server}),
                 known.event,
@@ -122,7 +122,7 @@ def state_machine_safety(context: CheckContext) -> Breach | None:
     return None
 
 
-def ordering(context: CheckContext) -> Breach | None:
+def ordering(context: CheckContext) -> CheckFailure | None:
     """The indexes and terms of a server are in the correct order.
 
     For each server: snapshot index ≤ last_applied ≤ commit_index ≤ last log index. The terms of the
@@ -134,14 +134,14 @@ def ordering(context: CheckContext) -> Breach | None:
         log.snapshot_index <= server.last_applied <= server.commit_index <= log.last_index
         and log.last_term <= server.current_term
     ):
-        broken = _disorder(context)
-        if broken is not None:
-            return broken
+        failure = _disorder(context)
+        if failure is not None:
+            return failure
     if log is not context.old.log:
         previous = log.term_at(context.last_common_index) or 0
         for entry in log.slice(context.last_common_index + 1, log.last_index):
             if entry.term < previous:
-                return Breach(
+                return CheckFailure(
                     say(
                         "{index:Entry} of {server} is[ from <term> {term}], but the entry before it is[ from <term> "
                         "{previous}]. <Terms> in a log must not decrease.",
@@ -158,7 +158,7 @@ def ordering(context: CheckContext) -> Breach | None:
     return None
 
 
-def _disorder(context: CheckContext) -> Breach | None:
+def _disorder(context: CheckContext) -> CheckFailure | None:
     server, log = context.new, context.new.log
     marks = (
         (
@@ -187,7 +187,7 @@ def _disorder(context: CheckContext) -> Breach | None:
     if mark is None:
         return None
     less, low, more, high = mark
-    return Breach(
+    return CheckFailure(
         say(
             "On {server}, the {less} {low}, but the {more} {high}.",
             server=context.naming.mention(server.id),

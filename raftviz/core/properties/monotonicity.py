@@ -1,6 +1,6 @@
 """Check that terms and commit indexes never decrease, and that votes and committed entries remain."""
 
-from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.check_context import CheckContext, CheckFailure
 from raftviz.core.properties.commit_terms import deleted_commits, must_keep
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.sim.fault_reasons import PANIC
@@ -11,7 +11,7 @@ from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader
 
 
-def monotonic_term(context: CheckContext) -> Breach | None:
+def monotonic_term(context: CheckContext) -> CheckFailure | None:
     """The current term of a server never decreases.
 
     The term in memory never decreases while the server runs. The term on disk never decreases, even
@@ -31,7 +31,7 @@ def monotonic_term(context: CheckContext) -> Breach | None:
         new, uses_disk = context.after.disk.durable.current_term, True
     if new >= old or (uses_disk and "durable" in context.unknown):
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "The <term> of {me} decreased from {old} to {new}.",
             me=context.naming.mention(me),
@@ -44,12 +44,12 @@ def monotonic_term(context: CheckContext) -> Breach | None:
     )
 
 
-def monotonic_commit_index(context: CheckContext) -> Breach | None:
+def monotonic_commit_index(context: CheckContext) -> CheckFailure | None:
     """While a server runs, its commit index never decreases. A restart may decrease it (§5.5)."""
     old, new = context.old, context.new
     if new.commit_index >= old.commit_index or not context.runs:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "The <commit> index of {server} decreased from {commit_index} to {other_commit_index} while "
             "the server was running.",
@@ -63,7 +63,7 @@ def monotonic_commit_index(context: CheckContext) -> Breach | None:
     )
 
 
-def vote_once(context: CheckContext) -> Breach | None:
+def vote_once(context: CheckContext) -> CheckFailure | None:
     """A server votes for at most one candidate in each term, even if it crashes.
 
     The check compares all votes of a server in a term: in its memory while the server runs, on its
@@ -90,7 +90,7 @@ def vote_once(context: CheckContext) -> Breach | None:
     return None
 
 
-def disclosed_votes(context: CheckContext) -> Breach | None:
+def disclosed_votes(context: CheckContext) -> CheckFailure | None:
     """Check the property ``vote_once`` for the votes in a server's messages."""
     for flight in context.flights:
         message = flight.message
@@ -105,21 +105,23 @@ def disclosed_votes(context: CheckContext) -> Breach | None:
     return None
 
 
-def _cast(context: CheckContext, term: int, candidate: int) -> Breach | None:
+def _cast(context: CheckContext, term: int, candidate: int) -> CheckFailure | None:
     known = context.first(("vote", context.new.id, term), candidate)
     if known is None or known.value == candidate:
         return None
     return _voted_twice(context, term, known.value, candidate, known.event)
 
 
-def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event: int) -> Breach:
+def _voted_twice(
+    context: CheckContext, term: int, once: int, twice: int, event: int
+) -> CheckFailure:
     me = context.naming.mention(context.new.id)
     again = (
         say("<voted> for {twice}", twice=context.naming.mention(twice))
         if twice
         else say("deleted this <vote>")
     )
-    return Breach(
+    return CheckFailure(
         say(
             "{me} <voted> for {once} in <term> {term}, and then {again} in the same term.",
             me=me,
@@ -133,7 +135,7 @@ def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event:
     )
 
 
-def leader_append_only(context: CheckContext) -> Breach | None:
+def leader_append_only(context: CheckContext) -> CheckFailure | None:
     """A leader never deletes or replaces entries in its own log, not even in the event of its election."""
     old, new = context.old, context.new
     if (
@@ -145,7 +147,7 @@ def leader_append_only(context: CheckContext) -> Breach | None:
     ):
         return None
     lost = context.last_common_index + 1
-    return Breach(
+    return CheckFailure(
         say(
             "{server} is the <leader>[ of <term> {term}], but it deleted or replaced {lost:entry} of its "
             "own log.",
@@ -159,7 +161,7 @@ def leader_append_only(context: CheckContext) -> Breach | None:
     )
 
 
-def committed_entries_kept(context: CheckContext) -> Breach | None:
+def committed_entries_kept(context: CheckContext) -> CheckFailure | None:
     """A server that has reached the commit term of an entry never deletes the entry.
 
     The entry stays in the log of such a running server, and on its disk. But a crash may lose an unsaved
@@ -180,7 +182,7 @@ def committed_entries_kept(context: CheckContext) -> Breach | None:
     return _lost(context, disk.log, written, disk.current_term, disk.log.snapshot_index, "disk")
 
 
-def no_panic(context: CheckContext) -> Breach | None:
+def no_panic(context: CheckContext) -> CheckFailure | None:
     """The algorithm never stops a server because of an impossible state.
 
     Only a bug can cause such a state. For example, the server needs an entry that does not exist,
@@ -189,7 +191,7 @@ def no_panic(context: CheckContext) -> Breach | None:
     because = next((b for b in context.record.because if b.reason == PANIC), None)
     if because is None:
         return None
-    return Breach(
+    return CheckFailure(
         reason_phrase(because),
         frozenset({context.new.id}),
         context.record.cause,
@@ -199,7 +201,7 @@ def no_panic(context: CheckContext) -> Breach | None:
 
 def _lost(
     context: CheckContext, old: Log, new: Log, term: int, commit_index: int, where: str
-) -> Breach | None:
+) -> CheckFailure | None:
     lost = [
         commit
         for commit in deleted_commits(context.facts, old, new)
@@ -208,7 +210,7 @@ def _lost(
     if not lost:
         return None
     known, index = lost[0], lost[0].value[1].index
-    return Breach(
+    return CheckFailure(
         say(
             "{server} lost {lost:entry} from its {where}, although {other_server} knew that this entry "
             "was <committed>.",

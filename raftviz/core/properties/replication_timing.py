@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.check_context import CheckContext, CheckFailure
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import NETWORK, Record
 from raftviz.core.sim.host import Host, Write
@@ -27,7 +27,7 @@ The first two snapshots may be older than the entry. The third snapshot includes
 """
 
 
-def timely_replication(context: CheckContext) -> Breach | None:
+def timely_replication(context: CheckContext) -> CheckFailure | None:
     """Each follower learns within a time limit that an entry is committed.
 
     The time starts when the leader commits the entry. If a fault happens later, the time starts at
@@ -66,7 +66,7 @@ def timely_replication(context: CheckContext) -> Breach | None:
     return None
 
 
-def _overdue(context: CheckContext, host: Host) -> Breach | None:
+def _overdue(context: CheckContext, host: Host) -> CheckFailure | None:
     """Return a violation if a follower should already know that its next entry is committed."""
     facts, now, index = context.facts, context.record.time_us, host.server.commit_index + 1
     known = facts.find(("committed", index))
@@ -85,7 +85,7 @@ def _overdue(context: CheckContext, host: Host) -> Breach | None:
     if fault_us is not None:
         return None
     me = context.new.id
-    return Breach(
+    return CheckFailure(
         say(
             "{index:Entry} was <committed> {whole_ms} ago. But {server}, a <follower> of {me}, does not "
             "know about the commit yet. Without faults, a <follower> knows about a commit after at most "
@@ -177,7 +177,7 @@ def _serves(context: CheckContext, host: object, follower: int, index: int) -> b
     )
 
 
-def bounded_messages(context: CheckContext) -> Breach | None:
+def bounded_messages(context: CheckContext) -> CheckFailure | None:
     """If the network duplicates a follower's response, the leader sends its next request only once.
 
     If a follower's response arrives several times between two heartbeats, the leader sends at most
@@ -209,7 +209,7 @@ def bounded_messages(context: CheckContext) -> Breach | None:
     earlier = acted_on.setdefault((follower, answer, place, matched, changes), context.number)
     if earlier == context.number:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "{leader} sent the same request to {follower} twice, because {leader} received the same "
             "response twice.",

@@ -1,7 +1,7 @@
 """Check that state machines and snapshots have the state that results from the log entries."""
 
 from raftviz.core.properties.branch_facts import Fact
-from raftviz.core.properties.check_context import Breach, CheckContext, is_correct
+from raftviz.core.properties.check_context import CheckContext, CheckFailure, is_correct
 from raftviz.core.sim.host import Host
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.sentences import Text, say
@@ -9,7 +9,7 @@ from raftviz.raft.state_machine import Replica
 from raftviz.system.plurals import counted
 
 
-def applied_in_order(context: CheckContext) -> Breach | None:
+def applied_in_order(context: CheckContext) -> CheckFailure | None:
     """A running server applies the entries of its log in order, each exactly once.
 
     While a server runs, last_applied never decreases. Its state machine always equals the result of
@@ -21,7 +21,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     """
     old, new = context.old, context.new
     if context.runs and new.last_applied < old.last_applied:
-        return Breach(
+        return CheckFailure(
             say(
                 "The last applied entry of {server} was {last_applied:entry}, but is now only "
                 "{other_last_applied:entry}. This index must not decrease while the server is running.",
@@ -46,7 +46,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
             "After the same number of entries, {server} had a different state.",
             server=context.naming.mention(known.server),
         )
-    return Breach(
+    return CheckFailure(
         say(
             "{server} has applied {count}, but its state machine has the wrong state. {mistake}",
             server=context.naming.mention(new.id),
@@ -59,7 +59,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     )
 
 
-def exactly_once_execution(context: CheckContext) -> Breach | None:
+def exactly_once_execution(context: CheckContext) -> CheckFailure | None:
     """If a log contains a command of a client several times, each server executes it only once.
 
     If a client receives no response, it sends its request again, with the same serial number. So a log
@@ -73,7 +73,7 @@ def exactly_once_execution(context: CheckContext) -> Breach | None:
     if not context.contradicted and _remembers(context.new.replica, command):
         return None
     first = context.find(("applied", first_index))
-    return Breach(
+    return CheckFailure(
         say(
             "{server} executed the command “{text}” of {client} a second time. The log contains this "
             "command twice: as {first_index:entry} and as {index:entry}.",
@@ -113,7 +113,7 @@ def _remembers(replica: Replica, command: Command) -> bool:
     return serial >= command.serial or (command.session > 0 and not serial)
 
 
-def correct_snapshots(context: CheckContext) -> Breach | None:
+def correct_snapshots(context: CheckContext) -> CheckFailure | None:
     """A snapshot contains exactly the state that results from the log entries that it replaces.
 
     The property applies to each snapshot that a server creates, receives or starts with. The
@@ -149,7 +149,7 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
             )
     else:
         return None
-    return Breach(
+    return CheckFailure(
         say(
             "The snapshot of {me} ends at {index:entry}[ (<term> {term})], but {why}.",
             me=context.naming.mention(me),
