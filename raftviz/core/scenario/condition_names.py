@@ -7,8 +7,8 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.client_operations import ResponseReader
-from raftviz.core.properties.former_losses import FormerView, was_ticket_lost
-from raftviz.core.properties.losses import is_ticket_lost
+from raftviz.core.properties.former_lost_tickets import FormerView, was_ticket_lost
+from raftviz.core.properties.lost_tickets import is_ticket_lost
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.scenario.value_types import (
     NUMBER,

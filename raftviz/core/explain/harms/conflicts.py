@@ -35,7 +35,7 @@ from raftviz.core.explain.wordings.entry_words import quoted_command
 from raftviz.core.properties import properties
 from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION
 from raftviz.core.properties.linearizability import key_of_command
-from raftviz.core.properties.losses import (
+from raftviz.core.properties.lost_tickets import (
     entry_at,
     first_with_ticket,
     holder_and_loser,

@@ -12,7 +12,7 @@ import attrs
 
 from raftviz.core.explain.findings.receipts import Receipt, receipt_in, receipts_at
 from raftviz.core.properties import properties
-from raftviz.core.properties.losses import first_with_ticket, lost_bookings
+from raftviz.core.properties.lost_tickets import first_with_ticket, lost_bookings
 from raftviz.core.properties.properties import Property, Violation
 from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Command

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.core.properties.former_losses import FormerView
+from raftviz.core.properties.former_lost_tickets import FormerView
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor

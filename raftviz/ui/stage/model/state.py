@@ -21,7 +21,7 @@ from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.wordings.bug_text import badge_words, lesson_badge
 from raftviz.core.explain.wordings.setting_text import badges_at
-from raftviz.core.properties.losses import lost_bookings
+from raftviz.core.properties.lost_tickets import lost_bookings
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.details import Details

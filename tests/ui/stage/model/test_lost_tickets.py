@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.harms.visible_harm import visible_harm
-from raftviz.core.properties.losses import is_ticket_lost, lost_bookings
+from raftviz.core.properties.lost_tickets import is_ticket_lost, lost_bookings
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.cards.table import logs_table

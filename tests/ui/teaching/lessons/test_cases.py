@@ -6,7 +6,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
 from raftviz.core.offers.listing import server_offer
-from raftviz.core.properties.losses import lost_bookings
+from raftviz.core.properties.lost_tickets import lost_bookings
 from raftviz.core.properties.properties import LEADER_COMPLETENESS
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session

@@ -25,7 +25,7 @@ from raftviz.core.explain.findings.member_changes import (
 )
 from raftviz.core.explain.findings.receipts import Receipt, receipts_at, with_torn_tickets
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
-from raftviz.core.properties.losses import lost_bookings
+from raftviz.core.properties.lost_tickets import lost_bookings
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog

@@ -8,7 +8,7 @@ from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.visible_harm import ticket_words, visible_harm
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.properties import properties
-from raftviz.core.properties.losses import holder_and_loser, lost_bookings, witness_and_actor
+from raftviz.core.properties.lost_tickets import holder_and_loser, lost_bookings, witness_and_actor
 from raftviz.core.properties.properties import harmful
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import Rule

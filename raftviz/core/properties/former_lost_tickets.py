@@ -1,14 +1,19 @@
 """The definition of a lost ticket in earlier releases. Only the replay of stored work uses it.
 
-It differs from ``losses.py`` mainly in one case: a ticket was lost even if a repeat of its request had replaced
-its entry. Students have won challenges in this way, and they keep their points.
+It differs from ``lost_tickets.py`` mainly in one case: a ticket was lost even if a repeat of its request had
+replaced its entry. Students have won challenges in this way, and they keep their points.
 """
 
 from collections import Counter
 from collections.abc import Iterable
 
 from raftviz.core.properties import properties
-from raftviz.core.properties.losses import entry_at, holder_and_loser, lacks, witness_and_actor
+from raftviz.core.properties.lost_tickets import (
+    entry_at,
+    holder_and_loser,
+    lacks,
+    witness_and_actor,
+)
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.sim.clients.confirmations import confirmations_at, confirmed_entry, is_ticket
 from raftviz.core.sim.history import Moment
