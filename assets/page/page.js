@@ -635,7 +635,7 @@
   /** Whether a step button has led here. It goes past a disk write, so the sentence tells the cause of the write. */
   let hasPassedEvents = false;
   let isAtRest = false;
-  /** During a hold at an important wave, the real time at which playback goes on. Otherwise 0. */
+  /** During an auto-pause at an important wave, the real time at which playback goes on. Otherwise 0. */
   let holdUntil = 0;
   const isStill = () => !playing || holdUntil > 0;
   const hasHolds = () => !!slide.holds && !+$("speed").value;
@@ -968,7 +968,7 @@
     request = requestAnimationFrame(frame);
   }
 
-  /** Show what a step to this wave shows, for as long as `hold_s` in raftviz/core/session/holds.py says. */
+  /** Show what a step to this wave shows, for as long as `auto_pause_s` in raftviz/core/session/auto_pauses.py says. */
   function beginHold(now) {
     [isOnEvent, hasPassedEvents, holdUntil] = [true, true, Infinity];
     show();

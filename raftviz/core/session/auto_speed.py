@@ -1,9 +1,9 @@
-"""Auto speed: ease to a hold at each important wave, and play other events fast.
+"""Auto speed: ease to an auto-pause at each important wave, and play other events fast.
 
-Holds and messages limit the speed. ``speed_at`` returns the highest speed that obeys all limits and
-changes smoothly. So playback is already slow when it reaches a hold.
+Auto-pauses and messages limit the speed. ``speed_at`` returns the highest speed that obeys all limits and
+changes smoothly. So playback is already slow when it reaches an auto-pause.
 
-Animations, slides, comparisons and recordings have no holds. They show each notable event in slow motion.
+Animations, slides, comparisons and recordings have no auto-pauses. They show each notable event in slow motion.
 
 The speed never changes what happens in the cluster. Speeds are in simulated µs per real second.
 """
@@ -16,12 +16,12 @@ from typing import TYPE_CHECKING
 import attrs
 import msgspec
 
-from raftviz.core.session.holds import (
-    SILENT_HOLD_S,
-    HoldFinder,
-    HoldPosition,
+from raftviz.core.session.auto_pauses import (
+    SILENT_AUTO_PAUSE_S,
+    AutoPause,
+    AutoPauseFinder,
     Importance,
-    hold_s,
+    auto_pause_s,
     is_left_to_notes,
     reading_s,
 )
@@ -61,10 +61,10 @@ WATCHED_S = 1.05
 """The minimum number of real seconds for which playback shows a message that people follow on its way."""
 
 PASSING_S = 0.3
-"""The same for a message that changes something, but leads to no hold."""
+"""The same for a message that changes something, but leads to no auto-pause."""
 
-HOLD_SLOWDOWN = 10
-"""How many times slower than heartbeats playback reaches and leaves a hold."""
+AUTO_PAUSE_SLOWDOWN = 10
+"""How many times slower than heartbeats playback reaches and leaves an auto-pause."""
 
 NOTABLE_SLOWDOWN = 5
 """How many times slower playback is during notable events, such as elections, than between them."""
@@ -213,10 +213,10 @@ def speed_at(time_us: float, limits: Iterable[SpeedLimit]) -> float:
 class SpeedLimits:
     """Finds the events around the displayed time that must be played slowly, and limits the speed there."""
 
-    def __init__(self, cursor: "HistoryCursor", *, with_holds: bool = False) -> None:
+    def __init__(self, cursor: "HistoryCursor", *, with_auto_pauses: bool = False) -> None:
         settings: Settings = cursor.history.settings
-        self._cursor, self._with_holds = cursor, with_holds
-        self._finder: HoldFinder | None = None
+        self._cursor, self._with_auto_pauses = cursor, with_auto_pauses
+        self._finder: AutoPauseFinder | None = None
         self._importance = Importance()
         self._heartbeat_speed = settings.heartbeat_us / HEARTBEAT_S
         self.ahead_us = settings.heartbeat_us + settings.election_timeout_us[0]
@@ -242,8 +242,11 @@ class SpeedLimits:
         # If no winner is known yet, an election limits the speed by the time that it has lasted so far.
         for start_us in self._elections.values():
             limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
-        speed = self._heartbeat_speed / HOLD_SLOWDOWN
-        return limits + [SpeedLimit(hold.time_us, hold.time_us, speed) for hold in self.holds]
+        speed = self._heartbeat_speed / AUTO_PAUSE_SLOWDOWN
+        return limits + [
+            SpeedLimit(auto_pause.time_us, auto_pause.time_us, speed)
+            for auto_pause in self.auto_pauses
+        ]
 
     def _reading_limits(self) -> Iterator[SpeedLimit]:
         """In a comparison and on the whiteboard, slow motion gives the time to read a scenario's notes."""
@@ -251,7 +254,7 @@ class SpeedLimits:
         for note, following in pairwise(cursor.narration.notes(cursor.moment)):
             mark = note.mark
             if (
-                not self.has_holds
+                not self.has_auto_pauses
                 or cursor.history.network_at(mark.branch, mark.count).is_whiteboard
             ):
                 span_us = min(REST_US, following.mark.time_us - mark.time_us)
@@ -260,30 +263,32 @@ class SpeedLimits:
                 )
 
     @property
-    def has_holds(self) -> bool:
-        """Whether playback holds at important waves, instead of using slow motion."""
-        return self._with_holds and self._cursor.can_hold
+    def has_auto_pauses(self) -> bool:
+        """Whether playback auto-pauses at important waves, instead of using slow motion."""
+        return self._with_auto_pauses and self._cursor.can_auto_pause
 
     @property
-    def holds(self) -> list[HoldPosition]:
-        """The holds among the events that ``around`` has read."""
-        return [*self._finder.holds, *self._cursor.extra_holds] if self._finder else []
+    def auto_pauses(self) -> list[AutoPause]:
+        """The auto-pauses among the events that ``around`` has read."""
+        return [*self._finder.auto_pauses, *self._cursor.extra_auto_pauses] if self._finder else []
 
-    def hold_after(self, position: HoldPosition) -> HoldPosition | None:
-        """Return the next hold among the events that ``around`` has read."""
-        return min((hold for hold in self.holds if hold > position), default=None)
+    def auto_pause_after(self, position: AutoPause) -> AutoPause | None:
+        """Return the next auto-pause among the events that ``around`` has read."""
+        return min(
+            (auto_pause for auto_pause in self.auto_pauses if auto_pause > position), default=None
+        )
 
-    def length_s(self, hold: HoldPosition, words: int) -> float:
-        """Return how many real seconds a hold lasts if its headline has this number of words."""
-        limits, following = self.around(hold.time_us), self.hold_after(hold)
+    def length_s(self, auto_pause: AutoPause, words: int) -> float:
+        """Return how many real seconds an auto-pause lasts if its headline has this number of words."""
+        limits, following = self.around(auto_pause.time_us), self.auto_pause_after(auto_pause)
         end_us = following.time_us if following else NEVER
-        time_us, flight_s = hold.time_us, 0.0
-        # Nothing is known about later holds, so do not count on more than a short flight to them.
+        time_us, travel_s = auto_pause.time_us, 0.0
+        # Nothing is known about later auto-pauses, so do not count on more than a short time until them.
         end_us = min(end_us, time_us + 0.9 * (self._known_us - time_us))
-        while time_us < end_us and flight_s < reading_s(words):
+        while time_us < end_us and travel_s < reading_s(words):
             time_us += speed_at(time_us, limits) * _STEP_S
-            flight_s += _STEP_S
-        return hold_s(words, flight_s)
+            travel_s += _STEP_S
+        return auto_pause_s(words, travel_s)
 
     @property
     def valid_until_us(self) -> float:
@@ -295,7 +300,7 @@ class SpeedLimits:
         if events is None or not (
             events.are_current()
             and self._time_us <= time_us <= self._known_us
-            and self.has_holds == (self._finder is not None)
+            and self.has_auto_pauses == (self._finder is not None)
         ):
             events = self._events = self._start_reading(time_us)
         if self._finder:
@@ -316,7 +321,7 @@ class SpeedLimits:
                 self._add(SpeedLimit(record.time_us, record.time_us + REST_US, MOVE_SPEED))
                 continue
             if self._finder:
-                self._find_hold(record, events, self._finder)
+                self._find_auto_pause(record, events, self._finder)
             else:
                 self._add_slow_motion(record, events)
             self._show_sent_messages(record)
@@ -325,13 +330,18 @@ class SpeedLimits:
         branch, milestones = self._cursor.branch, self._cursor.milestones
         count = branch.count_at(time_us - self.ahead_us)
         self._limits, self._elections, self._pre_votes = [], {}, {}
-        self._finder, self._importance = HoldFinder() if self.has_holds else None, Importance()
+        self._finder, self._importance = (
+            AutoPauseFinder() if self.has_auto_pauses else None,
+            Importance(),
+        )
         if self._finder and milestones.is_near(branch, count):
             for milestone in milestones.between(branch, count - _RECALLED_EVENTS, count):
                 self._importance.note(milestone, branch[milestone.number])
         return EventLookahead(self._cursor, count)
 
-    def _find_hold(self, record: Record, events: EventLookahead, finder: HoldFinder) -> None:
+    def _find_auto_pause(
+        self, record: Record, events: EventLookahead, finder: AutoPauseFinder
+    ) -> None:
         cursor, milestone = self._cursor, events.milestone
         is_important = milestone is not None and self._importance.note(milestone, record)
         if is_important and milestone and is_left_to_notes(milestone, record):
@@ -465,7 +475,7 @@ def average_speed(speed_limits: Iterable[SpeedLimits], time_us: float, wall_s: f
 def frame_times(
     cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
 ) -> Iterator[float]:
-    """Yield the simulated time of each frame, if the events of a branch are played without holds."""
+    """Yield the simulated time of each frame, if the events of a branch are played without auto-pauses."""
     silent = cursor.second_cursor()
     silent.narration = Narration()  # An animation does not show the notes of a scenario.
     limits = (SpeedLimits(silent),)
@@ -479,24 +489,31 @@ def frame_times(
 def silent_playback_s(
     cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
 ) -> float:
-    """Return the real seconds in which *Auto* speed plays a period whose holds have no headlines."""
-    limits, time_us, total_s = SpeedLimits(cursor, with_holds=True), start_us, 0.0
+    """Return the real seconds in which *Auto* speed plays a period whose auto-pauses have no headlines."""
+    limits, time_us, total_s = SpeedLimits(cursor, with_auto_pauses=True), start_us, 0.0
     while time_us < end_us:
         next_us = time_us + average_speed((limits,), time_us, frame_s) * frame_s * US_PER_S
-        held = {hold.time_us for hold in limits.holds if time_us < hold.time_us <= next_us}
-        time_us, total_s = next_us, total_s + frame_s + SILENT_HOLD_S * len(held)
+        reached = {
+            auto_pause.time_us
+            for auto_pause in limits.auto_pauses
+            if time_us < auto_pause.time_us <= next_us
+        }
+        time_us, total_s = next_us, total_s + frame_s + SILENT_AUTO_PAUSE_S * len(reached)
     return total_s
 
 
 def speed_changes(
-    stretches: "Sequence[Stretch]", holds: set[HoldPosition] | None = None
+    stretches: "Sequence[Stretch]", auto_pauses: set[AutoPause] | None = None
 ) -> Iterator[tuple[float, float]]:
     """Yield each time at which *Auto* speed changes while stretches play together, and the new speed.
 
-    The speeds are in simulated seconds per real second. To play a single stretch with holds, pass an
-    empty set as ``holds``. It receives their positions.
+    The speeds are in simulated seconds per real second. To play a single stretch with auto-pauses, pass an
+    empty set as ``auto_pauses``. It receives their positions.
     """
-    limits = [SpeedLimits(stretch.cursor, with_holds=holds is not None) for stretch in stretches]
+    limits = [
+        SpeedLimits(stretch.cursor, with_auto_pauses=auto_pauses is not None)
+        for stretch in stretches
+    ]
     time_us, speed = stretches[0].start.time_us, 0.0
     near, valid_until_us = list[SpeedLimit](), time_us
     while time_us <= stretches[0].end.time_us:
@@ -514,5 +531,7 @@ def speed_changes(
             )
             time_us = max(time_us, quiet_us - US_PER_S - limits[0].ahead_us)
         time_us += new * _TABLE_S * US_PER_S
-        if holds is not None:
-            holds.update(hold for hold in limits[0].holds if hold.time_us <= time_us)
+        if auto_pauses is not None:
+            auto_pauses.update(
+                auto_pause for auto_pause in limits[0].auto_pauses if auto_pause.time_us <= time_us
+            )

@@ -13,8 +13,8 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.auto_pauses import AutoPause
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimulator
-from raftviz.core.session.holds import HoldPosition
 from raftviz.core.session.lesson_hooks import NO_LESSON, LessonHooks
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
@@ -154,17 +154,17 @@ class HistoryCursor(BranchSimulator):
         return self.is_free_play
 
     @property
-    def can_hold(self) -> bool:
-        """Whether *Auto* speed holds at important waves. A slide has the teacher's stops instead."""
+    def can_auto_pause(self) -> bool:
+        """Whether *Auto* speed auto-pauses at important waves. A slide has the teacher's stops instead."""
         if self.is_recording or self.spoilers.secrecy.hides_cluster:
             return False
         return not self.spoilers.is_slide or self.tells_waves
 
     @property
-    def extra_holds(self) -> Sequence[HoldPosition]:
-        """The positions on this branch at which playback holds even without an important wave."""
+    def extra_auto_pauses(self) -> Sequence[AutoPause]:
+        """The positions on this branch at which playback auto-pauses even without an important wave."""
         notes = self.narration.notes(self.moment)
-        return [HoldPosition(note.mark.time_us, note.mark.count) for note in notes]
+        return [AutoPause(note.mark.time_us, note.mark.count) for note in notes]
 
     def wave_of(self, moment: Moment) -> Wave | None:
         """Return the wave of the last event before a moment, as far as it is displayed, or None."""

@@ -153,7 +153,7 @@ class LinkedCursors:
         self.is_open = False
         for cursor in (self.session, self.other):
             if isinstance(cursor, Session):
-                cursor.speed_limits = (SpeedLimits(cursor, with_holds=True),)
+                cursor.speed_limits = (SpeedLimits(cursor, with_auto_pauses=True),)
                 cursor.compared = None
 
     # Compare the two branches

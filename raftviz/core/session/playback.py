@@ -50,7 +50,7 @@ class Playback:
     haste: float = 1.0
     """The factor by which a slide accelerates *Auto* speed on the way to its next stop."""
     words_to_read: int = 0
-    """The number of words that the window shows for the current hold. They decide its length."""
+    """The number of words that the window shows for the current auto-pause. They decide its length."""
 
     @property
     def current_speed(self) -> Fraction:

@@ -11,10 +11,10 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.auto_pauses import AutoPause
 from raftviz.core.session.auto_speed import SpeedLimits, average_speed
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
-from raftviz.core.session.holds import HoldPosition
 from raftviz.core.session.lesson_hooks import LessonHooks
 from raftviz.core.session.moves import rests
 from raftviz.core.session.narration import Narration, caption_note
@@ -79,14 +79,14 @@ class Session(HistoryCursor):
         self.notice = ""
         """A warning about the recording from which the session was read, or an empty text."""
         self.playback = Playback()
-        self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self, with_holds=True),)
+        self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self, with_auto_pauses=True),)
         """The limits that make playback slow at notable events, if its speed is *Auto*.
 
         If the window compares two branches, each of them has its own limits.
         """
-        self._held_at: Cursor | None = None
-        self._hold_left_s: float | None = None
-        """The remaining real time of the hold. It is unknown until the window has shown the headline."""
+        self._auto_paused_at: Cursor | None = None
+        self._auto_pause_left_s: float | None = None
+        """The remaining real time of the auto-pause. It is unknown until the window has shown the headline."""
         self.compared: HistoryCursor | None = None
         """If the window compares two branches of this session, the position in the second branch.
         Otherwise None.
@@ -216,23 +216,23 @@ class Session(HistoryCursor):
     @property
     def is_time_moving(self) -> bool:
         """Whether playback advances the simulated time now. Otherwise, motions on the stage come to rest."""
-        return self.playback.playing and not self.is_holding
+        return self.playback.playing and not self.is_auto_paused
 
     @property
-    def plays_with_holds(self) -> bool:
-        """Whether playback runs, and will hold at each important wave."""
+    def plays_with_auto_pauses(self) -> bool:
+        """Whether playback runs, and will auto-pause at each important wave."""
         is_auto = self.playback.playing and self.playback.speed is None
-        return is_auto and self.speed_limits[0].has_holds and not self.is_on_whiteboard
+        return is_auto and self.speed_limits[0].has_auto_pauses and not self.is_on_whiteboard
 
     @property
-    def is_holding(self) -> bool:
+    def is_auto_paused(self) -> bool:
         """Whether playback lets the time stand still, so that the user can read."""
-        return self._held_at == self.cursor and self.plays_with_holds
+        return self._auto_paused_at == self.cursor and self.plays_with_auto_pauses
 
     def leave_rest(self) -> None:
-        """Also end a hold, so that *Play* always moves at once."""
+        """Also end an auto-pause, so that *Play* always moves at once."""
         super().leave_rest()
-        self._held_at = None
+        self._auto_paused_at = None
 
     def tick(self, wall_s: float) -> bool:
         """Continue playback after ``wall_s`` real seconds have passed. Return False if playback is paused."""
@@ -241,51 +241,54 @@ class Session(HistoryCursor):
             return False
         if playback.speed is None:
             wall_s = min(wall_s, LONGEST_TICK_S)
-            if self._goes_on_holding(wall_s):
+            if self._stays_auto_paused(wall_s):
                 return True
             playback.auto_speed = average_speed(self.speed_limits, self._time_us, wall_s)
         time_us = self._time_us + playback.elapsed_us(wall_s)
-        hold = self.speed_limits[0].hold_after(HoldPosition(self._time_us, self.count))
-        if hold and hold.time_us >= (self.narration.end_after(self.moment) or NEVER):
-            hold = None  # Playback pauses there instead.
-        if hold and hold.time_us <= time_us and self.plays_with_holds:
-            self._play_to_hold(hold)
+        auto_pause = self.speed_limits[0].auto_pause_after(AutoPause(self._time_us, self.count))
+        if auto_pause and auto_pause.time_us >= (self.narration.end_after(self.moment) or NEVER):
+            auto_pause = None  # Playback pauses there instead.
+        if auto_pause and auto_pause.time_us <= time_us and self.plays_with_auto_pauses:
+            self._play_to_auto_pause(auto_pause)
         else:
             self.play_to(time_us)
         return True
 
-    def _goes_on_holding(self, wall_s: float) -> bool:
-        if not self.is_holding:
+    def _stays_auto_paused(self, wall_s: float) -> bool:
+        if not self.is_auto_paused:
             return False
-        if self._hold_left_s is None:
-            hold, words = HoldPosition(self._time_us, self.count), self.playback.words_to_read
-            self._hold_left_s = self.speed_limits[0].length_s(hold, words)
-        self._hold_left_s -= wall_s
-        if self._hold_left_s < 0:
-            self._held_at = None
-        return self._held_at is not None
+        if self._auto_pause_left_s is None:
+            auto_pause, words = AutoPause(self._time_us, self.count), self.playback.words_to_read
+            self._auto_pause_left_s = self.speed_limits[0].length_s(auto_pause, words)
+        self._auto_pause_left_s -= wall_s
+        if self._auto_pause_left_s < 0:
+            self._auto_paused_at = None
+        return self._auto_paused_at is not None
 
-    def _play_to_hold(self, hold: HoldPosition) -> None:
+    def _play_to_auto_pause(self, auto_pause: AutoPause) -> None:
         """Go where a step to the wave would go. Later events of the same instant do not happen yet."""
         if not self.tells_waves:
-            self.play_to(hold.time_us)
+            self.play_to(auto_pause.time_us)
         else:
             broken = len(self.checker.violations)
-            if self._reaches_pause(hold.time_us, hold.count):
+            if self._reaches_pause(auto_pause.time_us, auto_pause.count):
                 self.playback.playing = False
                 self.come_to_rest()
-            elif self.count == hold.count and self._time_us == hold.time_us:
+            elif self.count == auto_pause.count and self._time_us == auto_pause.time_us:
                 self.has_passed_events = True
-            elif self.count == hold.count and not self.at_end:
-                self._time_us = float(hold.time_us)
+            elif self.count == auto_pause.count and not self.at_end:
+                self._time_us = float(auto_pause.time_us)
             else:
-                self.advance_to(hold.time_us)
+                self.advance_to(auto_pause.time_us)
             self._stop_at_violation(broken)
-        if self.count >= hold.count:
-            self._begin_hold()
+        if self.count >= auto_pause.count:
+            self._begin_auto_pause()
 
-    def _begin_hold(self) -> None:
-        self._held_at, self._hold_left_s = self.cursor if self.plays_with_holds else None, None
+    def _begin_auto_pause(self) -> None:
+        self._auto_paused_at, self._auto_pause_left_s = (
+            self.cursor if self.plays_with_auto_pauses else None,
+            None,
+        )
 
     def play_to(self, time_us: float) -> None:
         """Play up to a time. Stop playback at a new violation, at the end of a story, or if no more events can follow."""
@@ -402,8 +405,9 @@ class Session(HistoryCursor):
         # The last events of the switch only note timers, so the sentence tells the switch itself.
         self._stepped_to = None if isinstance(act, Whiteboard) else self.cursor
         self.has_passed_events = False
-        if self.tells_waves and not isinstance(act, Drop | Wake):  # Their effects get the hold.
-            self._begin_hold()
+        # After a drop or a wake, the effect of the action gets the auto-pause.
+        if self.tells_waves and not isinstance(act, Drop | Wake):
+            self._begin_auto_pause()
         self._add_edit(shown_statement(resolved, self.history.naming_in(self.branch)), before)
         return record
 

@@ -36,7 +36,7 @@ class ViewUpdater(QObject):
         controller.state_changed.connect(self._show_state)
         controller.time_advanced.connect(self._show_time)
         controller.playback_changed.connect(self.show_playback)
-        controller.hold_changed.connect(self.show_playback)
+        controller.auto_pause_changed.connect(self.show_playback)
         controller.selection_changed.connect(self._show_selection)
         controller.explained_moment_changed.connect(self._show_reason)
         controller.picture_question_changed.connect(

@@ -36,7 +36,7 @@ from raftviz.ui.stage.diagram.widgets.period_view import PeriodView
 from raftviz.ui.stage.diagram.widgets.view import NO_EVENTS
 
 STEADY_S = 3.0
-"""While time passes without a hold, a diagram stays for at least this number of real seconds."""
+"""While time passes without an auto-pause, a diagram stays for at least this number of real seconds."""
 
 _ROOMY_HEIGHT = 34
 """From this height on, in text sizes, pages hold fewer events. It includes the tabs, which come and go."""
@@ -85,7 +85,7 @@ class RecentDiagram(View):
         self._drawn_s = 0.0
         self._reader = QTimer(self, singleShot=True)
         self._reader.timeout.connect(self._follow)
-        self._controller.hold_changed.connect(self._follow)
+        self._controller.auto_pause_changed.connect(self._follow)
         self._controller.playback_changed.connect(self._follow)
         self.diagram.event_chosen.connect(lambda: self._controller.select(None))
         self.diagram.message_chosen.connect(self._select)

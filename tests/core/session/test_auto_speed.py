@@ -49,7 +49,7 @@ class Viewer:
         while not is_over():
             before_us = self.session.cursor.time_us
             self.session.tick(self.frame_s)
-            assert self.session.cursor.time_us > before_us or self.session.is_holding
+            assert self.session.cursor.time_us > before_us or self.session.is_auto_paused
             self.now_s += self.frame_s
             self.shown_s += [self.now_s] * (self.session.count - len(self.shown_s))
             self.speeds.append(self.session.playback.auto_speed)
@@ -63,7 +63,7 @@ class Viewer:
         self.play_to(self.session.time_us / 1000 + 5)
 
 
-def without_holds(settings: Settings) -> Session:
+def without_auto_pauses(settings: Settings) -> Session:
     session = Session.of_settings(settings)
     session.speed_limits = (SpeedLimits(session),)
     return session
@@ -117,7 +117,7 @@ def test_in_slow_motion_every_election_takes_at_least_three_seconds(
     low, high = latency_ms
     for seed in range(4):
         settings = Settings(servers=servers, seed=seed, latency_us=(ms(low), ms(high)))
-        viewer = Viewer(without_holds(settings), frame_s)
+        viewer = Viewer(without_auto_pauses(settings), frame_s)
         viewer.play_to_heartbeat()
         viewer.session.dispatch(acts.Crash("leader"))
         viewer.play_to_heartbeat()
@@ -128,7 +128,7 @@ def test_in_slow_motion_every_election_takes_at_least_three_seconds(
 
 
 def test_an_election_with_pre_votes_takes_at_least_three_seconds() -> None:
-    viewer = Viewer(without_holds(Settings(seed=4, options=Options(pre_vote=True))))
+    viewer = Viewer(without_auto_pauses(Settings(seed=4, options=Options(pre_vote=True))))
     viewer.play_to_heartbeat()
     records = viewer.session.branch.records()
     asked = next(shown_s for record, shown_s in zip(records, viewer.shown_s, strict=False)
@@ -137,7 +137,7 @@ def test_an_election_with_pre_votes_takes_at_least_three_seconds() -> None:
 
 
 def test_an_action_during_an_election_does_not_shorten_it() -> None:
-    viewer = Viewer(without_holds(Settings(seed=4)))
+    viewer = Viewer(without_auto_pauses(Settings(seed=4)))
     viewer.play_until(lambda: any(becomes(Candidate, r) for r in viewer.session.branch.records()))
     viewer.play_to(viewer.session.time_us / 1000 + 10)
     viewer.session.dispatch(acts.SetRequests(ms(20)))

@@ -5,7 +5,7 @@ import pytest
 
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, SpeedLimits, speed_at
-from raftviz.core.session.held_event import HOLD_S, HeldEvent
+from raftviz.core.session.caption_event import CAPTION_STAYS_S, CaptionEvent
 from raftviz.core.session.milestone_index import MOST_STOPS
 from raftviz.core.session.milestones import MilestoneKind, Weight
 from raftviz.core.session.playback import SPEEDS
@@ -39,24 +39,24 @@ def first(session, kind):
     "name", ["quiet-cluster", "partition", "figure-7", "returning-server", "split-vote"]
 )
 def test_no_paused_frame_tells_a_heartbeat_or_a_latency(name):
-    session, held = shipped(name), HeldEvent(is_outdated)
+    session, chosen = shipped(name), CaptionEvent(is_outdated)
     quiet = {why.SEND_HEARTBEAT, why.HEAR_HEARTBEAT, why.NOTHING_NEW, why.ALREADY_DURABLE}
     for time_us in range(0, session.time_us, ms(3)):
         session.seek(time_us)
-        held.follow(session, 0.0)
-        if (record := held.moment(session).last) is not None:
+        chosen.follow(session, 0.0)
+        if (record := chosen.moment(session).last) is not None:
             repairs = any(carries_data(flight.message) for flight in record.flights)
             assert repairs or not {because.reason for because in record.because} <= quiet
             assert not isinstance(getattr(record.event, "act", None), acts.SetLatency)
 
 
 def test_a_latency_is_told_only_if_the_user_has_just_set_it():
-    session, held = played(ELECTED + "latency 5ms"), HeldEvent(is_outdated)
-    held.follow(session, 0.0)
-    assert held.moment(session).count < session.count
+    session, chosen = played(ELECTED + "latency 5ms"), CaptionEvent(is_outdated)
+    chosen.follow(session, 0.0)
+    assert chosen.moment(session).count < session.count
     session.dispatch(acts.SetLatency((ms(7), ms(7))))
-    held.follow(session, 0.0)
-    assert held.moment(session).count == session.count
+    chosen.follow(session, 0.0)
+    assert chosen.moment(session).count == session.count
 
 
 def test_an_own_command_is_followed_over_background_traffic():
@@ -151,16 +151,16 @@ def test_overwritten_entries_are_still_told_after_other_commits():
     assert all(milestone.kind is MilestoneKind.OVERWRITE or milestone.is_own for milestone in told)
 
 
-def test_playback_holds_overwritten_entries_long_enough_to_be_read():
-    session, held = played(OVERWRITTEN), HeldEvent(is_outdated)
+def test_playback_shows_overwritten_entries_long_enough_to_be_read():
+    session, chosen = played(OVERWRITTEN), CaptionEvent(is_outdated)
     overwrite = first(session, MilestoneKind.OVERWRITE).number
     session.restore_cursor(attrs.evolve(session.cursor, count=overwrite))
-    held.follow(session, 0.0)
+    chosen.follow(session, 0.0)
     session.playback.playing, session.playback.speed = True, SPEEDS[0]
-    for delay_ms, now_s in ((0, 0.1), (300, HOLD_S)):
+    for delay_ms, now_s in ((0, 0.1), (300, CAPTION_STAYS_S)):
         session.advance_to(session.branch[overwrite].time_us + ms(delay_ms))
-        held.follow(session, now_s)
-        assert held.moment(session).count == overwrite + 1
+        chosen.follow(session, now_s)
+        assert chosen.moment(session).count == overwrite + 1
 
 
 def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
@@ -176,10 +176,10 @@ def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
 
 
 def test_the_sentence_changes_when_a_question_begins_to_hide_conclusions():
-    session, held = shipped("split-vote"), HeldEvent(is_outdated)
-    held.follow(session, 0.0)
+    session, chosen = shipped("split-vote"), CaptionEvent(is_outdated)
+    chosen.follow(session, 0.0)
     session.spoilers.of_story = lambda: OPEN_QUESTION
-    assert held.follow(session, 0.0)
+    assert chosen.follow(session, 0.0)
 
 
 def test_rare_heartbeats_do_not_keep_the_sentence_on_an_old_command():

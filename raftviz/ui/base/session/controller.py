@@ -69,8 +69,8 @@ class SessionController(SessionSelector):
 
     Only panels that show the time must update.
     """
-    hold_changed = Signal()
-    """Emitted when playback begins or ends a hold at an important wave."""
+    auto_pause_changed = Signal()
+    """Emitted when playback begins or ends an auto-pause at an important wave."""
     explained_moment_changed = Signal()
     """Emitted when the text below the diagram must explain another event."""
     branch_opened = Signal()
@@ -109,7 +109,7 @@ class SessionController(SessionSelector):
             lambda past, picked: tuple(offer.at(past) for offer in offers_for(past, picked))
         )
         self._shown_state = self._state
-        self._shows_hold = False
+        self._shows_auto_pause = False
         session.on_edit = self._push
         self._explained = ExplainedEventFollower(self, self.refresh)
         self._explained.changed.connect(self.explained_moment_changed)
@@ -120,7 +120,7 @@ class SessionController(SessionSelector):
             self.playback_changed,
         ):
             signal.connect(self._explained.follow)
-        self.playback_changed.connect(self._follow_hold)
+        self.playback_changed.connect(self._follow_auto_pause)
         self.selection_changed.connect(self._argue_for_selection)
 
     # Update the panels
@@ -169,14 +169,17 @@ class SessionController(SessionSelector):
         self._drop_hidden_selection()
         self._shown_state = self._state
         self.state_changed.emit()
-        self._follow_hold()
+        self._follow_auto_pause()
 
-    def _follow_hold(self) -> None:
-        was_holding, self._shows_hold = self._shows_hold, self.session.is_holding
-        if self._shows_hold:
+    def _follow_auto_pause(self) -> None:
+        was_auto_paused, self._shows_auto_pause = (
+            self._shows_auto_pause,
+            self.session.is_auto_paused,
+        )
+        if self._shows_auto_pause:
             self.session.playback.words_to_read = self._explained.words_to_read
-        if self._shows_hold != was_holding:
-            self.hold_changed.emit()
+        if self._shows_auto_pause != was_auto_paused:
+            self.auto_pause_changed.emit()
 
     @property
     def naming(self) -> Naming:
@@ -348,18 +351,22 @@ class SessionController(SessionSelector):
         elapsed, self._last_s = now - self._last_s, now
         playback = self.session.playback
         speed, broken, moved = playback.current_speed, self._broken, self.session.is_time_moving
-        before, was_holding = self.session.cursor, self.session.is_holding
+        before, was_auto_paused = self.session.cursor, self.session.is_auto_paused
         if self.session.tick(elapsed):
-            if self.session.is_holding and self.session.cursor == before and not self.is_outdated:
+            if (
+                self.session.is_auto_paused
+                and self.session.cursor == before
+                and not self.is_outdated
+            ):
                 return
             self.comparing.follow()
             if self.session.playback.playing and self._state == self._shown_state:
                 self.time_advanced.emit()
-                self._follow_hold()
+                self._follow_auto_pause()
             else:
                 self._update_views()
-        is_at_hold = was_holding or self.session.is_holding
-        if playback.playing and self.session.is_time_moving != moved and not is_at_hold:
+        is_at_auto_pause = was_auto_paused or self.session.is_auto_paused
+        if playback.playing and self.session.is_time_moving != moved and not is_at_auto_pause:
             self.playback_changed.emit()
         if playback.current_speed != speed:
             self.speed_changed.emit(playback)

@@ -19,7 +19,7 @@ from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.explain.majorities.argument import MajorityArgument, argument_lasts
 from raftviz.core.explain.pages.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.caption_event import CaptionEvent
 from raftviz.core.session.narration import CaptionNote
 from raftviz.core.session.significance import age_us
 from raftviz.core.session.undo import Cursor
@@ -50,7 +50,7 @@ class ExplainedEventFollower(QObject):
     def __init__(self, player: SessionPlayer, refresh: Callable[[], None]) -> None:
         super().__init__(player)
         self._player, self._refresh = player, refresh
-        self._held_event = HeldEvent(is_outdated)
+        self._caption_event = CaptionEvent(is_outdated)
         self.given_caption: Text = ""
         """A text that replaces the sentence about the event."""
         self._rest: object = None
@@ -70,13 +70,15 @@ class ExplainedEventFollower(QObject):
         """Whether too many milestones up to the displayed time are unread, after a long jump."""
         self._reader = QTimer(self, interval=0)
         self._reader.timeout.connect(self._read_milestones)
-        self._held_event.follow(player.session, 0.0)  # a saved session does not begin at its start
+        self._caption_event.follow(
+            player.session, 0.0
+        )  # a saved session does not begin at its start
         self._note = self._current_note()
 
     @property
     def moment(self) -> Moment:
         """The state of the simulation after the explained event."""
-        return self.caption.explained or self._held_moment
+        return self.caption.explained or self._caption_moment
 
     @property
     def caption(self) -> Caption:
@@ -87,7 +89,7 @@ class ExplainedEventFollower(QObject):
         if self._is_reading:
             return event_caption(session.moment, session.violations)
         caption = self._resting_caption or shown_caption(
-            session, self._held_moment, self.given_caption, self._wave_caption
+            session, self._caption_moment, self.given_caption, self._wave_caption
         )
         self._resting_caption = caption if self._rest else None
         if self._note and not (self.given_caption or caption.headline.is_violation):
@@ -109,7 +111,7 @@ class ExplainedEventFollower(QObject):
 
     @property
     def words_to_read(self) -> int:
-        """The number of words for which a hold must last. An author's text does not change at a hold."""
+        """The number of words for which an auto-pause must last. An author's text does not change there."""
         if self.given_caption or not self._player.session.tells_waves:
             return 0
         if self._note:
@@ -128,7 +130,7 @@ class ExplainedEventFollower(QObject):
         if not session.playback.playing or session.is_on_whiteboard:
             return session.narration.note_at(session.moment)
         note = session.narration.latest_note(session.moment)
-        return note if note and self._held_moment.count <= note.last_count else None
+        return note if note and self._caption_moment.count <= note.last_count else None
 
     def note_quiet(self) -> None:
         """After a step has found no further significant event, tell why clients wait."""
@@ -141,7 +143,9 @@ class ExplainedEventFollower(QObject):
             return waiting_reasons(session.moment)
         self._quiet_at = None
         note = waiting_note(session.moment)
-        return note if note and age_us(self._held_moment, session.moment) > _OLD_CAPTION_US else ""
+        return (
+            note if note and age_us(self._caption_moment, session.moment) > _OLD_CAPTION_US else ""
+        )
 
     @property
     def tells_argument(self) -> bool:
@@ -161,10 +165,10 @@ class ExplainedEventFollower(QObject):
         self.changed.emit()
 
     @property
-    def _held_moment(self) -> Moment:
+    def _caption_moment(self) -> Moment:
         if self._is_reading or self._player.session.spoilers.secrecy.hides_cluster:
             return self._player.session.moment
-        return self._held_event.moment(self._player.session)
+        return self._caption_event.moment(self._player.session)
 
     def follow(self) -> None:
         """Choose the event for the displayed time."""
@@ -190,7 +194,7 @@ class ExplainedEventFollower(QObject):
             return
         viewpoint = session.spoilers.secrecy.viewpoint
         is_deciding, self._viewpoint = viewpoint or self._viewpoint, viewpoint
-        has_other_event = self._held_event.follow(session, self._player.clock())
+        has_other_event = self._caption_event.follow(session, self._player.clock())
         if has_other_event:
             self._asked = None
         note, self._note = self._note, self._current_note()

@@ -99,7 +99,7 @@ class SessionPlayer(QObject):
         """Halve the frame rate in calm free play at *Auto*. Elsewhere, a heartbeat can be the topic."""
         session = self.session
         is_taught = session.spoilers.has_author or session.spoilers.is_slide
-        is_calm = session.plays_with_holds and not is_taught and self.is_view_calm()
+        is_calm = session.plays_with_auto_pauses and not is_taught and self.is_view_calm()
         interval = CALM_FRAME_MS if is_calm else FRAME_MS
         if interval != self._timer.interval():  # Setting the interval restarts the timer.
             self._timer.setInterval(interval)

@@ -85,7 +85,7 @@ class HomeCluster(QWidget):
         controller.state_changed.connect(self._show_state)
         controller.time_advanced.connect(lambda: stage.show_moment(controller.session.moment))
         controller.playback_changed.connect(self._show_playback)
-        controller.hold_changed.connect(self._show_playback)
+        controller.auto_pause_changed.connect(self._show_playback)
         controller.explained_moment_changed.connect(self._show_sentence)
         controller.selection_changed.connect(self._show_selection)
         self._show_state()

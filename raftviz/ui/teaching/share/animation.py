@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.core.explain.captions.caption import Caption, event_caption, shown_caption
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.caption_event import CaptionEvent
 from raftviz.core.session.playback import SPEEDS
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -148,16 +148,16 @@ class AnimationExport:
 
     def frames(self) -> Generator["Pixels", None, None]:
         """Paint one frame after the other."""
-        session, branch, held_event = self._session, self._branch, HeldEvent(is_outdated)
-        # ``HeldEvent`` keeps each explanation visible for some time, but only during playback. So
-        # start playback, at a fixed speed, which has no holds.
+        session, branch, caption_event = self._session, self._branch, CaptionEvent(is_outdated)
+        # ``CaptionEvent`` keeps each explanation visible for some time, but only during playback. So
+        # start playback, at a fixed speed, which has no auto-pauses.
         session.playback.playing, session.playback.speed = True, SPEEDS[0]
         picture = AnimationPicture(self._size, self._theme)
         try:
             for number, time_us in enumerate(self._times, start=1):
                 session.restore_cursor(Cursor(branch, branch.count_at(time_us), time_us))
-                held_event.follow(session, number * FRAME_MS / 1_000)
-                explained = held_event.moment(session)
+                caption_event.follow(session, number * FRAME_MS / 1_000)
+                explained = caption_event.moment(session)
                 if self._tells_waves and session.tells_waves:
                     caption = shown_caption(session, explained)
                 else:

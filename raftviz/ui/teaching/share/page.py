@@ -19,16 +19,16 @@ from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.glossary import plain_meaning
 from raftviz.core.reference.variant_pages import description_parts
+from raftviz.core.session.auto_pauses import (
+    GLANCE_S,
+    LEAST_AUTO_PAUSE_S,
+    SILENT_AUTO_PAUSE_S,
+    WORDS_PER_S,
+    AutoPause,
+)
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
-from raftviz.core.session.held_event import HOLD_S
-from raftviz.core.session.holds import (
-    GLANCE_S,
-    LEAST_HOLD_S,
-    SILENT_HOLD_S,
-    WORDS_PER_S,
-    HoldPosition,
-)
+from raftviz.core.session.caption_event import CAPTION_STAYS_S
 from raftviz.core.session.milestones import Weight
 from raftviz.core.session.notability import Notability
 from raftviz.core.session.playback import SPEEDS, speed_text
@@ -143,8 +143,8 @@ class PageExport:
             "texts": self._texts.rows,
             "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
             "levels": {level.name: level.value for level in Notability},
-            "hold": HOLD_S,
-            "reading": (WORDS_PER_S, GLANCE_S, LEAST_HOLD_S, SILENT_HOLD_S),
+            "hold": CAPTION_STAYS_S,
+            "reading": (WORDS_PER_S, GLANCE_S, LEAST_AUTO_PAUSE_S, SILENT_AUTO_PAUSE_S),
             "rest": REST_MS,
             "plainWeight": Weight.DETAIL,
             **self._pictures.data,
@@ -178,8 +178,10 @@ class PageExport:
             panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
         start_us, end_us = int(first.start.time_us), int(first.end.time_us)
         speeds, times = [], _session(run).history.times
-        holds = set[HoldPosition]() if len(stretches) == 1 and first.cursor.can_hold else None
-        for time_us, speed in speed_changes(stretches, holds):
+        auto_pauses = (
+            set[AutoPause]() if len(stretches) == 1 and first.cursor.can_auto_pause else None
+        )
+        for time_us, speed in speed_changes(stretches, auto_pauses):
             speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
             yield
         stories = {}
@@ -194,7 +196,7 @@ class PageExport:
             "clock": None if times.unit else len(times.number(0)),
             "duration": end_us - start_us,
             "auto": speeds,
-            "holds": None if holds is None else _places_of_holds(first, holds),
+            "holds": None if auto_pauses is None else _places_of_auto_pauses(first, auto_pauses),
             "panes": panes,
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
@@ -380,12 +382,12 @@ def _contains(stretch: Stretch, mark: Bookmark) -> bool:
     return is_inside and mark.is_on(stretch.branch)
 
 
-def _places_of_holds(stretch: Stretch, holds: set[HoldPosition]) -> list[tuple[int, int]]:
+def _places_of_auto_pauses(stretch: Stretch, auto_pauses: set[AutoPause]) -> list[tuple[int, int]]:
     start = stretch.start
     return [
-        (hold.count - start.count, int(hold.time_us) - int(start.time_us))
-        for hold in sorted(holds)
-        if start.count < hold.count <= stretch.end.count
+        (auto_pause.count - start.count, int(auto_pause.time_us) - int(start.time_us))
+        for auto_pause in sorted(auto_pauses)
+        if start.count < auto_pause.count <= stretch.end.count
     ]
 
 

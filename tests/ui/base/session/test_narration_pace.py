@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 from PySide6.QtWidgets import QLabel
 
-from raftviz.core.session.holds import WORDS_PER_S
+from raftviz.core.session.auto_pauses import WORDS_PER_S
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.stage.caption.widget import CaptionWidget

@@ -1,4 +1,4 @@
-"""Choose the event that the sentence below the stage tells, and hold it long enough to be read."""
+"""Choose the event that the sentence below the stage tells, and keep it long enough to be read."""
 
 from collections.abc import Callable
 
@@ -10,11 +10,11 @@ from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
-HOLD_S = 2.0
-"""During playback without holds, the sentence stays for this number of seconds, unless a heavier milestone happens."""
+CAPTION_STAYS_S = 2.0
+"""Without auto-pauses, a caption stays for these seconds of playback, unless a heavier milestone happens."""
 
 
-class HeldEvent:
+class CaptionEvent:
     """Chooses the event that the sentence tells: a milestone, or the event onto which the user has stepped.
 
     Call ``follow`` whenever the displayed time changes, and when playback starts or stops.
@@ -41,16 +41,16 @@ class HeldEvent:
         """
         before, branch, count = self._shown, session.branch, session.count
         is_next = branch is self._branch and self._read <= count
-        # In a lesson, a hold can end on a minor event of the same instant.
-        has_stepped = session.is_on_event and (session.tells_waves or not session.is_holding)
+        # In a lesson, an auto-pause can end on a minor event of the same instant.
+        has_stepped = session.is_on_event and (session.tells_waves or not session.is_auto_paused)
         if (
             session.playback.playing
             and is_next
             and not session.is_on_whiteboard
             and not (has_stepped and self._read < count)
         ):
-            if session.plays_with_holds and session.tells_waves:
-                self._waiting = []  # The sentence stays until playback steps onto the next hold.
+            if session.plays_with_auto_pauses and session.tells_waves:
+                self._waiting = []  # The sentence stays until playback steps onto the next auto-pause.
                 if self._read < count and self._has_term_ended(session):
                     self._tell(session.told_moment.count, Weight.DETAIL, now_s)
             elif self._read < count:
@@ -70,7 +70,7 @@ class HeldEvent:
         return self._branch, self._count, self._weight, self._secrecy.wording_key
 
     def _has_term_ended(self, session: Session) -> bool:
-        """Return whether the server of the told event has a later term. Repeated elections have no holds."""
+        """Return whether the server of the told event has a later term. Repeated elections have no auto-pauses."""
         record = session.branch[self._count - 1] if self._count else None
         if record is None or not isinstance(record.after, Host):
             return False
@@ -92,7 +92,7 @@ class HeldEvent:
                 and best.weight == self._weight
                 and best.kind is not MilestoneKind.RESPONSE
             )
-            or now_s - self._since_s >= HOLD_S
+            or now_s - self._since_s >= CAPTION_STAYS_S
             or not self._count
             or (told is not None and self._is_outdated(told, moment))
             or (

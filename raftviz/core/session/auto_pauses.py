@@ -1,6 +1,6 @@
-"""Choose the important waves. At *Auto* speed, time stands still after each of them: this is a *hold*.
+"""Choose the important waves, after which time stands still at *Auto* speed: this is an *auto-pause*.
 
-Only these waves get a caption during playback. Steps and pauses tell the others, too.
+Only these waves get a caption during playback. If the user steps or pauses, the others get one, too.
 """
 
 from collections.abc import Hashable
@@ -21,11 +21,11 @@ WORDS_PER_S = 4
 GLANCE_S = 0.3
 """The seconds that the eye needs to find a new headline."""
 
-LEAST_HOLD_S = 1.0
+LEAST_AUTO_PAUSE_S = 1.0
 """The seconds to see what a headline outlines."""
 
-SILENT_HOLD_S = 0.4
-"""The length of a hold without a headline, in seconds."""
+SILENT_AUTO_PAUSE_S = 0.4
+"""The length of an auto-pause without a headline, in seconds."""
 
 _RESULTS = (
     MilestoneKind.WIN,
@@ -36,8 +36,8 @@ _RESULTS = (
 
 
 @attrs.frozen(order=True)
-class HoldPosition:
-    """The position of a hold: its time, and the number of events before it."""
+class AutoPause:
+    """The position of an auto-pause: its time, and the number of events before it."""
 
     time_us: float
     count: int
@@ -48,9 +48,9 @@ def reading_s(words: int) -> float:
     return GLANCE_S + words / WORDS_PER_S
 
 
-def hold_s(words: int, flight_s: float) -> float:
-    """Return the length of a hold. The reader also has the ``flight_s`` seconds until the next hold."""
-    return max(LEAST_HOLD_S, reading_s(words) - flight_s) if words else SILENT_HOLD_S
+def auto_pause_s(words: int, travel_s: float) -> float:
+    """Return the length of an auto-pause. The reader also has the ``travel_s`` seconds until the next one."""
+    return max(LEAST_AUTO_PAUSE_S, reading_s(words) - travel_s) if words else SILENT_AUTO_PAUSE_S
 
 
 def is_left_to_notes(milestone: Milestone, record: Record) -> bool:
@@ -132,30 +132,30 @@ class Importance:
         return milestone.number if is_result and has_content else None
 
 
-class HoldFinder:
+class AutoPauseFinder:
     """Finds the ends of the important waves among events that it reads in order."""
 
     def __init__(self) -> None:
-        self.holds: list[HoldPosition] = []
+        self.auto_pauses: list[AutoPause] = []
         self.is_in_wave = False
-        """Whether further events can still move the last hold. Otherwise, only important events matter."""
+        """Whether further events can still move the last auto-pause. Otherwise, only important events matter."""
 
     def note(self, moment: Moment, *, is_important: bool, is_violation: bool) -> bool:
         """Read the last event before a moment, and return whether it belongs to an important wave."""
-        previous = self.holds[-1].count if self.is_in_wave else 0
+        previous = self.auto_pauses[-1].count if self.is_in_wave else 0
         if not (is_violation or belongs_to_wave(moment)):
             self.is_in_wave = self.is_in_wave and moment.count - previous < wave_reach(moment)
             return False
         continues = self.is_in_wave and continues_wave(previous - 1, moment)
         if continues:
-            self.holds.pop()
+            self.auto_pauses.pop()
         belongs = continues or is_important or is_violation
         if belongs:
-            self.holds.append(HoldPosition(moment.time_us, moment.count))
+            self.auto_pauses.append(AutoPause(moment.time_us, moment.count))
         self.is_in_wave = belongs and not is_violation
         return belongs
 
     def forget_before(self, time_us: float) -> None:
-        """Remove the holds before a time, except for the newest one."""
-        while self.holds[1:] and self.holds[0].time_us < time_us:
-            del self.holds[0]
+        """Remove the auto-pauses before a time, except for the newest one."""
+        while self.auto_pauses[1:] and self.auto_pauses[0].time_us < time_us:
+            del self.auto_pauses[0]

@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.held_event import HOLD_S, HeldEvent
+from raftviz.core.session.caption_event import CAPTION_STAYS_S, CaptionEvent
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.playback import SPEEDS
@@ -20,81 +20,81 @@ def step_to(session: Session, reason: Reason) -> None:
     assert session.step_to(lambda record: any(b.reason is reason for b in record.because))
 
 
-def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent]:
+def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, CaptionEvent]:
     """Return a playing session at an event with this reason, which it shows since second 0."""
     session = Session.of_settings(Settings(seed=4, requests_us=requests_us))
     step_to(session, reason)
-    held = HeldEvent(is_outdated)
-    held.follow(session, 0.0)
+    chosen = CaptionEvent(is_outdated)
+    chosen.follow(session, 0.0)
     session.playback.playing, session.playback.speed = True, SPEEDS[0]
-    return session, held
+    return session, chosen
 
 
 def test_each_event_onto_which_the_user_steps_is_explained() -> None:
     session = Session.of_settings(Settings(seed=4))
-    held = HeldEvent(is_outdated)
+    chosen = CaptionEvent(is_outdated)
     for _ in range(40):
         session.step()
-        assert held.follow(session, 0.0)
-        assert held.moment(session) == session.moment
+        assert chosen.follow(session, 0.0)
+        assert chosen.moment(session) == session.moment
 
 
 def test_a_notable_event_is_explained_for_two_seconds() -> None:
-    session, held = playing_at(LEADER_COMMITS, requests_us=ms(100))
+    session, chosen = playing_at(LEADER_COMMITS, requests_us=ms(100))
     commit = session.count
     session.play_to(session.time_us + ms(400))
-    assert not held.follow(session, HOLD_S - 0.1)
-    assert held.moment(session).count == commit
-    assert held.follow(session, HOLD_S)
-    assert held.moment(session).count > commit
+    assert not chosen.follow(session, CAPTION_STAYS_S - 0.1)
+    assert chosen.moment(session).count == commit
+    assert chosen.follow(session, CAPTION_STAYS_S)
+    assert chosen.moment(session).count > commit
 
 
 def test_a_more_important_event_replaces_the_explained_event_immediately() -> None:
-    session, held = playing_at(LEADER_COMMITS)
+    session, chosen = playing_at(LEADER_COMMITS)
     session.dispatch(acts.Crash("leader"))
-    assert held.follow(session, 0.1)
-    assert held.moment(session).count == session.count
+    assert chosen.follow(session, 0.1)
+    assert chosen.moment(session).count == session.count
 
 
 def test_a_split_vote_is_told_only_while_it_lasts() -> None:
     text = "raft 1\ncluster 3 seed=1\nelection-timeout 100..150ms\nlatency 100ms"
-    session, held = Session.of_scenario(parse_scenario(text)), HeldEvent(is_outdated)
+    session, chosen = Session.of_scenario(parse_scenario(text)), CaptionEvent(is_outdated)
     session.go_to_end()
     session.playback.playing, session.playback.speed = True, SPEEDS[0]
     is_split = set()
     for _ in range(300):
         session.play_to(session.time_us + ms(10))
-        held.follow(session, session.time_us / ms(200))
-        told = session.milestones.at(session.branch, held.moment(session).count - 1)
+        chosen.follow(session, session.time_us / ms(200))
+        told = session.milestones.at(session.branch, chosen.moment(session).count - 1)
         if told and told.kind is MilestoneKind.TIE:
             is_split.add(bool(split_votes(session.history, session.branch, session.count)))
     assert is_split == {True}
 
 
 def test_each_action_of_the_user_is_explained_immediately() -> None:
-    session, held = playing_at(WIN_ELECTION)
+    session, chosen = playing_at(WIN_ELECTION)
     for server in (2, 3):
         session.dispatch(acts.Crash(server))
-        assert held.follow(session, 0.1)
-        assert held.moment(session).count == session.count
+        assert chosen.follow(session, 0.1)
+        assert chosen.moment(session).count == session.count
 
 
 def test_heartbeats_are_not_explained_even_if_nothing_else_happens() -> None:
-    session, held = playing_at(LEADER_COMMITS)
+    session, chosen = playing_at(LEADER_COMMITS)
     commit = session.count
     for second in range(1, 10):
         session.play_to(session.time_us + ms(100))
-        held.follow(session, float(second))
-    assert held.moment(session).count == commit
+        chosen.follow(session, float(second))
+    assert chosen.moment(session).count == commit
 
 
 def test_pausing_the_session_explains_the_last_event_that_matters() -> None:
-    session, held = playing_at(WIN_ELECTION)
+    session, chosen = playing_at(WIN_ELECTION)
     session.play_to(session.time_us + ms(120))
-    held.follow(session, 0.5)
+    chosen.follow(session, 0.5)
     session.playback.playing = False
-    assert held.follow(session, 0.6)
-    assert FOLLOWER_COMMITS in [because.reason for because in held.moment(session).last.because]
+    assert chosen.follow(session, 0.6)
+    assert FOLLOWER_COMMITS in [because.reason for because in chosen.moment(session).last.because]
 
 
 def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None:
@@ -114,13 +114,13 @@ def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None
 
 def test_the_sentence_follows_the_terms_of_a_side_that_cannot_elect() -> None:
     text = "raft 1\ncluster 7 seed=4\ntimeout S1\nat 300ms partition S2 S3 | S1 S4 S5 S6 S7"
-    session, held = Session.of_scenario(parse_scenario(text)), HeldEvent(is_outdated)
+    session, chosen = Session.of_scenario(parse_scenario(text)), CaptionEvent(is_outdated)
     session.go_to_end()
     session.playback.playing, session.playback.speed = True, None
     lags, ticks = set(), 0
     while (term := session.moment.state.hosts[2].server.current_term) < 6:
-        held.follow(session, ticks / 10)
-        lags.add(term - held.moment(session).state.hosts[2].server.current_term)
+        chosen.follow(session, ticks / 10)
+        lags.add(term - chosen.moment(session).state.hosts[2].server.current_term)
         session.tick(0.1)
         ticks += 1
     assert max(lags) <= 1

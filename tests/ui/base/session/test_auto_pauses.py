@@ -1,4 +1,4 @@
-"""At *Auto* speed, playback holds at each important wave until its headline can be read."""
+"""At *Auto* speed, playback auto-pauses at each important wave until its headline can be read."""
 
 from fractions import Fraction
 from itertools import groupby
@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.holds import SILENT_HOLD_S
+from raftviz.core.session.auto_pauses import SILENT_AUTO_PAUSE_S
 from raftviz.core.session.linked_cursors import LinkedCursors
 from raftviz.core.session.milestones import MilestoneKind as Kind
 from raftviz.core.session.session import Session
@@ -31,7 +31,7 @@ class Watcher:
         self.session = Session.of_scenario(parse_scenario(script))
         self.session.go_to_end()
         self.headlines: list[str] = []
-        self.held: dict[int, Kind] = {}
+        self.paused_after: dict[int, Kind] = {}
         self.controller = SessionController(self.session, lambda: len(self.headlines) * FRAME_S)
         self.controller.play()
 
@@ -41,8 +41,8 @@ class Watcher:
             play(session, action)
             self.controller.refresh()
         for _ in range(round(seconds / FRAME_S)):
-            if session.is_holding:
-                self.held[session.count] = session.milestones.newest(
+            if session.is_auto_paused:
+                self.paused_after[session.count] = session.milestones.newest(
                     session.branch, session.count
                 ).kind
             self.headlines.append(str(self.controller.caption.headline.lines[0]))
@@ -50,7 +50,7 @@ class Watcher:
 
     @property
     def kinds(self) -> list[Kind]:
-        return [*self.held.values()]
+        return [*self.paused_after.values()]
 
 
 @pytest.fixture
@@ -93,40 +93,40 @@ def test_a_write_ends_on_its_ticket_within_12_seconds(watcher):
     assert watcher.headlines[-1] == ticket
 
 
-def test_a_no_op_that_commits_an_earlier_booking_gets_a_hold(watcher):
+def test_a_no_op_that_commits_an_earlier_booking_gets_an_auto_pause(watcher):
     watcher.watch(5, WRITE)
     watcher.watch(40, "crash S1")
     assert Kind.COMMIT in watcher.kinds[watcher.kinds.index(Kind.WIN) :]
 
 
-def test_repeated_failed_elections_get_no_hold(watcher):
+def test_repeated_failed_elections_get_no_auto_pause(watcher):
     watcher.watch(20, "partition S5")
     assert watcher.session.moment.state.hosts[5].server.current_term > 3
     assert watcher.kinds == [Kind.ACTION, Kind.CAMPAIGN]
 
 
-def test_a_hold_shows_what_a_step_shows(watcher):
+def test_an_auto_pause_shows_what_a_step_shows(watcher):
     watcher.watch(0, WRITE)
     session, stepper = watcher.session, watcher.session.second_cursor()
     for _ in range(24):
         watcher.watch(0.5)
-        if session.is_holding and stepper.count < session.count:
+        if session.is_auto_paused and stepper.count < session.count:
             while stepper.count < session.count:
                 stepper.step_whole()
             assert stepper.cursor == session.cursor
             assert watcher.controller.caption == shown_caption(stepper, stepper.told_moment)
-    assert len(watcher.held) == 5
+    assert len(watcher.paused_after) == 5
 
 
-def test_an_action_in_a_hold_is_told_at_once_and_creates_no_branch(watcher):
+def test_an_action_in_an_auto_pause_is_told_at_once_and_creates_no_branch(watcher):
     watcher.watch(2.5, WRITE)
-    assert watcher.session.is_holding
+    assert watcher.session.is_auto_paused
     watcher.controller.dispatch(acts.Crash(2))
     assert watcher.controller.explained_moment.last.event.act == acts.Crash(2)
     assert len(watcher.session.history.branches) == 1
 
 
-def test_a_pause_in_a_hold_keeps_the_caption_and_play_moves_at_once(watcher):
+def test_a_pause_in_an_auto_pause_keeps_the_caption_and_play_moves_at_once(watcher):
     watcher.watch(2.5, WRITE)
     caption, cursor = watcher.controller.caption, watcher.session.cursor
     watcher.controller.pause()
@@ -137,7 +137,7 @@ def test_a_pause_in_a_hold_keeps_the_caption_and_play_moves_at_once(watcher):
 
 
 @pytest.mark.parametrize("place", ["fixed speed", "slide", "comparison"])
-def test_other_playback_never_holds(watcher, place):
+def test_other_playback_never_auto_pauses(watcher, place):
     session = watcher.session
     session.spoilers.is_slide = place == "slide"
     if place == "fixed speed":
@@ -145,12 +145,12 @@ def test_other_playback_never_holds(watcher, place):
     if place == "comparison":
         LinkedCursors(session, session.branch)
     watcher.watch(3, WRITE)
-    assert not watcher.held
+    assert not watcher.paused_after
 
 
-def test_the_holds_of_a_lesson_are_short(watcher):
+def test_the_auto_pauses_of_a_lesson_are_short(watcher):
     watcher.session.spoilers.staged = lambda: Staging(is_lesson=True)
-    watcher.watch(4 * (1.5 + SILENT_HOLD_S), WRITE)
+    watcher.watch(4 * (1.5 + SILENT_AUTO_PAUSE_S), WRITE)
     assert watcher.kinds[-1] is Kind.RESPONSE
 
 
@@ -159,12 +159,12 @@ def test_the_caption_of_a_steady_client_is_no_order(watcher):
     assert watcher.headlines[-1] == "A client now writes every 100 ms."
 
 
-def test_the_commands_of_a_narrated_script_get_no_holds_of_their_own():
-    session, held = shipped("partition"), set()
+def test_the_commands_of_a_narrated_script_get_no_auto_pauses_of_their_own():
+    session, paused_after = shipped("partition"), set()
     session.go_to_start()
     session.playback.playing = True
     for _ in range(300):
         session.tick(FRAME_S)
-        if session.is_holding:
-            held.add(session.milestones.newest(session.branch, session.count).kind)
-    assert held & {Kind.WIN, Kind.RESPONSE} == {Kind.WIN}
+        if session.is_auto_paused:
+            paused_after.add(session.milestones.newest(session.branch, session.count).kind)
+    assert paused_after & {Kind.WIN, Kind.RESPONSE} == {Kind.WIN}
