@@ -7,7 +7,7 @@ from collections.abc import Hashable
 
 import attrs
 
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority
 from raftviz.core.session.waves import belongs_to_wave, continues_wave, wave_reach
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
@@ -127,8 +127,8 @@ class Importance:
         has_content = any(entry.content is not None for entry in entries)
         if kind is MilestoneKind.CATCH_UP and has_content:
             return kind, record.part
-        # A commit has weight if it includes a no-op, new members, or a command without a client.
-        is_result = kind is MilestoneKind.COMMIT and milestone.weight is not Weight.BACKGROUND
+        # A commit is a result if it includes a no-op, new members, or a command without a client.
+        is_result = kind is MilestoneKind.COMMIT and milestone.priority is not Priority.BACKGROUND
         return milestone.number if is_result and has_content else None
 
 

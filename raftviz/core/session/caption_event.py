@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import continues_wave
 from raftviz.core.sim.history import Branch, Moment
@@ -11,7 +11,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
 CAPTION_STAYS_S = 2.0
-"""Without auto-pauses, a caption stays for these seconds of playback, unless a heavier milestone happens."""
+"""Without auto-pauses, a caption stays for these seconds of playback, or until a milestone of higher priority."""
 
 
 class CaptionEvent:
@@ -28,9 +28,9 @@ class CaptionEvent:
         """The number of events in the branch that have been read so far."""
         self._count = 0
         """The number of events up to and including the event that the sentence tells."""
-        self._weight = Weight.BACKGROUND
+        self._priority = Priority.BACKGROUND
         self._waiting: list[Milestone] = []
-        """The milestones that can be told next: the heaviest one since the told event, and the last one."""
+        """The milestones that can be told next: the most important one since the told event, and the last one."""
         self._since_s = 0.0
         self._secrecy = NO_SECRETS
 
@@ -52,14 +52,14 @@ class CaptionEvent:
             if session.plays_with_auto_pauses and session.tells_waves:
                 self._waiting = []  # The sentence stays until playback steps onto the next auto-pause.
                 if self._read < count and self._has_term_ended(session):
-                    self._tell(session.told_moment.count, Weight.DETAIL, now_s)
+                    self._tell(session.told_moment.count, Priority.DETAIL, now_s)
             elif self._read < count:
                 self._waiting += session.milestones.told_between(branch, self._read, count)
             self._tell_next(session, now_s)
         else:
             told, moment = session.milestones.told(branch, count), session.told_moment
             is_told = told is not None and told.number + 1 == moment.count
-            self._tell(moment.count, told.weight if told and is_told else Weight.DETAIL, now_s)
+            self._tell(moment.count, told.priority if told and is_told else Priority.DETAIL, now_s)
             self._waiting = []
         self._branch, self._read, self._secrecy = branch, count, session.spoilers.secrecy
         return before != self._shown
@@ -67,7 +67,7 @@ class CaptionEvent:
     @property
     def _shown(self) -> tuple[object, ...]:
         """Everything on which the words and the subject of the sentence depend."""
-        return self._branch, self._count, self._weight, self._secrecy.wording_key
+        return self._branch, self._count, self._priority, self._secrecy.wording_key
 
     def _has_term_ended(self, session: Session) -> bool:
         """Return whether the server of the told event has a later term. Repeated elections have no auto-pauses."""
@@ -81,15 +81,15 @@ class CaptionEvent:
         if not self._waiting:
             return
         moment, last = session.moment, self._waiting[-1]
-        ranked = sorted(self._waiting, key=lambda milestone: milestone.weight)[::-1]
+        ranked = sorted(self._waiting, key=lambda milestone: milestone.priority)[::-1]
         current = (milestone for milestone in ranked if not self._is_outdated(milestone, moment))
         best = next(current, last)
         told = session.milestones.at(session.branch, self._count - 1) if self._count else None
         if (
-            best.weight > self._weight
+            best.priority > self._priority
             or (
                 best.is_urgent
-                and best.weight == self._weight
+                and best.priority == self._priority
                 and best.kind is not MilestoneKind.RESPONSE
             )
             or now_s - self._since_s >= CAPTION_STAYS_S
@@ -100,13 +100,13 @@ class CaptionEvent:
                 and continues_wave(self._count - 1, moment_after(moment, best.number + 1))
             )
         ):
-            self._tell(best.number + 1, best.weight, now_s)
+            self._tell(best.number + 1, best.priority, now_s)
             self._waiting = [] if last is best else [last]
         else:
             self._waiting = [best, last]
 
-    def _tell(self, count: int, weight: Weight, now_s: float) -> None:
-        self._count, self._weight, self._since_s = count, weight, now_s
+    def _tell(self, count: int, priority: Priority, now_s: float) -> None:
+        self._count, self._priority, self._since_s = count, priority, now_s
 
     def moment(self, session: Session) -> Moment:
         """Return the state of the cluster after the chosen event."""

@@ -9,7 +9,7 @@ from operator import attrgetter
 from raftviz.core.changes.detection import HEARTBEAT_IDS
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.branch_index import BranchIndex, Indexes
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, milestone_at
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority, milestone_at
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.raft.addresses import Address
@@ -60,7 +60,7 @@ class _Index(BranchIndex):
             part for part in branch.parts(fork) if own_request(branch, fork, part) is not None
         }
         self._foreground = next(
-            (milestone for milestone in reversed(self.told) if milestone.weight), None
+            (milestone for milestone in reversed(self.told) if milestone.priority), None
         )
 
     def _note(self, number: int, record: Record) -> None:
@@ -77,7 +77,7 @@ class _Index(BranchIndex):
             self._waiting.discard(record.part)
         if self._is_told(milestone, record.time_us):
             self.told.append(milestone)
-            if milestone.weight:
+            if milestone.priority:
                 self._foreground = milestone
 
     def _is_told(self, milestone: Milestone, time_us: int) -> bool:
@@ -85,7 +85,7 @@ class _Index(BranchIndex):
         last = self._foreground
         age_us = time_us - self.branch[last.number].time_us if last else 0
         recent = last if age_us < self._quiet_us else None
-        if milestone.weight is Weight.BACKGROUND:
+        if milestone.priority is Priority.BACKGROUND:
             return not self._waiting and (recent is None or age_us >= MOST_QUIET_US)
         if (
             milestone.kind is MilestoneKind.VOTE
@@ -170,7 +170,7 @@ class Milestones:
         )
 
     def _violations(self, branch: Branch, count: int) -> list[Milestone]:
-        """Return the first violation of each property. A safe difference from Raft has less weight."""
+        """Return the first violation of each property. A safe difference from Raft has a lower priority."""
         events = {
             (violation.property, violation.is_difference): violation.event
             for violation in reversed(self.checker.violations_at(branch, count))
@@ -178,7 +178,9 @@ class Milestones:
         harms = {event for (_, is_difference), event in events.items() if not is_difference}
         return [
             Milestone(
-                event, MilestoneKind.VIOLATION, Weight.VIOLATION if event in harms else Weight.TURN
+                event,
+                MilestoneKind.VIOLATION,
+                Priority.VIOLATION if event in harms else Priority.TURN,
             )
             for event in events.values()
             if event >= 0
@@ -226,21 +228,22 @@ class Milestones:
         return [
             milestone
             for milestone in self.between(branch, first, last)
-            if milestone.is_stop and (milestone.number in told or milestone.weight >= Weight.STEP)
+            if milestone.is_stop
+            and (milestone.number in told or milestone.priority >= Priority.NORMAL)
         ]
 
     def stops(self, branch: Branch, first: int, last: int) -> list[int]:
         """Return the positions between two positions at which a presentation stops, as numbers of events.
 
-        It stops only once for each time: after the last of the heaviest milestones.
+        It stops only once for each time: after the last of the most important milestones.
         """
         stops, found = self._stops(branch, first, last), dict[int, int]()
-        stops.sort(key=attrgetter("weight"))
-        for least in Weight:
+        stops.sort(key=attrgetter("priority"))
+        for least in Priority:
             found = {
                 branch[milestone.number].time_us: milestone.number + 1
                 for milestone in stops
-                if milestone.weight >= least
+                if milestone.priority >= least
             }
             if len(found) <= MOST_STOPS:
                 break

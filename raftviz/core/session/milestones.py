@@ -28,13 +28,13 @@ from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader, Server
 
 
-class Weight(IntEnum):
-    """How much a milestone matters. If there is no time or no room for all, the heavier ones stay."""
+class Priority(IntEnum):
+    """How much a milestone matters. If there is no time or no room for all, the more important ones stay."""
 
     BACKGROUND = 0
     """An event of a command that a client sends regularly."""
     DETAIL = 1
-    STEP = 2
+    NORMAL = 2
     RESULT = 3
     TURN = 4
     """An event that changes the course of the run, such as a crash."""
@@ -98,7 +98,7 @@ class Milestone(msgspec.Struct, frozen=True, gc=False):
 
     number: int
     kind: MilestoneKind
-    weight: Weight
+    priority: Priority
     request: int | None = None
     entries: tuple[Entry, ...] = ()
 
@@ -119,7 +119,7 @@ class Milestone(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def is_urgent(self) -> bool:
-        """Whether playback tells this event at once, in place of another one of the same weight."""
+        """Whether playback tells this event at once, in place of another one of the same priority."""
         return self.is_own or self.kind in (MilestoneKind.ACTION, MilestoneKind.OVERWRITE)
 
 
@@ -159,10 +159,10 @@ _ROUTINE = frozenset(
 """Notable reasons that matter only together with a change of the state, or after an action."""
 
 _OF_ROLES = {
-    ChangeKind.WIN: (MilestoneKind.WIN, Weight.RESULT),
-    ChangeKind.ELECTION: (MilestoneKind.CAMPAIGN, Weight.STEP),
-    ChangeKind.PRE_ELECTION: (MilestoneKind.CAMPAIGN, Weight.STEP),
-    ChangeKind.STEP_DOWN: (MilestoneKind.STEP_DOWN, Weight.RESULT),
+    ChangeKind.WIN: (MilestoneKind.WIN, Priority.RESULT),
+    ChangeKind.ELECTION: (MilestoneKind.CAMPAIGN, Priority.NORMAL),
+    ChangeKind.PRE_ELECTION: (MilestoneKind.CAMPAIGN, Priority.NORMAL),
+    ChangeKind.STEP_DOWN: (MilestoneKind.STEP_DOWN, Priority.RESULT),
 }
 
 
@@ -176,7 +176,7 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     if record.part < 0:
         found = _of_client(branch, number, changes)
     elif not INTERRUPTIONS.isdisjoint(changes):
-        return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
+        return Milestone(number, MilestoneKind.ACTION, Priority.TURN)
     elif record.part and (changes or not record.because):
         found = _of_server(history, branch, number, changes) or _of_reasons(branch, number, record)
         if found is not None and found.kind in (
@@ -186,9 +186,9 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
         ):
             is_split = split_votes(history, branch, number + 1)
             if is_split and not split_votes(history, branch, number):
-                return Milestone(number, MilestoneKind.TIE, Weight.RESULT)
+                return Milestone(number, MilestoneKind.TIE, Priority.RESULT)
     if found is None and type(event) is ActionPerformed and _is_told(history, record, event):
-        return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
+        return Milestone(number, MilestoneKind.ACTION, Priority.TURN)
     return found
 
 
@@ -200,12 +200,12 @@ def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
             if change.kind is ChangeKind.COMMIT and change.because:
                 return [
                     Milestone(
-                        change.number, MilestoneKind.COMMIT, Weight.DETAIL, None, change.entries
+                        change.number, MilestoneKind.COMMIT, Priority.DETAIL, None, change.entries
                     )
                 ]
     is_of_command = milestone.kind in (MilestoneKind.APPEND, MilestoneKind.COMMIT)
     if is_of_command and record.has(extensions.APPEND_CONFIGURATION):
-        return [Milestone(milestone.number, MilestoneKind.OTHER, Weight.TURN)]
+        return [Milestone(milestone.number, MilestoneKind.OTHER, Priority.TURN)]
     kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {
         MilestoneKind.LOG_BEHIND
     }
@@ -213,7 +213,7 @@ def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
     if milestone.kind is not MilestoneKind.WIN and record.has(*starts):
         kinds.add(MilestoneKind.CAMPAIGN)
     return [
-        Milestone(milestone.number, kind, Weight.DETAIL)
+        Milestone(milestone.number, kind, Priority.DETAIL)
         for kind in kinds - {milestone.kind}
         if kind
     ]
@@ -236,10 +236,10 @@ def _of_loss(branch: Branch, number: int, event: Lost) -> Milestone | None:
     elif isinstance(flight.message, ClientResponse | NotLeader):
         request = own_request(branch, number, flight.target, flight.message.serial)
     if event.why == "dropped":
-        return Milestone(number, MilestoneKind.ACTION, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.ACTION, Priority.NORMAL, request)
     if request is None or event.why == "untold":
         return None
-    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
+    return Milestone(number, MilestoneKind.DETOUR, Priority.NORMAL, request)
 
 
 def _of_client(branch: Branch, number: int, changes: dict[ChangeKind, Change]) -> Milestone | None:
@@ -250,13 +250,13 @@ def _of_client(branch: Branch, number: int, changes: dict[ChangeKind, Change]) -
     if request is None:
         return None
     if is_new:
-        return Milestone(number, MilestoneKind.REQUEST, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.REQUEST, Priority.NORMAL, request)
     if ChangeKind.RESPONSE in changes:
-        return Milestone(number, MilestoneKind.RESPONSE, Weight.RESULT, request)
+        return Milestone(number, MilestoneKind.RESPONSE, Priority.RESULT, request)
     if ChangeKind.RETRY in changes:
-        return Milestone(number, MilestoneKind.RETRY, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.RETRY, Priority.NORMAL, request)
     has_effect = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
-    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request) if has_effect else None
+    return Milestone(number, MilestoneKind.DETOUR, Priority.NORMAL, request) if has_effect else None
 
 
 def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None:
@@ -264,18 +264,18 @@ def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None
     if type(event) is Delivered and type(event.flight.message) is ClientRequest:
         request = request_of(branch, number, event.flight.message.command)
         if request is not None:
-            return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
+            return Milestone(number, MilestoneKind.DETOUR, Priority.NORMAL, request)
     for because in record.because:
         reason = because.reason
         if reason.notable and reason.id not in _ROUTINE:
-            return Milestone(number, MilestoneKind.OTHER, Weight.STEP)
+            return Milestone(number, MilestoneKind.OTHER, Priority.NORMAL)
         if reason.id in _BY_REASON:
             request = _carried_request(branch, number, record)
-            found = Milestone(number, _BY_REASON[reason.id], Weight.DETAIL, request)
+            found = Milestone(number, _BY_REASON[reason.id], Priority.DETAIL, request)
         elif reason is extensions.ANSWER_READS:
             for flight in record.flights:
                 if (request := own_request(branch, number, flight.target)) is not None:
-                    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
+                    return Milestone(number, MilestoneKind.DETOUR, Priority.NORMAL, request)
     return found
 
 
@@ -295,17 +295,17 @@ def _of_server(
     if deletion := changes.get(ChangeKind.DELETION):
         requests = (request_of(branch, number, entry.command) for entry in deletion.entries)
         request = next((request for request in requests if request is not None), None)
-        return Milestone(number, MilestoneKind.OVERWRITE, Weight.TURN, request, deletion.entries)
-    for role, (kind, weight) in _OF_ROLES.items():
+        return Milestone(number, MilestoneKind.OVERWRITE, Priority.TURN, request, deletion.entries)
+    for role, (kind, priority) in _OF_ROLES.items():
         if role in changes:
-            return Milestone(number, kind, weight)
+            return Milestone(number, kind, priority)
     found, commit = None, changes.get(ChangeKind.COMMIT)
     if history.trusts_followers:
         commit = commit or changes.get(ChangeKind.KNOWN_COMMIT)
     if commit and (entries := newly_committed(commit, branch)):
-        request, entries, weight = _subject(history, branch, number, entries)
-        weight = Weight.RESULT if request is not None else weight
-        found = Milestone(number, MilestoneKind.COMMIT, weight, request, entries)
+        request, entries, priority = _subject(history, branch, number, entries)
+        priority = Priority.RESULT if request is not None else priority
+        found = Milestone(number, MilestoneKind.COMMIT, priority, request, entries)
     elif added := changes.get(ChangeKind.APPEND) or changes.get(ChangeKind.COPY):
         found = _of_new_entries(history, branch, added)
     # A change of the members, for example, matters more than the entry that contains it.
@@ -323,13 +323,13 @@ def _of_new_entries(history: History, branch: Branch, added: Change) -> Mileston
         if commit < 0 or age_us > current.heartbeat_us:
             is_pending = committed.last_index_in(new.log) < entries[-1].index
             request = _carried_request(branch, number, branch[number]) if is_pending else None
-            return Milestone(number, MilestoneKind.CATCH_UP, Weight.STEP, request, entries)
+            return Milestone(number, MilestoneKind.CATCH_UP, Priority.NORMAL, request, entries)
         entries = newly_committed(added, branch)
         if not entries:
             return None
-    request, entries, weight = _subject(history, branch, number, entries)
+    request, entries, priority = _subject(history, branch, number, entries)
     if added.kind is ChangeKind.APPEND:
-        return Milestone(number, MilestoneKind.APPEND, weight, request, entries)
+        return Milestone(number, MilestoneKind.APPEND, priority, request, entries)
     index, term = entries[-1].index, entries[-1].term
     hosts = [*history.hosts_at(branch, number + 1).values()]
     holders = {host.id for host in hosts if host.server.log.term_at(index) == term}
@@ -349,8 +349,8 @@ def _of_new_entries(history: History, branch: Branch, added: Change) -> Mileston
     elif kind is MilestoneKind.COPY and request is None:
         return None
     if request is None:
-        weight = min(weight, Weight.DETAIL)
-    return Milestone(number, kind, weight, request, entries)
+        priority = min(priority, Priority.DETAIL)
+    return Milestone(number, kind, priority, request, entries)
 
 
 def counting_server(hosts: Iterable[Host], follower: Server) -> Server:
@@ -365,14 +365,14 @@ def counting_server(hosts: Iterable[Host], follower: Server) -> Server:
 
 def _subject(
     history: History, branch: Branch, number: int, entries: tuple[Entry, ...]
-) -> tuple[int | None, tuple[Entry, ...], Weight]:
-    """Return the request, the entries and the weight of an event. Own commands hide all other entries."""
+) -> tuple[int | None, tuple[Entry, ...], Priority]:
+    """Return the request, the entries and the priority of an event. Own commands hide all other entries."""
     requests = [(request_of(branch, number, entry.command), entry) for entry in entries]
     own = [(request, entry) for request, entry in requests if request is not None]
     if own:
-        return own[-1][0], tuple([entry for _, entry in own]), Weight.STEP
+        return own[-1][0], tuple([entry for _, entry in own]), Priority.NORMAL
     is_background = all(
         entry.command is not None and (entry.command.client or history.is_recording)
         for entry in entries
     )
-    return None, entries, Weight.BACKGROUND if is_background else Weight.STEP
+    return None, entries, Priority.BACKGROUND if is_background else Priority.NORMAL

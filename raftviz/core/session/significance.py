@@ -64,7 +64,7 @@ def after_main_event(moment: Moment) -> Moment:
 
     def rank(number: int) -> tuple[int, bool, int]:
         milestone = milestone_at(moment.history, branch, number)
-        return milestone.weight if milestone else -1, is_notable(branch[number]), number
+        return milestone.priority if milestone else -1, is_notable(branch[number]), number
 
     worth_telling = (
         number

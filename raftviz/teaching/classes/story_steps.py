@@ -13,7 +13,7 @@ from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority
 from raftviz.core.session.moves import PlayedMove, is_within_move, last_move, rests
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.session.session import Session
@@ -152,7 +152,7 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
     milestone = session.milestones.at(told.branch, number)
     is_other = milestone and milestone.kind is not MilestoneKind.STEP_DOWN
     if is_other and not move and steps_down(told.branch[number]):
-        words = milestone_words(Milestone(number, MilestoneKind.STEP_DOWN, Weight.TURN), told)
+        words = milestone_words(Milestone(number, MilestoneKind.STEP_DOWN, Priority.TURN), told)
         if told.branch[number].has(LEAVE_CLUSTER):  # The leader first commits its own removal.
             sentence = paragraph(sentence, words.sentence)
         else:

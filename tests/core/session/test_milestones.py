@@ -7,7 +7,7 @@ from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, SpeedLimits, speed_at
 from raftviz.core.session.caption_event import CAPTION_STAYS_S, CaptionEvent
 from raftviz.core.session.milestone_index import MOST_STOPS
-from raftviz.core.session.milestones import MilestoneKind, Weight
+from raftviz.core.session.milestones import MilestoneKind, Priority
 from raftviz.core.session.playback import SPEEDS
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
@@ -71,14 +71,14 @@ def test_an_own_command_is_followed_over_background_traffic():
         MilestoneKind.REQUEST, MilestoneKind.APPEND, MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY, MilestoneKind.COMMIT, MilestoneKind.RESPONSE,
     ]  # fmt: skip
     assert any(
-        not milestone.weight
+        not milestone.priority
         for milestone in session.milestones.between(session.branch, asked, answered)
     )
 
 
 def test_background_traffic_is_told_when_nothing_else_happens():
     session = played(TRAFFIC)
-    assert session.milestones.told(session.branch, session.count).weight is Weight.BACKGROUND
+    assert session.milestones.told(session.branch, session.count).priority is Priority.BACKGROUND
 
 
 @pytest.mark.parametrize("options", [Options(sessions=4), Options(reads="index")])
@@ -187,4 +187,4 @@ def test_rare_heartbeats_do_not_keep_the_sentence_on_an_old_command():
         "raft 1\ncluster 3 heartbeat=500ms election_timeout=1500..2000ms\ntimeout S1\nrun 200ms\n"
         "request x=1 to S1\nrun 100ms\nrequests every 20ms\nrun 900ms\n"
     )
-    assert session.milestones.told(session.branch, session.count).weight is Weight.BACKGROUND
+    assert session.milestones.told(session.branch, session.count).priority is Priority.BACKGROUND

@@ -27,7 +27,7 @@ from raftviz.core.explain.history.chronicle_lines import (
     rejection_in,
 )
 from raftviz.core.session.milestone_index import Milestones
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority, covered_milestones
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
@@ -143,7 +143,8 @@ class Chronicle:
                 self._numbers.append(milestone.number)
                 if self.tells_waves and hides_step_down(milestone, record):
                     self._add(
-                        Milestone(milestone.number, MilestoneKind.STEP_DOWN, Weight.RESULT), record
+                        Milestone(milestone.number, MilestoneKind.STEP_DOWN, Priority.RESULT),
+                        record,
                     )
                 for listed in (*covered_milestones(milestone, self.branch), milestone):
                     self._add(listed, record)
@@ -159,7 +160,7 @@ class Chronicle:
         self, moment: Moment, unfolded: Collection[Hashable], most: int
     ) -> list[ChronicleLine]:
         lines = [*islice(self._listed(moment, unfolded), most + 1)]
-        lines.sort(key=lambda pair: (pair[1].number, pair[1].weight))
+        lines.sort(key=lambda pair: (pair[1].number, pair[1].priority))
         chronicle, chapter = [], None
         if len(lines) > most:
             chronicle.append(
@@ -289,10 +290,12 @@ class Chronicle:
                 self._recounts[self._splits[term]] = milestone.number
             self._splits[term] = milestone.number
         commands = (entry.command for entry in milestone.entries)
-        if milestone.weight is Weight.BACKGROUND and not self._own_commands.isdisjoint(commands):
-            milestone = replace(milestone, weight=Weight.STEP)
+        if milestone.priority is Priority.BACKGROUND and not self._own_commands.isdisjoint(
+            commands
+        ):
+            milestone = replace(milestone, priority=Priority.NORMAL)
         key, items = self._key(milestone, record), self._chapter.items
-        amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
+        amount = len(milestone.entries) if milestone.priority is Priority.BACKGROUND else 1
         if key in items:
             items[key].milestones.append(milestone)
             items[key].totals.append(items[key].totals[-1] + amount)
@@ -307,7 +310,7 @@ class Chronicle:
         joins = milestone.kind is MilestoneKind.CAMPAIGN and self._chapter.terms[-1] in self._splits
         history, number = self.milestones.history, milestone.number
         if joins and record.part in split_votes(history, self.branch, number + 1):
-            self._list(Milestone(number, MilestoneKind.TIE, Weight.RESULT), record, "")
+            self._list(Milestone(number, MilestoneKind.TIE, Priority.RESULT), record, "")
 
     def _key(self, milestone: Milestone, record: Record) -> Hashable:
         """Return a value that is equal for the milestones of a chapter that share a line.
@@ -315,7 +318,7 @@ class Chronicle:
         A line says how often its sentence was true, so only milestones with the same sentence share it.
         """
         kind, number = milestone.kind, milestone.number
-        if milestone.weight is Weight.BACKGROUND:
+        if milestone.priority is Priority.BACKGROUND:
             return kind
         # Each change of the members has its own entry, also if the same servers were members before.
         if kind not in _REPEATED or record.has(APPEND_CONFIGURATION):
@@ -372,7 +375,7 @@ class Chronicle:
         key = milestone.number, milestone.kind, total, hidden
         if line := self._lines.get(key):
             return line
-        if milestone.weight is Weight.BACKGROUND:
+        if milestone.priority is Priority.BACKGROUND:
             text: Text = say(
                 "{count} {verb} <committed>.",
                 count=counted(total, "background command"),
@@ -381,7 +384,7 @@ class Chronicle:
         else:
             text = self._text(milestone, moment)
             note = f"{total:,} times" if total > 1 else note
-        number, is_violation = milestone.number, milestone.weight is Weight.VIOLATION
+        number, is_violation = milestone.number, milestone.priority is Priority.VIOLATION
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         is_result = milestone.kind in _RESULTS
         line = ChronicleLine(
@@ -392,10 +395,10 @@ class Chronicle:
             note,
             is_violation=is_violation,
             is_result=is_result,
-            weight=milestone.weight,
+            priority=milestone.priority,
             kind=milestone.kind,
         )
-        if milestone.weight is not Weight.BACKGROUND:  # Its total changes with each command.
+        if milestone.priority is not Priority.BACKGROUND:  # Its total changes with each command.
             self._lines[key] = line
         return line
 

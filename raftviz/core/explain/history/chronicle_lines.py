@@ -15,7 +15,7 @@ from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority
 from raftviz.core.session.waves import Wave, wave_at, wave_reach
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
@@ -56,8 +56,8 @@ class ChronicleLine:
     """Whether this first line replaces all earlier lines."""
     is_result: bool = False
     """Whether the line tells a win, a commit, a deletion or a violation."""
-    weight: Weight = Weight.STEP
-    """Among the lines of one event, the heaviest comes last, because the others have led to it."""
+    priority: Priority = Priority.NORMAL
+    """Among the lines of one event, the most important comes last, because the others have led to it."""
     fold: Hashable = None
     """The key with which ``Chronicle.lines`` unfolds the lines that this line stands for."""
     folded: int = 0
@@ -108,7 +108,7 @@ class WaveLines:
         """Count the events after the last milestone that can belong to its wave, and so change its line."""
         branch = moment.branch
         newest = self._milestones.newest(branch, moment.count)
-        if newest is None or not newest.weight or newest.kind in _LAST_IN_WAVE:
+        if newest is None or not newest.priority or newest.kind in _LAST_IN_WAVE:
             return 0
         if not isinstance(first := branch[newest.number].event, Delivered):
             return 0
@@ -133,7 +133,7 @@ class WaveLines:
                 wave = self._wave(line.number, line.kind, moment)
                 groups.append((wave, [line]))
                 last = wave.numbers[-1] if wave else -1
-                if line.kind is MilestoneKind.COMMIT and line.weight is Weight.DETAIL:
+                if line.kind is MilestoneKind.COMMIT and line.priority is Priority.DETAIL:
                     last = line.number  # The same event has another line.
         return [self._line(wave, group, moment) for wave, group in groups]
 
@@ -146,7 +146,7 @@ class WaveLines:
 def _joined_line(
     wave: Wave | None, lines: tuple[ChronicleLine, ...], branch: Branch
 ) -> ChronicleLine:
-    main = max(lines, key=lambda line: (bool(line.folded), line.weight))
+    main = max(lines, key=lambda line: (bool(line.folded), line.priority))
     is_violation = any(line.is_violation for line in lines)
     number = headline_events(wave)[-1] if wave and not is_violation else lines[-1].number
     current = (line for line in lines if not (wave and is_summed_up(line.number, wave)))

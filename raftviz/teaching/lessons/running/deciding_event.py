@@ -150,7 +150,7 @@ def _milestones(history: History, future: Branch, first: int) -> list[int]:
     found, is_over = [], False
     for number in range(first, len(future)):
         milestone = milestone_at(history, future, number)
-        if milestone and milestone.weight and not (is_over and milestone.kind in _AFTERMATH):
+        if milestone and milestone.priority and not (is_over and milestone.kind in _AFTERMATH):
             found.append(number + 1)
             is_over = milestone.kind in (
                 MilestoneKind.TIE,

@@ -40,7 +40,7 @@ def pictures_before(
         counts = [*branch.act_numbers(first + 1, end.count)]
     else:
         milestones = session.milestones.told_between(branch, first, end.count - 1)
-        milestones = sorted(milestones, key=lambda milestone: -milestone.weight)
+        milestones = sorted(milestones, key=lambda milestone: -milestone.priority)
         counts = [milestone.number + 1 for milestone in milestones[:_MOST_MILESTONES]]
     for count in sorted(counts):
         moment = Moment(session.history, branch, count, branch.time_at(count), secrecy, staging)

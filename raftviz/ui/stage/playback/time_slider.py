@@ -25,7 +25,7 @@ from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after
-from raftviz.core.session.milestones import Milestone, Weight
+from raftviz.core.session.milestones import Milestone, Priority
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.menu_keys import keep_keys
@@ -184,9 +184,11 @@ class TimeSlider(QWidget):
             return
         told = milestones.told_between(branch, self._read, count)
         for milestone in told:
-            if milestone.weight > Weight.BACKGROUND:
+            if milestone.priority > Priority.BACKGROUND:
                 self._scale.add_milestone(branch.time_at(milestone.number + 1))
-        self._milestones += [milestone for milestone in told if milestone.weight >= Weight.STEP]
+        self._milestones += [
+            milestone for milestone in told if milestone.priority >= Priority.NORMAL
+        ]
         self._spans, self._read = terms.spans_until(count), count
 
     # Positions
@@ -257,7 +259,7 @@ class TimeSlider(QWidget):
         return parts
 
     def marks(self) -> list[tuple[float, Milestone]]:
-        """Return the marks with their places, from left to right. Of close marks, the heaviest stays."""
+        """Return the marks with their places, from left to right. Of close marks, the most important stays."""
         moment, gap = self._moment, 4 * _MARK * word_scale()
         sizes = self._length, self.width(), gap
         shown = len(self._milestones), self._move_ends, moment.secrecy, sizes
@@ -272,7 +274,7 @@ class TimeSlider(QWidget):
             x = self._x_after(milestone.number + 1)
             if not marks or x - marks[-1][0] >= gap:
                 marks.append((x, milestone))
-            elif milestone.weight > marks[-1][1].weight:
+            elif milestone.priority > marks[-1][1].priority:
                 marks[-1] = x, milestone
         self._marks, self._marks_of = marks, shown
         return marks
@@ -362,7 +364,7 @@ class TimeSlider(QWidget):
         """Paint the marks like the ticks of a ruler. That of a violation is red and wide."""
         theme, height = self._theme, _MARK * word_scale()
         for x, mark in self.marks():
-            is_harm = mark.weight is Weight.VIOLATION
+            is_harm = mark.priority is Priority.VIOLATION
             width = 1.5 * height if is_harm else 1.5 * theme.stroke
             painter.setBrush(QColor(theme.broken if is_harm else theme.timer))
             painter.drawRoundedRect(QRectF(x - width / 2, top, width, height), 1, 1)

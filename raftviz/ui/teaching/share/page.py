@@ -29,7 +29,7 @@ from raftviz.core.session.auto_pauses import (
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.caption_event import CAPTION_STAYS_S
-from raftviz.core.session.milestones import Weight
+from raftviz.core.session.milestones import Priority
 from raftviz.core.session.notability import Notability
 from raftviz.core.session.playback import SPEEDS, speed_text
 from raftviz.core.session.session import Session
@@ -146,7 +146,7 @@ class PageExport:
             "hold": CAPTION_STAYS_S,
             "reading": (WORDS_PER_S, GLANCE_S, LEAST_AUTO_PAUSE_S, SILENT_AUTO_PAUSE_S),
             "rest": REST_MS,
-            "plainWeight": Weight.DETAIL,
+            "plainWeight": Priority.DETAIL,
             **self._pictures.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}

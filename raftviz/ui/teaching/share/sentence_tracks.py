@@ -74,10 +74,10 @@ class SentenceTracks:
         self._stops = [
             milestone.number + 1
             for milestone in between
-            if milestone.weight and milestones.is_stop(stretch.branch, milestone.number)
+            if milestone.priority and milestones.is_stop(stretch.branch, milestone.number)
         ]
         self._by_count = {milestone.number + 1: milestone for milestone in between}
-        self._detailed = {milestone.number + 1 for milestone in between if milestone.weight}
+        self._detailed = {milestone.number + 1 for milestone in between if milestone.priority}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
         self._is_visible: list[int] = []
@@ -102,7 +102,7 @@ class SentenceTracks:
         told = [
             (
                 count - start,
-                milestone.weight,
+                milestone.priority,
                 milestone.is_urgent and milestone.kind is not MilestoneKind.RESPONSE,
             )
             for count, milestone in self._told.items()
