@@ -20,6 +20,7 @@ A message from another server passes these steps, in this order:
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from typing import assert_never
 
 from msgspec.structs import replace
 
@@ -71,7 +72,7 @@ because a leader needs no answer to a request from an old term.
 """
 
 
-def step(cluster: Cluster, server: Server, happened: inputs.Input) -> Transition:
+def step(cluster: Cluster, server: Server, happened: inputs.Input) -> Transition:  # noqa: C901 - one case for each input
     """Return the next state of a server after an input, and the messages that the server sends.
 
     Equal arguments give equal results. Raises TypeError for a message that only clients receive.
@@ -98,8 +99,10 @@ def step(cluster: Cluster, server: Server, happened: inputs.Input) -> Transition
             transition = membership.change_members(cluster, server, happened.voters)
         case inputs.ChangeLearners():
             transition = membership.change_learners(cluster, server, happened.learners)
-        case _:
+        case inputs.StartTransfer():
             transition = leadership_transfer.transfer_leadership(cluster, server, happened.target)
+        case _:
+            assert_never(happened)
     return transition if transition.server is server else _finished(cluster, server, transition)
 
 

@@ -11,6 +11,7 @@ call ``would_suffice`` with the rules from ``known_cluster``.
 from collections.abc import Callable, Collection
 from enum import Enum
 from functools import partial
+from typing import assert_never
 
 import attrs
 from msgspec.structs import replace
@@ -256,6 +257,14 @@ def _questions(
             return [rules.keeps_leading]
         case Counted.READ:
             return [partial(_confirms, rules)]
+        case Counted.COPIES:
+            return _commit_questions(rules, server, number)
+        case _:
+            assert_never(what)
+
+
+def _commit_questions(rules: Rules, server: Server, number: int) -> list[_Accepts]:
+    """Return the ``_questions`` for the entry ``number``. For 0, imagine a new entry of this server."""
     if not number:
         term = server.current_term + (not isinstance(server.role, Leader))
         number = server.log.last_index + 1
