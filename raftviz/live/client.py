@@ -99,6 +99,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
     """
 
     def __init__(self, folder: Folder | Path | str, time_limit_s: float = 10.0) -> None:
+        """Read the settings of the cluster. The client connects only when it sends its first command."""
         self._folder = folder if isinstance(folder, Folder) else open_folder(Path(folder))
         self._time_limit_s = time_limit_s
         options = self._folder.settings.options

@@ -131,6 +131,7 @@ class LiveWorld(World):
     def __init__(
         self, beginning: HistoryBeginning, reader: EventFileReader, watcher: Watcher | None = None
     ) -> None:
+        """Begin at the start of the history. ``reader`` supplies the later events."""
         history = beginning.history
         state = history.state_at(history.root, len(history.root))
         # The servers also use this function, so the history contains their snapshots.
@@ -297,13 +298,17 @@ class LiveWorld(World):
 
     # Start and kill servers
 
-    def _starts(self, server: int, timer_us: int, first: int, told: Any, process: int) -> None:
+    def _starts(self, server: int, timer_us: int, first: int, recorded: Any, process: int) -> None:
+        """Record the start of a new process, which has read the state ``recorded`` from its disk.
+
+        This state shows whether a write that the crash interrupted has reached the disk.
+        """
         if self.hosts[server].status is not CRASHED:
             self._crashes(server)
         self._lose_messages_to(server)
         self._note_process(server, first, process)
         host = self.hosts[server]
-        disk = _disk_state(told, self.settings)
+        disk = _disk_state(recorded, self.settings)
         because = server_reason(faults.RESTART, host)
         interrupted = self.interrupted.pop(server, None)
         # Use the known objects if they are equal, because equal objects then need memory only once.

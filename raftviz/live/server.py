@@ -70,6 +70,7 @@ class LiveServer:
         event_writer: EventWriter,
         send: Send,
     ) -> None:
+        """Start as a follower with the state in ``database``, and set the election timer."""
         self.cluster = attrs.evolve(
             settings.cluster, rules=_RULES, snapshot_is_due=live_snapshot_is_due
         )

@@ -60,6 +60,7 @@ class ServerProcess:
     def __init__(
         self, folder: Folder, server_id: int, recording: Path | None, *, synchronous: bool = True
     ) -> None:
+        """Open the database, create the server and its links, and record its start. asyncio must be running."""
         self._folder = folder
         self.id = server_id
         self._loop = asyncio.get_running_loop()

@@ -82,6 +82,7 @@ class LiveSession(Session):
         title: str = "",
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
+        """Open a history that ``reader`` continues. ``executor`` performs the user's actions."""
         history = beginning.history
         super().__init__(history, Checker(history), title)
         self._live = LiveWorld(beginning, reader, self.checker)

@@ -159,6 +159,7 @@ def ordering(context: CheckContext) -> CheckFailure | None:
 
 
 def _disorder(context: CheckContext) -> CheckFailure | None:
+    """Describe the first two indexes or terms of a server that are in the wrong order. Skip unknown values."""
     server, log = context.new, context.new.log
     marks = (
         (

@@ -202,6 +202,10 @@ def no_panic(context: CheckContext) -> CheckFailure | None:
 def _lost(
     context: CheckContext, old: Log, new: Log, term: int, commit_index: int, where: str
 ) -> CheckFailure | None:
+    """Return a failure if the log ``new`` lacks a committed entry of ``old`` that the server had to keep.
+
+    ``where`` is the word for the place of these logs in the explanation, such as “disk”.
+    """
     lost = [
         commit
         for commit in deleted_commits(context.facts, old, new)

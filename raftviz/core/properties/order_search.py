@@ -97,6 +97,7 @@ class OrderSearch:
         end: Return,
         steps_left: int = MOST_STEPS,
     ) -> None:
+        """Separate the pending operations into reads and changes. Omit reads without a known result."""
         self.steps_left = steps_left
         self._machine = machine
         self._end = end

@@ -39,6 +39,7 @@ def reads_and_writes(
 
 
 def _outcomes(history: History, branch: Branch, count: int) -> Iterator[RequestOutcome]:
+    """Yield the outcome of each request that got a result, and then of each request that still waits."""
     is_read = history.settings.options.blank.is_read
     newest: Server | None = None  # the newest state in which a server has confirmed a write
     waiting: dict[int, tuple[Operation, Server | None]] = {}  # by client

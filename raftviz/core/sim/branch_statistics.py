@@ -35,6 +35,7 @@ class BranchStatistics:
     """
 
     def __init__(self, scene: "StateView") -> None:
+        """Begin with the state of the servers before the event ``since``. ``read_to`` adds the events."""
         self.branch, count = scene.place
         self.since = min(scene.since, count)
         self.count = self.since

@@ -153,6 +153,7 @@ class Branch:
         time_us: int,
         commits: CommitHistory | None = None,
     ) -> None:
+        """Create a branch without own events, which leaves its parent at ``time_us``."""
         self.number = number
         self.label = BranchLabel(name, color=number)
         self.parent = parent
@@ -498,6 +499,7 @@ class History:
         recording: Recording | None = None,
         commits: CommitHistory | None = None,
     ) -> None:
+        """Create a history with one empty branch, which has the name “main”."""
         # A history can begin in the middle of a run that has grown.
         self.settings = settings.grown_to(len(start.hosts))
         self.start = start

@@ -41,6 +41,10 @@ def find_proof(history: History, branch: Branch, count: int) -> RunProof | None:
 
 
 def _prove(history: History, branch: Branch, count: int) -> RunProof | None:
+    """Return a proof if the final rules are safe, and if their quorums overlap with those of earlier rules.
+
+    The proof is valid only if its ``stale`` servers have left their roles without a commit. ``find_proof`` checks this.
+    """
     size = len(history.settings.configuration.voters)
     changes, *others = _rules_at(history, branch, count)
     argument = None if others else safety_argument(changes, size)

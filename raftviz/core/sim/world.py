@@ -121,6 +121,7 @@ class World(ClientSimulator):
         cluster: Cluster,
         watcher: Watcher | None,
     ) -> None:
+        """Continue from ``state``, the state at the end of ``branch``. ``watcher`` gets the new events."""
         self.history = history
         self.branch = branch
         self.settings = history.settings
