@@ -159,13 +159,13 @@ class Action:
         """The requests that the action lets through on the whiteboard, or None if it does not decide this."""
         return None
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action would have no effect now."""
 
-    def why_not(self, scene: ActionContext, naming: Naming | None = None) -> str:
+    def why_not(self, context: ActionContext, naming: Naming | None = None) -> str:
         """Return why the action would have no effect now, or an empty text if it is possible."""
         try:
-            self.check(scene)
+            self.check(context)
         except NoEffect as reason:
             return reason.refusal.words(naming) if naming and reason.refusal else str(reason)
         except ActionError as reason:
@@ -178,7 +178,7 @@ class Action:
         """Change the cluster, and append one record of the action. Raise NoEffect if nothing changes."""
         raise NotImplementedError
 
-    def resolved(self, scene: ActionContext) -> Self:  # noqa: ARG002 - used by actions on messages
+    def resolved(self, context: ActionContext) -> Self:  # noqa: ARG002 - used by actions on messages
         """Return the action with the id of the message that it describes."""
         return self
 

@@ -49,16 +49,16 @@ class Request(Action):
         is_read = self.command.partition(" ")[0] == "get"
         return (self.word, action.READ) if is_read else (self.word,)
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the client is still waiting for a response, or if this is an impossible move."""
         if self.client is not None:
-            _idle_client(scene, self.client)
-        if scene.network.is_whiteboard:
-            self._receiver_of_move(scene)
+            _idle_client(context, self.client)
+        if context.network.is_whiteboard:
+            self._receiver_of_move(context)
 
-    def _receiver_of_move(self, scene: ActionContext) -> int:
+    def _receiver_of_move(self, context: ActionContext) -> int:
         """Return the server that is asked on the whiteboard, where no client searches for the leader."""
-        host = scene.hosts[resolve(scene, self.target or "leader")]
+        host = context.hosts[resolve(context, self.target or "leader")]
         check_running(host)
         if host.server.leader_id != host.id and not host.server.replica.is_read(self.command):
             raise NoEffect(f"{name(host.id)} is not a leader, and only a leader stores commands")
@@ -107,9 +107,9 @@ def with_own_client(act: Action, at: Moment | World) -> Action:
     return attrs.evolve(act, client=next(number for number in count(1) if -number not in used))
 
 
-def _idle_client(scene: ActionContext, number: int) -> Client:
+def _idle_client(context: ActionContext, number: int) -> Client:
     """Return the client with this number. Raises NoEffect if it is waiting for a response."""
-    asker = scene.clients.get(-number, Client(-number))
+    asker = context.clients.get(-number, Client(-number))
     if asker.operation is not None:
         raise NoEffect(ClientRefusal(STILL_WAITING, asker.id))
     return asker
@@ -137,14 +137,14 @@ class Wake(Action):
         """Whether the client sends nothing now."""
         return self.waits and self.target is None
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the client has no request to send or to repeat."""
-        sleeper = scene.clients.get(-self.client)
+        sleeper = context.clients.get(-self.client)
         if (self.target or self.waits) and (sleeper is None or sleeper.operation is None):
             raise NoEffect(ClientRefusal(NOT_WAITING, -self.client))
         if self.target is not None:
-            host = scene.hosts[resolve(scene, self.target)]
-            if scene.network.is_whiteboard:
+            host = context.hosts[resolve(context, self.target)]
+            if context.network.is_whiteboard:
                 check_running(host)
         elif sleeper is None or (sleeper.alarm_us >= NEVER and sleeper.operation is None):
             raise NoEffect(ClientRefusal(NO_REQUEST, -self.client))
@@ -171,9 +171,9 @@ class Wake(Action):
             world.apply_client_change(Woke(sleeper.id), -1, awake, after, because)
 
 
-def timeout_stops(scene: ActionContext) -> list[Wake]:
+def timeout_stops(context: ActionContext) -> list[Wake]:
     """Return the actions after which only a regular writer repeats its request by itself."""
-    timed = (known for known in scene.clients.values() if known.wake_us < NEVER)
+    timed = (known for known in context.clients.values() if known.wake_us < NEVER)
     return [Wake(-known.id, waits=True) for known in timed if not known.every_us]
 
 
@@ -188,11 +188,13 @@ class SetRequests(Action):
     phrase = "{every_us}"
     activity = "start or stop regular writes"
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action stops the regular requests but there are none, or names a second writer."""
-        if not self.every_us and not any(c.every_us for c in scene.clients.values()):
+        if not self.every_us and not any(c.every_us for c in context.clients.values()):
             raise NoEffect(NO_REGULAR_REQUESTS)
-        if self.client and any(c.every_us and c.id != -self.client for c in scene.clients.values()):
+        if self.client and any(
+            c.every_us and c.id != -self.client for c in context.clients.values()
+        ):
             raise NoEffect("another client already writes regularly")
 
     def perform(self, world: World) -> None:

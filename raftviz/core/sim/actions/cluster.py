@@ -33,13 +33,13 @@ _TO = {"after": "to", "said_after": "through"}
 """The metadata of the field ``server``, which names the leader that receives a change of the members."""
 
 
-def asked_leader(scene: ActionContext, chosen: Target | None) -> Host:
+def asked_leader(context: ActionContext, chosen: Target | None) -> Host:
     """Return the chosen leader, or else the leader with the highest term. Raise NoEffect without one."""
     if chosen is None:
-        hosts, fault = scene.hosts, "the cluster has no leader now"
+        hosts, fault = context.hosts, "the cluster has no leader now"
     else:
-        server = resolve(scene, chosen)
-        hosts, fault = {server: scene.hosts[server]}, f"{name(server)} is not a running leader"
+        server = resolve(context, chosen)
+        hosts, fault = {server: context.hosts[server]}, f"{name(server)} is not a running leader"
     leader = leader_of(hosts)
     if leader is None:
         raise NoEffect(f"this action needs a leader, but {fault}")
@@ -58,12 +58,12 @@ class CreateServer(Action):
     activity = "start new servers"
     creates_server = True
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the cluster cannot grow."""
-        if len(scene.hosts) >= MAX_GROWN_SERVERS:
+        if len(context.hosts) >= MAX_GROWN_SERVERS:
             raise NoEffect(
                 f"a cluster in raftviz grows to at most {MAX_GROWN_SERVERS} servers, and this one has "
-                f"{len(scene.hosts)}"
+                f"{len(context.hosts)}"
             )
 
     def perform(self, world: World) -> None:
@@ -86,9 +86,9 @@ class ChangeMembers(Action):
     phrase = "set the voting members to {voters}{server}"
     activity = "change the members"
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if there is no leader to ask."""
-        asked_leader(scene, self.server)
+        asked_leader(context, self.server)
 
     def perform(self, world: World) -> None:
         """Ask the leader."""
@@ -111,9 +111,9 @@ class SetLearners(Action):
     phrase = "set the learners to {learners}{server}"
     activity = "change the learners"
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if there is no leader to ask."""
-        asked_leader(scene, self.server)
+        asked_leader(context, self.server)
 
     def perform(self, world: World) -> None:
         """Ask the leader."""
@@ -136,10 +136,10 @@ class TransferLeadership(ServerAction):
     activity = "choose the next leader"
     statuses = tuple(Status)
 
-    def host(self, scene: ActionContext) -> Host:
+    def host(self, context: ActionContext) -> Host:
         """Return the host of the next leader. Raise NoEffect if it already leads, or without a leader."""
-        host = ServerAction.host(self, scene)
-        if asked_leader(scene, self.server).id == host.id:
+        host = ServerAction.host(self, context)
+        if asked_leader(context, self.server).id == host.id:
             raise NoEffect(f"{name(host.id)} is already the leader")
         return host
 
@@ -178,14 +178,14 @@ class SetOption(Action):
     phrase = "set the option {name}{server}"
     activity = "change options"
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the server does not exist now, or if it cannot have its own value."""
-        if chosen_server(self, scene) and self.name == "sessions":
+        if chosen_server(self, context) and self.name == "sessions":
             raise NoEffect(
                 "the limit of sessions is replicated, so all servers have the same limit"
             )
         obstacle = timed_option_obstacle(self.name, self.value)
-        if obstacle and scene.network.is_whiteboard:
+        if obstacle and context.network.is_whiteboard:
             raise NoEffect(obstacle)
 
     def perform(self, world: World) -> None:

@@ -27,9 +27,9 @@ class MessageAction(Action):
     finds_held: ClassVar[bool | None] = None
     """Whether the action finds only held messages. None means that it finds all messages."""
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the message does not exist, or is no longer in flight."""
-        self.flight(scene)
+        self.flight(context)
 
     def check_names(self, servers: int) -> None:
         """Raise ActionError if a server does not exist. Clients and ``*`` are possible, too."""
@@ -37,38 +37,38 @@ class MessageAction(Action):
             if target != "*" and not _is_client(target):
                 action.check_target(target, servers)
 
-    def flight(self, scene: ActionContext) -> Flight:
+    def flight(self, context: ActionContext) -> Flight:
         """Return the message in flight that the action describes. Raise NoEffect if it does not exist."""
         choice = self.choice
         if choice.id is not None:
-            if choice.id not in scene.flights:
+            if choice.id not in context.flights:
                 raise NoEffect("the message is no longer in flight")
-            return scene.flights[choice.id]
-        found = self._matching_flights(scene, choice)
+            return context.flights[choice.id]
+        found = self._matching_flights(context, choice)
         if len(found) < choice.nth:
             ends = (("from", choice.source), ("to", choice.target))
-            named = ((word, _end_of_link(scene, end)) for word, end in ends)
+            named = ((word, _end_of_link(context, end)) for word, end in ends)
             link = "".join(f" {word} {name(end)}" for word, end in named if end is not None)
             state = {None: "in flight", False: "on its way", True: "held"}[self.finds_held]
             raise NoEffect(f"no {KIND_WORDS[choice.kind]}{link} is {state}")
         return found[choice.nth - 1]
 
-    def resolved(self, scene: ActionContext) -> Self:
+    def resolved(self, context: ActionContext) -> Self:
         """Return the action with both the id and a description of its message.
 
         A description is, for example, “the second heartbeat from S1 to S2”. If no message matches,
         the action has no id.
         """
         choice = self.choice
-        flight = None if choice.id is None else scene.flights.get(choice.id)
+        flight = None if choice.id is None else context.flights.get(choice.id)
         try:
             if choice.id is None:
-                choice = attrs.evolve(choice, id=self.flight(scene).id)
+                choice = attrs.evolve(choice, id=self.flight(context).id)
             else:
                 choice = (
                     attrs.evolve(choice, nth=1, id=None) if flight is None else selector_of(flight)
                 )
-                alike = self._matching_flights(scene, choice)
+                alike = self._matching_flights(context, choice)
                 if flight in alike:
                     choice = attrs.evolve(choice, nth=alike.index(flight) + 1)
                 else:
@@ -78,13 +78,13 @@ class MessageAction(Action):
         return attrs.evolve(self, choice=choice)
 
     def _matching_flights(
-        self, scene: ActionContext, choice: action.MessageSelector
+        self, context: ActionContext, choice: action.MessageSelector
     ) -> list[Flight]:
         """Return all messages that a description can mean, oldest first."""
-        source, target = (_end_of_link(scene, end) for end in (choice.source, choice.target))
+        source, target = (_end_of_link(context, end) for end in (choice.source, choice.target))
         return [
             flight
-            for flight in sorted(scene.flights.values(), key=lambda f: (f.sent_us, f.id))
+            for flight in sorted(context.flights.values(), key=lambda f: (f.sent_us, f.id))
             if is_of_kind(flight.message, choice.kind)
             and source in (None, flight.source)
             and target in (None, flight.target)
@@ -107,14 +107,14 @@ def _is_client(end: Target) -> bool:
     return isinstance(end, int) and end < 0
 
 
-def _end_of_link(scene: ActionContext, end: Target) -> Address | None:
+def _end_of_link(context: ActionContext, end: Target) -> Address | None:
     """Return the address of a message's sender or receiver that an action names.
 
     If the action allows any server (``*``), return None.
     """
     if end == "*":
         return None
-    return int(end) if _is_client(end) else resolve(scene, end)
+    return int(end) if _is_client(end) else resolve(context, end)
 
 
 def continued(flight: Flight, now_us: int, **changes: Any) -> Flight:

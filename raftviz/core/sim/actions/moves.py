@@ -69,9 +69,9 @@ class Whiteboard(Action):
         """Messages that still wait for a disk write are held, like those in flight."""
         return Reach(holds_all=True)
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the switch already has this position."""
-        if scene.network.is_whiteboard == self.is_on:
+        if context.network.is_whiteboard == self.is_on:
             raise NoEffect(f"the whiteboard is already {'on' if self.is_on else 'off'}")
 
     def perform(self, world: World) -> None:
@@ -167,18 +167,18 @@ class ExchangeMove(Action):
         sender, *receivers = map(int, self.targets)
         return Reach(sender, tuple(receivers), requests, mishap=mishap)
 
-    def resolved(self, scene: ActionContext) -> Self:
+    def resolved(self, context: ActionContext) -> Self:
         """Return the move with numbers instead of roles, if a server has each of these roles."""
         try:
-            return self.with_targets(lambda target: resolve(scene, target))
+            return self.with_targets(lambda target: resolve(context, target))
         except NoEffect:
             return self
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the sender cannot make this move, or if it cannot reach a receiver."""
-        if not scene.network.is_whiteboard:
+        if not context.network.is_whiteboard:
             raise NoEffect(f"“{self.word}” is a move, so it needs “whiteboard on” first")
-        sender, *receivers = (scene.hosts[resolve(scene, target)] for target in self.targets)
+        sender, *receivers = (context.hosts[resolve(context, target)] for target in self.targets)
         for host in (sender, *receivers):
             check_running(host)
         if not isinstance(sender.server.role, self.roles):
@@ -186,7 +186,7 @@ class ExchangeMove(Action):
         for host in receivers:
             if host is sender:
                 raise NoEffect(f"{name(host.id)} sends no requests to itself")
-            if scene.network.is_cut(sender.id, host.id):
+            if context.network.is_cut(sender.id, host.id):
                 raise NoEffect(f"the link from {name(sender.id)} to {name(host.id)} is cut")
             self._check_receiver(sender, host.id)
 

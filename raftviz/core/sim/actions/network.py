@@ -24,13 +24,13 @@ NO_CUT_LINK = "no link is cut"
 class NetworkAction(Action):
     """An action that replaces the state of the network."""
 
-    def _network_after(self, scene: ActionContext) -> Network:
+    def _network_after(self, context: ActionContext) -> Network:
         """Return the network after the action. Raise NoEffect if it does not change."""
         raise NotImplementedError
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action would not change the network."""
-        self._network_after(scene)
+        self._network_after(context)
 
     def perform(self, world: World) -> None:
         """Change the network. Then check whether each message in flight can still reach its receiver."""
@@ -64,9 +64,9 @@ def _flight_after_change(flight: Flight, now_us: int, *, cut: bool) -> Flight:
 
 
 def _directions(
-    scene: ActionContext, link: tuple[Target, Target], *, both: bool = True
+    context: ActionContext, link: tuple[Target, Target], *, both: bool = True
 ) -> set[tuple[int, int]]:
-    source, target = (resolve(scene, end) for end in link)
+    source, target = (resolve(context, end) for end in link)
     if source == target:
         raise NoEffect("a server has no link to itself")
     return {(source, target), (target, source)} if both else {(source, target)}
@@ -87,17 +87,17 @@ class Partition(NetworkAction):
     phrase = "{groups}"
     activity = "partition the network"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        groups = [frozenset(resolve(scene, t) for t in group) for group in self.groups]
+    def _network_after(self, context: ActionContext) -> Network:
+        groups = [frozenset(resolve(context, t) for t in group) for group in self.groups]
         named = [server for group in groups for server in group]
         if len(named) != len(set(named)):
             raise NoEffect("a server cannot be on two sides of a partition")
         if not self.one_way:
-            groups.append(frozenset(scene.hosts) - frozenset(named))
+            groups.append(frozenset(context.hosts) - frozenset(named))
         sides = tuple(group for group in groups if group)
         if len(sides) < 2:
             raise NoEffect("all servers would be on the same side of the partition")
-        return scene.network.split(sides, one_way=self.one_way)
+        return context.network.split(sides, one_way=self.one_way)
 
     def _because(self) -> tuple[Explanation, ...]:
         return (Explanation(faults.PARTITION, EXCEPTION if self.one_way else {}),)
@@ -111,10 +111,10 @@ class Heal(NetworkAction):
     phrase = "heal the network"
     activity = "heal the network"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        if not scene.network.groups and not scene.network.cuts:
+    def _network_after(self, context: ActionContext) -> Network:
+        if not context.network.groups and not context.network.cuts:
             raise NoEffect(NO_CUT_LINK)
-        return attrs.evolve(scene.network, groups=(), cuts=frozenset())
+        return attrs.evolve(context.network, groups=(), cuts=frozenset())
 
     def _because(self) -> tuple[Explanation, ...]:
         return (Explanation(faults.HEAL, {}),)
@@ -132,9 +132,9 @@ class Cut(NetworkAction):
     phrase = "cut the link {source}"
     activity = "cut links"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        cuts = _directions(scene, (self.source, self.target), both=self.both)
-        return attrs.evolve(scene.network, cuts=scene.network.cuts | cuts)
+    def _network_after(self, context: ActionContext) -> Network:
+        cuts = _directions(context, (self.source, self.target), both=self.both)
+        return attrs.evolve(context.network, cuts=context.network.cuts | cuts)
 
 
 @attrs.frozen
@@ -149,25 +149,25 @@ class Restore(NetworkAction):
     phrase = "restore the link {source}"
     activity = "restore links"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        cuts = scene.network.cuts
-        left = cuts - _directions(scene, (self.source, self.target), both=self.both)
+    def _network_after(self, context: ActionContext) -> Network:
+        cuts = context.network.cuts
+        left = cuts - _directions(context, (self.source, self.target), both=self.both)
         if left == cuts:
             raise NoEffect("this link is not cut")
-        return attrs.evolve(scene.network, cuts=left)
+        return attrs.evolve(context.network, cuts=left)
 
 
 def with_quality(
-    scene: ActionContext, link: action.Link | None, server: Target | None, **changes: Any
+    context: ActionContext, link: action.Link | None, server: Target | None, **changes: Any
 ) -> Network:
     """Return the network with another quality of one link, of the links of one server, or of all links."""
-    network = scene.network
+    network = context.network
     later = dict(network.later_links)
     if server is not None:
-        me = resolve(scene, server)
-        ends: list[tuple[Target, Target]] = [(me, other) for other in scene.hosts if other != me]
+        me = resolve(context, server)
+        ends: list[tuple[Target, Target]] = [(me, other) for other in context.hosts if other != me]
         changed = {
-            direction for pair in (*ends, link) if pair for direction in _directions(scene, pair)
+            direction for pair in (*ends, link) if pair for direction in _directions(context, pair)
         }
         quality = network.quality
         later[me] = attrs.evolve(later.get(me, quality), **changes)
@@ -175,7 +175,7 @@ def with_quality(
         changed, quality = {*network.links}, attrs.evolve(network.quality, **changes)
         later = {owner: attrs.evolve(own, **changes) for owner, own in later.items()}
     else:
-        changed, quality = _directions(scene, link), network.quality
+        changed, quality = _directions(context, link), network.quality
     links = {link: attrs.evolve(network.quality_of(*link), **changes) for link in changed}
     return attrs.evolve(
         network, quality=quality, links={**network.links, **links}, later_links=later
@@ -193,8 +193,8 @@ class _SetPercentage(NetworkAction):
     field: ClassVar[str]
     """The field of ``LinkQuality`` that contains the probability."""
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        return with_quality(scene, self.link, self.server, **{self.field: self.probability})
+    def _network_after(self, context: ActionContext) -> Network:
+        return with_quality(context, self.link, self.server, **{self.field: self.probability})
 
 
 @attrs.frozen
@@ -239,5 +239,5 @@ class SetLatency(NetworkAction):
     phrase = "set the latency{link} to {latency_us}{server}"
     activity = "change the latency"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        return with_quality(scene, self.link, self.server, latency_us=self.latency_us)
+    def _network_after(self, context: ActionContext) -> Network:
+        return with_quality(context, self.link, self.server, latency_us=self.latency_us)

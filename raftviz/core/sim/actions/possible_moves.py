@@ -17,29 +17,29 @@ from raftviz.raft.server import Leader
 _FIRST_PASSENGERS = ("Ann", "Bob", "Dan")
 
 
-def possible_moves(scene: ActionContext, machine: str) -> Iterator[acts.Action]:
+def possible_moves(context: ActionContext, machine: str) -> Iterator[acts.Action]:
     """Yield the smallest moves, without mishaps. A move with several receivers is a series of these."""
-    return (move for move in _all_moves(scene, machine) if not move.why_not(scene))
+    return (move for move in _all_moves(context, machine) if not move.why_not(context))
 
 
-def _all_moves(scene: ActionContext, machine: str) -> Iterator[acts.Action]:
-    for server, host in scene.hosts.items():
+def _all_moves(context: ActionContext, machine: str) -> Iterator[acts.Action]:
+    for server, host in context.hosts.items():
         yield from (acts.Elect(server), acts.Crash(server), acts.Restart(server))
         if host.server.leader_id == server:
-            yield acts.Request(next_command(scene, machine), server)
+            yield acts.Request(next_command(context, machine), server)
         if has_held_write(host):
             yield acts.FinishWrite(server)
-        for receiver in reachable(scene, acts.ReachVoters, server):
+        for receiver in reachable(context, acts.ReachVoters, server):
             yield acts.ReachVoters(server, (receiver,))
-        for receiver in reachable(scene, acts.Copy, server):
-            yield whole_copy(scene, server, (receiver,))
-            for index in missing_indexes(scene, server, receiver)[:-1]:
+        for receiver in reachable(context, acts.Copy, server):
+            yield whole_copy(context, server, (receiver,))
+            for index in missing_indexes(context, server, receiver)[:-1]:
                 yield acts.Copy(server, (receiver,), index)
-    for flight in held_flights(scene):
+    for flight in held_flights(context):
         yield from (acts.Release(selector_of(flight)), acts.Drop(selector_of(flight)))
-    for server, host in scene.hosts.items():
+    for server, host in context.hosts.items():
         if host.server.leader_id == server:
-            yield from (acts.Wake(-client, server) for client in scene.clients)
+            yield from (acts.Wake(-client, server) for client in context.clients)
 
 
 def election_attempts(world: World, candidate: int) -> Iterator[None]:
@@ -53,13 +53,13 @@ def election_attempts(world: World, candidate: int) -> Iterator[None]:
             yield
 
 
-def whole_copy(scene: ActionContext, leader: int, receivers: tuple[int, ...]) -> acts.Copy:
+def whole_copy(context: ActionContext, leader: int, receivers: tuple[int, ...]) -> acts.Copy:
     """Return the move that copies the log of a leader, and stops before its next configuration.
 
     During a change of the members, the responses let the leader append the next configuration. A copy
     without a limit would deliver that entry too, and so run through the whole change.
     """
-    log = scene.hosts[leader].server.log
+    log = context.hosts[leader].server.log
     members = log.configuration
     is_changing = members and (
         members.outgoing or members.joining or members.learners != members.permanent
@@ -68,10 +68,10 @@ def whole_copy(scene: ActionContext, leader: int, receivers: tuple[int, ...]) ->
 
 
 def reachable(
-    scene: ActionContext, kind: type[acts.ReachVoters | acts.Copy], sender: int
+    context: ActionContext, kind: type[acts.ReachVoters | acts.Copy], sender: int
 ) -> tuple[int, ...]:
     """Return the servers that can be receivers of such a move."""
-    return tuple(server for server in scene.hosts if not kind(sender, (server,)).why_not(scene))
+    return tuple(server for server in context.hosts if not kind(sender, (server,)).why_not(context))
 
 
 def connected_members(world: World, server: int) -> tuple[int, ...]:
@@ -82,9 +82,9 @@ def connected_members(world: World, server: int) -> tuple[int, ...]:
     return tuple(other for other in running if not (is_cut(server, other) or is_cut(other, server)))
 
 
-def missing_indexes(scene: ActionContext, leader: int, follower: int) -> range:
+def missing_indexes(context: ActionContext, leader: int, follower: int) -> range:
     """Return the indexes at which a follower lacks the entry of a leader."""
-    log, other = (scene.hosts[server].server.log for server in (leader, follower))
+    log, other = (context.hosts[server].server.log for server in (leader, follower))
     same = max(log.last_common_index(other), log.snapshot_index, other.snapshot_index)
     return range(same + 1, log.last_index + 1)
 
@@ -95,36 +95,38 @@ def next_request(world: World, leader: int) -> acts.Action:
     return with_own_client(request, world)
 
 
-def next_command(scene: ActionContext, machine: str, *, keeps_key: bool = False) -> str:
+def next_command(context: ActionContext, machine: str, *, keeps_key: bool = False) -> str:
     """Return a command that no log has yet. For a map, it writes x, or the last written key if ``keeps_key`` is true.
 
     If the last written key is a word, such as “gate”, it is always reused, because x would not fit the scenario.
     """
-    sent = sum(client.serial for client in scene.clients.values())
+    sent = sum(client.serial for client in context.clients.values())
     if machine not in ("map", "seats"):
         return generate_command(machine, "x", sent + 1, -1)
-    logs = (host.server.log for host in scene.hosts.values())
+    logs = (host.server.log for host in context.hosts.values())
     used = {entry.text for log in logs for entry in log}
-    used |= {client.operation.command.text for client in scene.clients.values() if client.operation}
-    last_key = _last_key(scene) if machine == "map" else "x"
+    used |= {
+        client.operation.command.text for client in context.clients.values() if client.operation
+    }
+    last_key = _last_key(context) if machine == "map" else "x"
     key = last_key if keeps_key or len(last_key) > 1 else "x"
     numbered = partial(lettered_command, key=key) if machine == "map" else booking
     commands = map(numbered, count(sent))
     return next(command for command in commands if command not in used)
 
 
-def read_command(scene: ActionContext, machine: str) -> str:
+def read_command(context: ActionContext, machine: str) -> str:
     """Return a read. In a map, it reads the key that was written last."""
-    return f"get {_last_key(scene)}" if machine == "map" else "get"
+    return f"get {_last_key(context)}" if machine == "map" else "get"
 
 
-def _last_key(scene: ActionContext) -> str:
+def _last_key(context: ActionContext) -> str:
     """Return the key that was assigned last in the most up-to-date log with an assignment.
 
     If no log has one, return the last key in the most up-to-date server's state machine, or else “x”.
     """
     servers = sorted(
-        (host.server for host in scene.hosts.values()),
+        (host.server for host in context.hosts.values()),
         key=lambda server: (-server.log.last_term, -server.log.last_index),
     )
     logs = (server.log for server in servers)

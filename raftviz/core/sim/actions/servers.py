@@ -38,12 +38,12 @@ class ServerAction(Action):
     statuses: ClassVar[tuple[Status, ...]] = (Status.UP,)
     """The statuses of a server in which the action is possible."""
 
-    def host(self, scene: ActionContext) -> Host:
+    def host(self, context: ActionContext) -> Host:
         """Return the simulated machine (host) of the server.
 
         Raises NoEffect if the action would change nothing in the current state of the server.
         """
-        host = scene.hosts[resolve(scene, self.target)]
+        host = context.hosts[resolve(context, self.target)]
         if host.status not in self.statuses:
             raise NoEffect(f"{name(host.id)} {_STATES[host.status]}")
         if obstacle := self._obstacle(host):
@@ -54,9 +54,9 @@ class ServerAction(Action):
         """Return why the action would not change a server that has one of the ``statuses``, or ""."""
         return ""
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action would not change the server."""
-        self.host(scene)
+        self.host(context)
 
     def perform(self, world: World) -> None:
         """Change the server."""

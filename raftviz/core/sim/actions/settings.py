@@ -30,9 +30,9 @@ FOR = {"after": "for"}
 """The metadata of the field ``server``, which people write as ``for S2``."""
 
 
-def chosen_server(act: Action, scene: ActionContext) -> int:
+def chosen_server(act: Action, context: ActionContext) -> int:
     """Return the server after ``for`` in an action, or 0 if the action applies to all servers."""
-    return next((resolve(scene, target) for target in act.targets), 0)
+    return next((resolve(context, target) for target in act.targets), 0)
 
 
 def for_server(server: int) -> dict[str, object]:
@@ -79,9 +79,9 @@ class TimingAction(Action):
         found: SettingValue = getattr(self, attrs.fields(type(self))[0].name)
         return found
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if no server has the role that the action names."""
-        chosen_server(self, scene)
+        chosen_server(self, context)
 
     def perform(self, world: World) -> None:
         """Change the setting, and warn if the cluster can hardly keep a leader with the new value."""

@@ -44,29 +44,31 @@ def leader_of(hosts: Mapping[int, Host]) -> Host | None:
     return max(leaders, key=lambda host: host.server.current_term, default=None)
 
 
-def resolve(scene: ActionContext, target: Target) -> int:
+def resolve(context: ActionContext, target: Target) -> int:
     """Return the number of the server that an action names by its number or a role, such as “leader”.
 
     Raises NoEffect if no server has this role now.
     """
-    check_target(target, len(scene.hosts))
+    check_target(target, len(context.hosts))
     if isinstance(target, int):
         return target
     if target == "leader":
-        leader = leader_of(scene.hosts)
+        leader = leader_of(context.hosts)
         if leader is None:
             raise NoEffect("the cluster has no leader now")
         return leader.id
     role = {"follower": Follower, "candidate": Candidate}[target]
-    for host in scene.hosts.values():
+    for host in context.hosts.values():
         if host.is_up and isinstance(host.server.role, role):
             return host.id
     raise NoEffect(f"no server is a {target} now")
 
 
-def held_flights(scene: ActionContext) -> list[HeldFlight]:
+def held_flights(context: ActionContext) -> list[HeldFlight]:
     """Return the messages that a user or a scenario has stopped in the network, oldest first."""
-    return [flight for _, flight in sorted(scene.flights.items()) if isinstance(flight, HeldFlight)]
+    return [
+        flight for _, flight in sorted(context.flights.items()) if isinstance(flight, HeldFlight)
+    ]
 
 
 def selector_of(flight: Flight) -> MessageSelector:

@@ -46,9 +46,9 @@ class VariantAction(Action):
         if known_variant(self.variant) is None:
             raise ActionError(f"there is no bug with the name “{self.variant}”")
 
-    def check(self, scene: ActionContext) -> None:
+    def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action would not change the bugs of any server."""
-        self._network_after(scene)
+        self._network_after(context)
 
     def perform(self, world: World) -> None:
         """Change the bugs."""
@@ -61,8 +61,8 @@ class VariantAction(Action):
         because = (Explanation(self.reason, values),) if self.is_named else ()
         world.record(ActionPerformed(self), -1, NETWORK, self._network_after(world), because)
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        before, server = scene.network, chosen_server(self, scene)
+    def _network_after(self, context: ActionContext) -> Network:
+        before, server = context.network, chosen_server(self, context)
         if server:
             own = {**before.server_variants, server: self._changed(before.variants_of(server))}
             own = {server: on for server, on in sorted(own.items()) if on != before.variants}
