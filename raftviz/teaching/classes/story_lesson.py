@@ -172,6 +172,7 @@ class _LessonWriter:
         self._add(pause, sentence, () if step.name in draft.choices.sentences else (told,))
 
     def _ask(self, draft: StoryDraft, prediction: Prediction, sentence: str) -> None:
+        """Add the moves that lead to a story's question, and then the question, to the lesson."""
         question, asked = prediction.question, prediction.asked
         if self._words:  # A question hides commits and values from the start of its part.
             self._begin_part()

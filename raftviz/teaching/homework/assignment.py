@@ -357,6 +357,7 @@ def _graded_text(slide: Slide) -> list[str]:
 
 
 def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
+    """Return a slide with points as a lesson, a test, an exercise or a question. Raises ScriptError."""
     item = AssignmentItem(
         slide.activity, ItemKind.TEST, slide.title, slide.points, assignment_id, line=slide.line
     )
@@ -391,6 +392,7 @@ def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
 
 
 def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentItem:
+    """Complete ``item`` with the lesson or the step to which its slide links. Raises ScriptError."""
     name, _, step = slide.lesson.partition("#")
     if {*name} & {*"/\\.:"}:  # An assignment from a stranger must not read other files.
         raise ScriptError(f"“{name}” is not the name of a lesson", slide.line, 1)

@@ -162,6 +162,10 @@ class ClassResults:
         index: RosterIndex,
         changes: Sequence[PointChange],
     ) -> list[FileProblem]:
+        """Give each student the points that the teacher has changed.
+
+        Return a problem for each change that fits no student or item, or whose item now has other points.
+        """
         # A change that was made without the roster has the id that the student has typed.
         by_id = {id_key(file.student_id): record for record in students for file in record.files}
         by_id |= {id_key(record.id): record for record in students}
@@ -283,6 +287,7 @@ class ClassResults:
 
 
 def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: bool) -> GradeRow:
+    """Return a student's row: the points in the file that counts, with the teacher's changes."""
     changes = tuple(student.changes.get(column.item_id) for column in columns)
     blank = Score(tuple(ItemScore(column.item_id, column.possible, 1, 0) for column in columns))
     file = student.files[0] if student.files else GradedFile("", "", "", blank, {}, ())

@@ -9,6 +9,7 @@ import html
 import io
 import re
 from collections.abc import Iterator
+from typing import assert_never
 
 from raftviz.system.text_rules import as_spreadsheet_text, without_control_characters
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
@@ -102,6 +103,8 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
             yield ["Points Possible", "", "", "", "", book.possible]
             for row, student in students:
                 yield [row.name, *_canvas_ids(book, student), student.section, row.final_total]
+        case _:
+            assert_never(form)
 
 
 def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, RosterStudent, str]]:

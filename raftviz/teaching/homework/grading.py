@@ -195,6 +195,7 @@ def _work(assignment_data: bytes, task: _Task) -> tuple[bytes, _Outcome]:
 
 
 def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
+    """Read and score one file. If it is no usable submission for this assignment, return the problem."""
     if isinstance(task, FileProblem):
         return task
     name, data, known = task

@@ -101,6 +101,7 @@ def _former_answers(work: FormerWork) -> Iterator[AnsweredQuestion]:
 def _parts(
     item: AssignmentItem, evidence: Evidence, student_id: str
 ) -> Iterator[AnsweredQuestion | TaskRun]:
+    """Replay the evidence, and yield each question and task of the item with the student's result."""
     lesson_of = partial(item.lesson_for, student_id)
     lesson = lesson_of(evidence.attempts[0].draw if evidence.attempts else None)
     runs: list[LessonRun] = []

@@ -533,6 +533,7 @@ class _LessonReader:
         return RunComparison(directive.line)
 
     def watch(self, directive: Directive) -> Block:
+        """Read ``{watch}``, which sets what the window shows, such as its panels and its speed."""
         values = directive.settings(
             {"panels", "speed", "highlight", "pause", "select", "show", "hide", *DIAGRAM_SETTINGS}
         )

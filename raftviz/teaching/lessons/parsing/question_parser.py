@@ -297,6 +297,7 @@ class QuestionParser:
         return tuple(self._option(at, match, check) for at, match in options)
 
     def _option(self, at: int, match: re.Match[str], check: Condition | None) -> Option:
+        """Read one answer: its text, the condition under which it is correct, and its explanation."""
         directive, settings = self.directive, dict(settings_in(match["settings"]))
         if "if" in settings:
             condition = self._condition(settings["if"], at)

@@ -286,6 +286,10 @@ class LookAhead:
         return None if may_win else TaskForecast(spent=spent)
 
     def _looking_with_clock(self, step: StepProgress, at: Cursor, *, is_paused: bool) -> Looking:
+        """Find out whether waiting finishes the open tasks, and where playback should pause.
+
+        If waiting is not enough, first yield where to pause, and then judge the student's attempt.
+        """
         rest = next(self._plans(step, at))
         recent = self.actions(step.position, at)
         only_waits = bool(rest) and not any(map(word_of, rest))

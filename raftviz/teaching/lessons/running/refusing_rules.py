@@ -51,6 +51,7 @@ def refusing_rules(moment: Moment) -> list[Rule]:
 
 
 def _refusals(record: Record, server: Server) -> Iterator[str]:
+    """Yield the ids of the rules by which ``server`` has refused something in this event."""
     event, role = record.event, server.role
     rules = [because.reason.rule for because in record.because]
     is_late = isinstance(role, Follower) and record.has(*_LATE)

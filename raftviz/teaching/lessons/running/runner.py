@@ -68,6 +68,7 @@ class LessonRun:
         session: Session | None = None,
         solved: Iterator[tuple[Place, StepCircumstances]] | None = None,
     ) -> None:
+        """Run the lesson's first statements, begin its first step, and let the session hide its answers."""
         self.lesson = lesson
         rules = lesson.rules
         self._forbidden = frozenset(word for word in ACTIVITIES if rules and not rules.allows(word))
