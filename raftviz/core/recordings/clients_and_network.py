@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from raftviz.core.recordings import field_converters as convert
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.field_converters import Converter, Table, Told
+from raftviz.core.recordings.field_converters import Converter, JsonObject, Table
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.server_builder import DecodeContext
 from raftviz.core.recordings.settings import CHANGED_TIMING, OWN_SETTINGS, decode_changed_options
@@ -37,7 +37,7 @@ _RARE = (
 """Fields that are left out while they are 0 or empty."""
 
 
-def _write(table: Table, state: Any, before: Any, context: DecodeContext) -> Told:
+def _write(table: Table, state: Any, before: Any, context: DecodeContext) -> JsonObject:
     return {
         name: value
         for name, value in convert.write_fields(table, state, None, context).items()
@@ -52,7 +52,7 @@ OPERATION = frozenset(
 )
 
 
-def _write_operation(operation: Operation, _: object, context: DecodeContext) -> Told:
+def _write_operation(operation: Operation, _: object, context: DecodeContext) -> JsonObject:
     command = operation.command
     followed: list[Json] = [context.names.of(server) for server in operation.followed]
     return {
@@ -69,20 +69,20 @@ def _write_operation(operation: Operation, _: object, context: DecodeContext) ->
 
 
 def _read_operation(value: Json, _: object, context: DecodeContext) -> Operation:
-    told = valid.mapping(value)
-    valid.known_keys(told, OPERATION)
+    data = valid.mapping(value)
+    valid.known_keys(data, OPERATION)
     return Operation(
         Command(
-            need(told, "command", valid.text),
-            serial=get(told, "serial", valid.integer, 0),
-            session=get(told, "session", valid.integer, 0),
+            need(data, "command", valid.text),
+            serial=get(data, "serial", valid.integer, 0),
+            session=get(data, "session", valid.integer, 0),
         ),
-        get(told, "invoked_us", context.clock.instant, 0),
-        need(told, "asked", context.names.server),
-        get(told, "attempts", valid.integer, 1),
-        get(told, "turn", context.names.server, 0),
-        get(told, "followed", lambda servers: valid.each(servers, context.names.server), ()),
-        get(told, "waits", valid.truth, default=False),
+        get(data, "invoked_us", context.clock.instant, 0),
+        need(data, "asked", context.names.server),
+        get(data, "attempts", valid.integer, 1),
+        get(data, "turn", context.names.server, 0),
+        get(data, "followed", lambda servers: valid.each(servers, context.names.server), ()),
+        get(data, "waits", valid.truth, default=False),
     )
 
 
@@ -97,7 +97,7 @@ CLIENT = convert.table_of(
 )
 
 
-def encode_client(client: Client, context: DecodeContext, before: object = None) -> Told:
+def encode_client(client: Client, context: DecodeContext, before: object = None) -> JsonObject:
     """Convert the state of a client to JSON data. Unknown fields have the value None.
 
     ``before`` is the previous state of the client. Fields with default values are left out if they have
@@ -108,11 +108,11 @@ def encode_client(client: Client, context: DecodeContext, before: object = None)
 
 def decode_client(before: Client, value: Json, context: DecodeContext) -> Client:
     """Read the new state of a client from JSON data. Missing fields have the same value as in ``before``."""
-    told = valid.mapping(value)
-    valid.known_keys(told, CLIENT)
-    missing = {name for name, item in told.items() if item is None}
-    unknown = before.unknown - told.keys() | missing & set(OF_CLIENT)
-    known = {name: item for name, item in told.items() if name not in missing}
+    data = valid.mapping(value)
+    valid.known_keys(data, CLIENT)
+    missing = {name for name, item in data.items() if item is None}
+    unknown = before.unknown - data.keys() | missing & set(OF_CLIENT)
+    known = {name: item for name, item in data.items() if name not in missing}
     values = {name: getattr(before, name) for name in CLIENT}
     values |= convert.read_fields(CLIENT, known, before, context)
     operation = values["operation"]
@@ -172,24 +172,24 @@ NETWORK = convert.table_of(
 )
 
 
-def encode_network(network: Network, context: DecodeContext, before: object = None) -> Told:
+def encode_network(network: Network, context: DecodeContext, before: object = None) -> JsonObject:
     """Convert the state of the network to JSON data, without unknown fields.
 
     ``before`` is the previous state of the network. Fields with default values are left out if they
     have not changed.
     """
-    told = _write(NETWORK, network, before, context)
-    return {name: value for name, value in told.items() if name not in network.unknown}
+    data = _write(NETWORK, network, before, context)
+    return {name: value for name, value in data.items() if name not in network.unknown}
 
 
 def decode_network(before: Network, value: Json, context: DecodeContext) -> Network:
     """Read the new state of the network from JSON data. Missing fields are the same as in ``before``."""
     values = {name: getattr(before, name) for name in NETWORK}
-    told = convert.read_fields(NETWORK, valid.mapping(value), before, context)
-    unknown = before.unknown - told.keys()
+    data = convert.read_fields(NETWORK, valid.mapping(value), before, context)
+    unknown = before.unknown - data.keys()
     if unknown:
-        return PartlyKnownNetwork(**values | told, unknown=unknown)
-    return Network(**values | told)
+        return PartlyKnownNetwork(**values | data, unknown=unknown)
+    return Network(**values | data)
 
 
 # Create the states before the first event of a recording

@@ -74,12 +74,12 @@ def encode_entries(entries: Iterable[Entry], names: Names) -> list[Json]:
 class Entries:
     """Reads log entries from JSON data. To save memory, equal entries share one object."""
 
-    def __init__(self, names: Names, told: KnownEntries, *, all_told: bool = True) -> None:
+    def __init__(self, names: Names, known: KnownEntries, *, is_complete: bool = True) -> None:
         self.lacks_clients = False
         """Whether the recording contains an entry without the client that sent the command."""
-        self._all_told = all_told
+        self._is_complete = is_complete
         self.names = names
-        self._told = told
+        self._prescanned = known
         self._known: dict[tuple[int, int], Entry] = {}
 
     def entries(self, value: Json) -> tuple[Entry, ...]:
@@ -118,8 +118,8 @@ class Entries:
 
     def _read(self, fields: list[Json], index: int, term: int) -> Entry:
         if len(fields) == 2:
-            self.lacks_clients = not self._all_told
-            return self._told.get((index, term)) or Entry(index, term, UNKNOWN_COMMAND)
+            self.lacks_clients = not self._is_complete
+            return self._prescanned.get((index, term)) or Entry(index, term, UNKNOWN_COMMAND)
         if len(fields) == 3 and isinstance(fields[2], dict):
             configuration = _at(fields, 2, lambda it: decode_configuration(it, self.names))
             return Entry(index, term, None, configuration)
@@ -129,7 +129,7 @@ class Entries:
         if fields[2] is None:
             return None
         if len(fields) == 3:
-            self.lacks_clients = not self._all_told
+            self.lacks_clients = not self._is_complete
             return Command(_at(fields, 2, valid.text))
         return _decode_command(fields, 2, self.names)
 
@@ -147,15 +147,15 @@ MEMBERS = ("voters", "outgoing", "learners", "leaving", "permanent", "promoted")
 
 def encode_configuration(configuration: Configuration, names: Names) -> dict[str, Json]:
     """Convert the members of a cluster to JSON data."""
-    told = {part: [names.of(server) for server in getattr(configuration, part)] for part in MEMBERS}
-    return {part: servers for part, servers in told.items() if servers}
+    data = {part: [names.of(server) for server in getattr(configuration, part)] for part in MEMBERS}
+    return {part: servers for part, servers in data.items() if servers}
 
 
 def decode_configuration(value: Json, names: Names) -> Configuration:
     """Read the members of a cluster from JSON data."""
-    told = valid.mapping(value)
-    valid.known_keys(told, frozenset(MEMBERS))
-    parts = (get(told, part, lambda it: valid.each(it, names.server), ()) for part in MEMBERS)
+    data = valid.mapping(value)
+    valid.known_keys(data, frozenset(MEMBERS))
+    parts = (get(data, part, lambda it: valid.each(it, names.server), ()) for part in MEMBERS)
     voters, *others = (tuple(sorted({*part})) for part in parts)
     if not voters:
         raise InvalidValue("“voters” must contain at least one server")

@@ -16,7 +16,7 @@ from raftviz.core.recordings.clients_and_network import (
     encode_network,
     unknown_client,
 )
-from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.flights import FlightReader, encode_ended_message, encode_sent_message
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
 from raftviz.core.recordings.reasons import Reasons, reason_out
@@ -74,12 +74,12 @@ class EventReader:
         self._servers = servers
         self._reasons = Reasons(context.names.naming)
 
-    def read(self, track: BranchBeingRead, told: Told, time_us: int) -> None:
+    def read(self, track: BranchBeingRead, data: JsonObject, time_us: int) -> None:
         """Read an event and add it to a branch. Raises InvalidValue if the event is invalid."""
-        kind = told["kind"]
+        kind = data["kind"]
         fields = EVENTS[kind]
-        valid.known_keys(told, fields)
-        number = get(told, "number", valid.integer, track.next_number)
+        valid.known_keys(data, fields)
+        number = get(data, "number", valid.integer, track.next_number)
         if number < track.next_number:
             wrong = f"the event numbers must increase: expected at least {track.next_number}, but found {number}"
             raise InvalidValue(wrong, "number")
@@ -89,20 +89,20 @@ class EventReader:
                 f"this time is before the previous event, which happened at {previous}", "time_us"
             )
         track.advance_to(time_us)
-        event, part = self._event(track, told)
+        event, part = self._event(track, data)
         if isinstance(event, ActionPerformed) and event.act.creates_server and part > 0:
             self._create_server(track, part)
         self._check_exists(track, part, "part")
-        after = self._after(track, event, part, told)
+        after = self._after(track, event, part, data)
         # If the recording does not say what caused the arrival of a message, it was the event that sent it.
         usual_cause = event.flight.cause if isinstance(event, Delivered | Lost) else -1
-        cause = get(told, "cause", lambda it: self._cause(track, it), usual_cause)
-        sends = told.get("sends", [])
+        cause = get(data, "cause", lambda it: self._cause(track, it), usual_cause)
+        sends = data.get("sends", [])
         flights = self._flights.sent(track, sends, part) if sends != [] else ()
         for flight in flights:
             self._check_exists(track, max(flight.source, flight.target), "sends")
         because: tuple[Explanation, ...] = get(
-            told, "reasons", lambda it: valid.each(it, self._reasons.reason), ()
+            data, "reasons", lambda it: valid.each(it, self._reasons.reason), ()
         )
         track.append(number, event, cause, part, after, because, flights)
 
@@ -121,60 +121,60 @@ class EventReader:
     def _cause(self, track: BranchBeingRead, value: Json) -> int:
         return -1 if value is None else track.event(valid.integer(value))
 
-    def _event(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
+    def _event(self, track: BranchBeingRead, data: JsonObject) -> tuple[Event, Address]:
         """Read an event, and the address of the server, the client or the network to which it belongs."""
-        kind, names = told["kind"], self._context.names
+        kind, names = data["kind"], self._context.names
         if kind == "deliver":
-            return self._deliver(track, told)
+            return self._deliver(track, data)
         if kind == "lose":
-            return self._lose(track, told)
+            return self._lose(track, data)
         if kind == "act":
-            return self._act(told), get(told, "part", names.part, NETWORK)
-        part = need(told, "part", names.address if kind in ("wake", "note") else names.server)
+            return self._act(data), get(data, "part", names.part, NETWORK)
+        part = need(data, "part", names.address if kind in ("wake", "note") else names.server)
         match kind:
             case "write":
-                return Wrote(part, get(told, "failed", valid.truth, default=False)), part
+                return Wrote(part, get(data, "failed", valid.truth, default=False)), part
             case "note":
-                text = get(told, "text", valid.sentence, "")
+                text = get(data, "text", valid.sentence, "")
                 return UnexplainedChange(
-                    part, text, get(told, "violates", _property_name, "")
+                    part, text, get(data, "violates", _property_name, "")
                 ), part
         event: Event = TimedOut(part) if kind == "timeout" else Woke(part)
         return (Applied(part) if kind == "apply" else event), part
 
-    def _deliver(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
-        flight = self._flights.ended(track, told)
-        if get(told, "part", self._context.names.address, flight.target) != flight.target:
+    def _deliver(self, track: BranchBeingRead, data: JsonObject) -> tuple[Event, Address]:
+        flight = self._flights.ended(track, data)
+        if get(data, "part", self._context.names.address, flight.target) != flight.target:
             receiver = self._context.names.of(flight.target)
             raise InvalidValue(
-                f"the message was sent to {receiver}, not to {valid.shown(told['part'])}", "part"
+                f"the message was sent to {receiver}, not to {valid.shown(data['part'])}", "part"
             )
-        waits = get(told, "waits", valid.truth, default=False)
+        waits = get(data, "waits", valid.truth, default=False)
         return Delivered(flight, waits), flight.target
 
-    def _lose(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
-        flight = self._flights.ended(track, told)
-        why = get(told, "why", valid.sentence, "loss")
-        if told.get("part", NETWORK_NAME) != NETWORK_NAME:
+    def _lose(self, track: BranchBeingRead, data: JsonObject) -> tuple[Event, Address]:
+        flight = self._flights.ended(track, data)
+        why = get(data, "why", valid.sentence, "loss")
+        if data.get("part", NETWORK_NAME) != NETWORK_NAME:
             raise InvalidValue(f"for a lost message, “part” must be “{NETWORK_NAME}”", "part")
         return Lost(flight, why), NETWORK
 
-    def _act(self, told: Told) -> ActionPerformed:
-        words = need(told, "act", valid.text)
+    def _act(self, data: JsonObject) -> ActionPerformed:
+        words = need(data, "act", valid.text)
         try:
             act = act_from_text(words, self._servers)
         except ScriptError as error:
             raise InvalidValue(f"invalid action: {error.message}", "act") from None
         if isinstance(act, MessageAction):
-            message = get(told, "message", valid.mapping, {})
+            message = get(data, "message", valid.mapping, {})
             valid.known_keys(message, frozenset({"id"}))
             choice = attrs.evolve(act.choice, id=get(message, "id", valid.integer, None))
             act = attrs.evolve(act, choice=choice)
-        return ActionPerformed(act, get(told, "in_vain", valid.sentence, ""))
+        return ActionPerformed(act, get(data, "in_vain", valid.sentence, ""))
 
-    def _after(self, track: BranchBeingRead, event: Event, part: Address, told: Told) -> Part:
+    def _after(self, track: BranchBeingRead, event: Event, part: Address, data: JsonObject) -> Part:
         """Read the new state of the server, the client or the network to which the event belongs."""
-        state = told.get("state", {})
+        state = data.get("state", {})
         before = track.parts.get(part) or unknown_client(part)
         waits = isinstance(event, Delivered) and event.waits
         if isinstance(before, Host) and not (
@@ -200,10 +200,10 @@ def decode_part(before: Part, value: Json, context: DecodeContext) -> Part:
 # Write events
 
 
-def encode_event(record: Record, number: int, branch: int, context: DecodeContext) -> Told:
+def encode_event(record: Record, number: int, branch: int, context: DecodeContext) -> JsonObject:
     """Convert an event to JSON data. ``number`` and ``branch`` are the numbers of the event and its branch."""
     event, part = record.event, record.part
-    told: Told = {
+    data: JsonObject = {
         "kind": _KIND_OF[type(event)],
         "number": number,
         "branch": branch,
@@ -211,37 +211,37 @@ def encode_event(record: Record, number: int, branch: int, context: DecodeContex
         "part": context.names.of(part) if part != NETWORK else NETWORK_NAME,
     }
     if record.cause >= 0:
-        told["cause"] = record.cause
+        data["cause"] = record.cause
     elif isinstance(event, Delivered | Lost) and event.flight.cause >= 0:
         # If the field “cause” is missing, the reader of the file assumes that this event was caused
         # by the event that sent the message. So write explicitly that there is no cause.
-        told["cause"] = None
-    told |= _own_fields(event, context)
+        data["cause"] = None
+    data |= _own_fields(event, context)
     before = unknown_host(part, context.blank) if record.creates_server else record.before
     state = encode_part(before, record.after, context)
     if state:
-        told["state"] = state
+        data["state"] = state
     if record.flights:
-        told["sends"] = [
+        data["sends"] = [
             encode_sent_message(flight, number, record.time_us, context)
             for flight in record.flights
         ]
     if record.because:
-        told["reasons"] = [reason_out(because) for because in record.because]
-    return told
+        data["reasons"] = [reason_out(because) for because in record.because]
+    return data
 
 
-def _own_fields(event: Event, context: DecodeContext) -> Told:
+def _own_fields(event: Event, context: DecodeContext) -> JsonObject:
     match event:
         case Delivered(flight=flight, waits=waits):
-            told: Told = {"message": encode_ended_message(flight, context)}
-            return {**told, "waits": True} if waits else told
+            data: JsonObject = {"message": encode_ended_message(flight, context)}
+            return {**data, "waits": True} if waits else data
         case Lost(flight=flight, why=why):
             return {"message": encode_ended_message(flight, context), "why": why}
         case Wrote(failed=True):
             return {"failed": True}
         case ActionPerformed(act=act, note=note):
-            said: Told = {"act": act_to_text(act)}
+            said: JsonObject = {"act": act_to_text(act)}
             if isinstance(act, MessageAction) and act.choice.id is not None:
                 said["message"] = {"id": act.choice.id}
             return {**said, "in_vain": note} if note else said
@@ -254,7 +254,7 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
     return {}
 
 
-def encode_part(before: Part | None, after: Part, context: DecodeContext) -> Told:
+def encode_part(before: Part | None, after: Part, context: DecodeContext) -> JsonObject:
     """Convert the new state of a server, a client or the network to JSON data."""
     if isinstance(after, Host):
         assert isinstance(before, Host)  # a new server has an empty host

@@ -36,7 +36,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import FollowerRead
 from raftviz.system.class_fields import fields_of, has_fields, with_changes
 
-Told = dict[str, Json]
+JsonObject = dict[str, Json]
 
 
 class Converter(NamedTuple):
@@ -138,15 +138,15 @@ def by_server(converter: Converter) -> Converter:
 
     def write(
         value: Mapping[int, Any], old: Mapping[int, Any] | None, context: DecodeContext
-    ) -> Told:
+    ) -> JsonObject:
         old = old or {}
-        told = {
+        data = {
             context.names.of(server): converter.write(item, old.get(server), context)
             for server, item in value.items()
             if server not in old or old[server] != item
         }
         gone = old.keys() - value.keys()
-        return told | {context.names.of(server): None for server in sorted(gone)} if gone else told
+        return data | {context.names.of(server): None for server in sorted(gone)} if gone else data
 
     return Converter(read, write)
 
@@ -186,7 +186,7 @@ def object_of(kind: type, empty: Mapping[str, object] | None = None, **own: Conv
             raise InvalidValue(f"the field “{missing}” is missing")
         return kind(**values)
 
-    def write(value: Any, old: Any, context: DecodeContext) -> Told:
+    def write(value: Any, old: Any, context: DecodeContext) -> JsonObject:
         return {name: it for name, it in write_fields(table, value, old, context).items() if it}
 
     return Converter(read, write)
@@ -196,7 +196,7 @@ def changes_of(kind: type, **own: Converter) -> Converter:
     """Return a converter for objects of a class that writes only the attributes that have changed."""
     table = table_of(kind, **own)
 
-    def write(value: Any, old: Any, context: DecodeContext) -> Told:
+    def write(value: Any, old: Any, context: DecodeContext) -> JsonObject:
         changed = {
             name: converter
             for name, converter in table.items()
@@ -212,18 +212,18 @@ def changes_of(kind: type, **own: Converter) -> Converter:
     )
 
 
-def read_fields(table: Table, told: Told, old: Any, context: DecodeContext) -> dict[str, Any]:
+def read_fields(table: Table, data: JsonObject, old: Any, context: DecodeContext) -> dict[str, Any]:
     """Read the attributes of an object from JSON data. If any other attribute occurs, raise InvalidValue."""
-    valid.known_keys(told, table)
+    valid.known_keys(data, table)
     found = {}
     for name, converter in table.items():
-        if name in told:
+        if name in data:
             before = getattr(old, name, None)
-            found[name] = get(told, name, lambda it: converter.read(it, before, context), None)  # noqa: B023 - called immediately
+            found[name] = get(data, name, lambda it: converter.read(it, before, context), None)  # noqa: B023 - called immediately
     return found
 
 
-def write_fields(table: Table, value: Any, old: Any, context: DecodeContext) -> Told:
+def write_fields(table: Table, value: Any, old: Any, context: DecodeContext) -> JsonObject:
     """Convert all attributes in ``table`` to JSON data."""
     return {
         name: converter.write(getattr(value, name), getattr(old, name, None), context)

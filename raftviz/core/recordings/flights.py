@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.branch_reader import BranchBeingRead
-from raftviz.core.recordings.field_converters import Told, when
+from raftviz.core.recordings.field_converters import JsonObject, when
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
 from raftviz.core.recordings.messages import OF_MESSAGES, decode_message, encode_message
 from raftviz.core.recordings.prescan import Ending, PrescanIndex
@@ -66,15 +66,15 @@ class FlightReader:
         return tuple(flights)
 
     def _one(
-        self, track: BranchBeingRead, told: Told, sender: Address, others: list[Flight]
+        self, track: BranchBeingRead, data: JsonObject, sender: Address, others: list[Flight]
     ) -> Flight:
-        valid.known_keys(told, _SENT)
-        name = get(told, "id", _id, None)
+        valid.known_keys(data, _SENT)
+        name = get(data, "id", _id, None)
         known = self._known(track, name, sender)
         if known is None:
-            flight = self._new(track, told, sender, others)
+            flight = self._new(track, data, sender, others)
         else:
-            flight = self._with_new_end(track, known, told)
+            flight = self._with_new_end(track, known, data)
         self._without_id += name is None
         track.add_flight(("without id", self._without_id) if name is None else name, flight)
         if flight.lost_why == "untold" and flight.lost_us is not None:
@@ -88,17 +88,17 @@ class FlightReader:
         waiting = host.backlog if isinstance(host, Host) else ()
         return next((flight for flight in waiting if flight.id == name), None)
 
-    def _with_new_end(self, track: BranchBeingRead, flight: Flight, told: Told) -> Flight:
-        if any(key in _SENT - _END_KEYS - {"id"} for key in told):
+    def _with_new_end(self, track: BranchBeingRead, flight: Flight, data: JsonObject) -> Flight:
+        if any(key in _SENT - _END_KEYS - {"id"} for key in data):
             raise InvalidValue("another message with this id is already in flight", "id")
         free = flight.caught if isinstance(flight, HeldFlight) else flight
-        way = self._read_end(told, track.time_us)
-        if "held" not in told:
+        way = self._read_end(data, track.time_us)
+        if "held" not in data:
             return replace(free, **way._asdict())
-        return self._held(free, told, track.time_us)
+        return self._held(free, data, track.time_us)
 
-    def _held(self, free: Flight, told: Told, time_us: int) -> HeldFlight:
-        caught = need(told, "held", lambda it: self._read_end(_end_fields_of(it), free.sent_us))
+    def _held(self, free: Flight, data: JsonObject, time_us: int) -> HeldFlight:
+        caught = need(data, "held", lambda it: self._read_end(_end_fields_of(it), free.sent_us))
         if isinstance(free, PartlyKnownFlight):
             raise InvalidValue(
                 "this message cannot be marked as “held”, because the recording does not contain all of its fields",
@@ -106,39 +106,39 @@ class FlightReader:
             )
         free = replace(free, **caught._asdict())
         first = (free.id, free.source, free.target, free.message, free.cause, free.sent_us)
-        return HeldFlight(*first, *self._read_end(told, time_us), caught=free)
+        return HeldFlight(*first, *self._read_end(data, time_us), caught=free)
 
     def _new(
-        self, track: BranchBeingRead, told: Told, sender: Address, others: list[Flight]
+        self, track: BranchBeingRead, data: JsonObject, sender: Address, others: list[Flight]
     ) -> Flight:
         names, place = self._context.names, len(track)
-        source = get(told, "from", names.address, sender)
-        target = need(told, "to", names.address)
+        source = get(data, "from", names.address, sender)
+        target = need(data, "to", names.address)
         _check_ends(track, source, target, sender, naming=self._context.names.naming)
-        message, unknown = decode_message(_fields(told), source, self._context)
+        message, unknown = decode_message(_fields(data), source, self._context)
         network = track.parts[NETWORK]
-        if "held" in told and not (isinstance(network, Network) and network.is_whiteboard):
+        if "held" in data and not (isinstance(network, Network) and network.is_whiteboard):
             raise InvalidValue(
                 "“held” is not allowed in the event that sends the message; add “held” to a later event",
                 "held",
             )
-        sent_us = get(told, "sent_us", self._context.clock.instant, track.time_us)
+        sent_us = get(data, "sent_us", self._context.clock.instant, track.time_us)
         if sent_us > track.time_us:
             raise InvalidValue("“sent_us” must not be later than the time of this event", "sent_us")
         cause = place
-        if "cause" in told:
-            cause = need(told, "cause", lambda it: track.event(valid.integer(it)))
-        name = told.get("id")
+        if "cause" in data:
+            cause = need(data, "cause", lambda it: track.event(valid.integer(it)))
+        name = data.get("id")
         number = _flight_id(name, place, others)
-        is_told = "arrives_us" in told or "lost_us" in told
-        way = self._read_end(told, sent_us) if is_told else self._predicted_end(name, sent_us)
+        is_stated = "arrives_us" in data or "lost_us" in data
+        way = self._read_end(data, sent_us) if is_stated else self._predicted_end(name, sent_us)
         rest = (number, source, target, message, cause, sent_us, *way)
         flight = PartlyKnownFlight(*rest, unknown) if unknown else Flight(*rest)
-        return self._held(flight, told, sent_us) if "held" in told else flight
+        return self._held(flight, data, sent_us) if "held" in data else flight
 
-    def _read_end(self, told: Told, since_us: int) -> _FlightEnd:
-        arrives_us = need(told, "arrives_us", self._context.clock.alarm)
-        lost_us = get(told, "lost_us", self._context.clock.instant, None)
+    def _read_end(self, data: JsonObject, since_us: int) -> _FlightEnd:
+        arrives_us = need(data, "arrives_us", self._context.clock.alarm)
+        lost_us = get(data, "lost_us", self._context.clock.instant, None)
         if arrives_us < since_us:
             raise InvalidValue(
                 f"the message cannot arrive before {instant_text(since_us)}", "arrives_us"
@@ -147,9 +147,9 @@ class FlightReader:
             raise InvalidValue(
                 f"the message cannot be lost before {instant_text(since_us)}", "lost_us"
             )
-        why = get(told, "why", valid.sentence, "" if lost_us is None else "loss")
-        way_from = get(told, "since_us", self._context.clock.instant, -1)
-        progress = get(told, "progress", valid.fraction, 0.0)
+        why = get(data, "why", valid.sentence, "" if lost_us is None else "loss")
+        way_from = get(data, "since_us", self._context.clock.instant, -1)
+        progress = get(data, "progress", valid.fraction, 0.0)
         return _FlightEnd(arrives_us, lost_us, why, way_from, progress)
 
     def _predicted_end(self, name: Json, sent_us: int) -> _FlightEnd:
@@ -178,9 +178,9 @@ class FlightReader:
 
     # Read delivered and lost messages
 
-    def ended(self, track: BranchBeingRead, told: Told) -> Flight:
+    def ended(self, track: BranchBeingRead, data: JsonObject) -> Flight:
         """Return the message that arrives or is lost in an event, with the time of this event."""
-        message = need(told, "message", valid.mapping)
+        message = need(data, "message", valid.mapping)
         with inside("message"):
             valid.known_keys(message, _ENDED)
             if "id" not in message:
@@ -188,7 +188,7 @@ class FlightReader:
             flight = need(message, "id", track.flight_with_id)
             self._check(flight, message)
         track.end(flight)
-        why = told.get("why", "loss") if told["kind"] == "lose" else ""
+        why = data.get("why", "loss") if data["kind"] == "lose" else ""
         now = track.time_us
         if why in ("", "crashed"):
             if flight.arrives_us == now and flight.lost_us is None:
@@ -198,7 +198,7 @@ class FlightReader:
             return flight
         return replace(flight, lost_us=now, lost_why=why if isinstance(why, str) else "loss")
 
-    def _check(self, flight: Flight, message: Told) -> None:
+    def _check(self, flight: Flight, message: JsonObject) -> None:
         """Raise InvalidValue if an arriving message differs from the message that was sent with this id."""
         names = self._context.names
         sent = {"from": names.of(flight.source), "to": names.of(flight.target)}
@@ -217,26 +217,26 @@ class FlightReader:
         if not unknown and not flight.unknown and again != flight.message:
             raise InvalidValue("some fields of the message have changed since the message was sent")
 
-    def _of_unknown_origin(self, track: BranchBeingRead, told: Told) -> Flight:
+    def _of_unknown_origin(self, track: BranchBeingRead, data: JsonObject) -> Flight:
         """Read a message that arrives, although no earlier line of the recording says that it was sent."""
         names = self._context.names
-        source, target = (need(told, "from", names.address), need(told, "to", names.address))
+        source, target = (need(data, "from", names.address), need(data, "to", names.address))
         _check_ends(track, source, target, naming=self._context.names.naming)
-        message, unknown = decode_message(_fields(told), source, self._context)
+        message, unknown = decode_message(_fields(data), source, self._context)
         number = len(track) * FLIGHTS_PER_EVENT + FLIGHTS_PER_EVENT - 1
         now = track.time_us
         rest = (number, source, target, message, -1, now, *_FlightEnd(now))
         return PartlyKnownFlight(*rest, unknown | {"sent_us"})
 
 
-def _end_fields_of(value: Json) -> Told:
-    told = valid.mapping(value)
-    valid.known_keys(told, _END_KEYS - {"held"})
-    return told
+def _end_fields_of(value: Json) -> JsonObject:
+    data = valid.mapping(value)
+    valid.known_keys(data, _END_KEYS - {"held"})
+    return data
 
 
-def _fields(told: Told) -> Told:
-    return {key: item for key, item in told.items() if key in OF_MESSAGES}
+def _fields(data: JsonObject) -> JsonObject:
+    return {key: item for key, item in data.items() if key in OF_MESSAGES}
 
 
 def _check_ends(
@@ -283,7 +283,7 @@ def _flight_id(name: Json, place: int, others: list[Flight]) -> int:
 # Write messages
 
 
-def encode_ended_message(flight: Flight, context: DecodeContext) -> Told:
+def encode_ended_message(flight: Flight, context: DecodeContext) -> JsonObject:
     """Convert a message that arrived or was lost to JSON data.
 
     If an earlier line says when the message was sent, write only its id, its type, its sender and
@@ -295,37 +295,39 @@ def encode_ended_message(flight: Flight, context: DecodeContext) -> Told:
     return {"id": flight.id, "type": message_name(flight.message), **ends}
 
 
-def _known_fields(flight: Flight, context: DecodeContext) -> Told:
-    told = encode_message(flight.message, flight.source, context)
-    return {field: value for field, value in told.items() if field not in flight.unknown}
+def _known_fields(flight: Flight, context: DecodeContext) -> JsonObject:
+    data = encode_message(flight.message, flight.source, context)
+    return {field: value for field, value in data.items() if field not in flight.unknown}
 
 
-def encode_sent_message(flight: Flight, number: int, time_us: int, context: DecodeContext) -> Told:
+def encode_sent_message(
+    flight: Flight, number: int, time_us: int, context: DecodeContext
+) -> JsonObject:
     """Convert a sent message to JSON data. If an earlier event sent it, write only its new arrival time."""
-    told: Told = {"id": flight.id}
+    data: JsonObject = {"id": flight.id}
     if flight.id // FLIGHTS_PER_EVENT == number:
-        told["from"], told["to"] = context.names.of(flight.source), context.names.of(flight.target)
-        told |= _known_fields(flight, context)
+        data["from"], data["to"] = context.names.of(flight.source), context.names.of(flight.target)
+        data |= _known_fields(flight, context)
         if flight.sent_us != time_us:
-            told["sent_us"] = flight.sent_us
+            data["sent_us"] = flight.sent_us
         if flight.cause != number:
-            told["cause"] = flight.cause
-    return {**told, **_encode_end(flight)}
+            data["cause"] = flight.cause
+    return {**data, **_encode_end(flight)}
 
 
-def _encode_end(flight: Flight) -> Told:
+def _encode_end(flight: Flight) -> JsonObject:
     """Convert the arrival or the loss of a message to JSON data.
 
     If a user holds the message in the network, ``held`` contains the time at which the message
     would otherwise have arrived or been lost.
     """
-    told: Told = {"arrives_us": when(flight.arrives_us)}
+    data: JsonObject = {"arrives_us": when(flight.arrives_us)}
     if flight.lost_us is not None:
-        told["lost_us"] = flight.lost_us
+        data["lost_us"] = flight.lost_us
     if flight.lost_why:
-        told["why"] = flight.lost_why
+        data["why"] = flight.lost_why
     if flight.since_us >= 0:
-        told["since_us"], told["progress"] = flight.since_us, flight.progress
+        data["since_us"], data["progress"] = flight.since_us, flight.progress
     if isinstance(flight, HeldFlight):
-        told["held"] = _encode_end(flight.caught)
-    return told
+        data["held"] = _encode_end(flight.caught)
+    return data

@@ -23,7 +23,7 @@ class JsonLine(NamedTuple):
 
     number: int
     text: str
-    told: dict[str, Json]
+    data: dict[str, Json]
     end: int
 
 
@@ -59,10 +59,10 @@ def check_line(line: bytes, number: int) -> None:
         raise ScriptError(f"the line has more than {schema.MAX_VALUES:,} values", number, 1)
 
 
-def part_count(told: Mapping[str, Json]) -> int:
+def part_count(data: Mapping[str, Json]) -> int:
     """Return the number of log entries and messages in a JSON object that has no invalid fields."""
     count = 0
-    for key, value in told.items():
+    for key, value in data.items():
         if type(value) is dict and not key.startswith("x-"):
             count += part_count(value)
         elif type(value) is list and key in ("entries", "sends"):

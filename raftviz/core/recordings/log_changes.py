@@ -47,7 +47,7 @@ def encode_log_changes(old: ReadLog | None, new: ReadLog, names: Names) -> dict[
     agrees = before.term_at(after.snapshot_index) in (None, after.snapshot_term)
     if moved and (new.hidden or after.snapshot_index < before.snapshot_index or not agrees):
         return encode_whole_log(new, names)
-    told: dict[str, Json] = {}
+    data: dict[str, Json] = {}
     kept = before.last_common_index(after)
     # A snapshot may already have replaced some of the new entries. If these entries are known,
     # write them, too.
@@ -55,14 +55,14 @@ def encode_log_changes(old: ReadLog | None, new: ReadLog, names: Names) -> dict[
     if added and added[0].index != kept + 1:
         return encode_whole_log(new, names)
     if added or kept < before.last_index:
-        told["from"] = kept + 1
-        told["entries"] = encode_entries(added, names)
+        data["from"] = kept + 1
+        data["entries"] = encode_entries(added, names)
     if moved:
-        told["snapshot_index"], told["snapshot_term"] = after.snapshot_index, after.snapshot_term
-        told |= _encode_members(after, names)
+        data["snapshot_index"], data["snapshot_term"] = after.snapshot_index, after.snapshot_term
+        data |= _encode_members(after, names)
         if before.configuration_at(after.snapshot_index) is not None:
-            told.setdefault("configuration", "none")
-    return told or None
+            data.setdefault("configuration", "none")
+    return data or None
 
 
 def boundary_of(log: Log) -> tuple[int, int, Configuration | None]:
@@ -84,13 +84,13 @@ def _encode_members(log: Log, names: Names) -> dict[str, Json]:
 def encode_whole_log(read: ReadLog, names: Names) -> dict[str, Json]:
     """Convert a whole log to JSON data."""
     log = read.log
-    told: dict[str, Json] = {"from": log.snapshot_index + 1, "entries": encode_entries(log, names)}
+    data: dict[str, Json] = {"from": log.snapshot_index + 1, "entries": encode_entries(log, names)}
     if log.snapshot_index:
-        told["before_term"] = log.snapshot_term
+        data["before_term"] = log.snapshot_term
         if not read.hidden:
-            told["snapshot_index"], told["snapshot_term"] = log.snapshot_index, log.snapshot_term
-        told |= _encode_members(log, names)
-    return told
+            data["snapshot_index"], data["snapshot_term"] = log.snapshot_index, log.snapshot_term
+        data |= _encode_members(log, names)
+    return data
 
 
 def decode_log_changes(old: ReadLog | None, value: Json, entries: Entries) -> ReadLog:
@@ -98,22 +98,22 @@ def decode_log_changes(old: ReadLog | None, value: Json, entries: Entries) -> Re
 
     ``old`` is the log before the event, or None if it is unknown.
     """
-    told = valid.mapping(value)
-    valid.known_keys(told, _KEYS)
+    data = valid.mapping(value)
+    valid.known_keys(data, _KEYS)
     found = old
-    if "entries" in told or "from" in told:
-        found = _spliced(old, told, entries)
-    if "snapshot_index" in told:
-        index = need(told, "snapshot_index", valid.integer)
-        found = _compacted(found, index, get(told, "snapshot_term", valid.term, None))
+    if "entries" in data or "from" in data:
+        found = _spliced(old, data, entries)
+    if "snapshot_index" in data:
+        index = need(data, "snapshot_index", valid.integer)
+        found = _compacted(found, index, get(data, "snapshot_term", valid.term, None))
     if found is None:
         raise InvalidValue("the field “entries” is missing")
-    if "configuration" in told:
-        found = _with_members(found, told, entries.names)
+    if "configuration" in data:
+        found = _with_members(found, data, entries.names)
     return found
 
 
-def _with_members(read: ReadLog, told: Mapping[str, Json], names: Names) -> ReadLog:
+def _with_members(read: ReadLog, data: Mapping[str, Json], names: Names) -> ReadLog:
     log = read.log
     if not log.snapshot_index:
         raise InvalidValue(
@@ -121,18 +121,18 @@ def _with_members(read: ReadLog, told: Mapping[str, Json], names: Names) -> Read
         )
     configuration = (
         None
-        if told["configuration"] == "none"
-        else need(told, "configuration", lambda it: decode_configuration(it, names))
+        if data["configuration"] == "none"
+        else need(data, "configuration", lambda it: decode_configuration(it, names))
     )
     if configuration == log.configuration_at(log.snapshot_index):
         return read
     return ReadLog(Log(log, log.snapshot_index, log.snapshot_term, configuration), read.hidden)
 
 
-def _spliced(old: ReadLog | None, told: Mapping[str, Json], entries: Entries) -> ReadLog:
-    added = get(told, "entries", entries.entries, ())
+def _spliced(old: ReadLog | None, data: Mapping[str, Json], entries: Entries) -> ReadLog:
+    added = get(data, "entries", entries.entries, ())
     last = old.log.last_index if old is not None else 0
-    first = get(told, "from", lambda it: valid.integer(it, 1), 0)
+    first = get(data, "from", lambda it: valid.integer(it, 1), 0)
     first = first or (added[0].index if added else last + 1)
     if added and added[0].index != first:
         raise InvalidValue(
@@ -141,7 +141,7 @@ def _spliced(old: ReadLog | None, told: Mapping[str, Json], entries: Entries) ->
     if first == 1:
         log = Log() if old is None or old.log.snapshot_index else old.log.truncate_from(1)
         return ReadLog(log.append(added), hidden=False)
-    before_term = get(told, "before_term", valid.term, None)
+    before_term = get(data, "before_term", valid.term, None)
     if (
         old is not None
         and old.log.snapshot_index < first <= last + 1

@@ -9,7 +9,7 @@ import attrs
 
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.address_map import Names
-from raftviz.core.recordings.field_converters import SERVER, SERVER_OR_NOBODY, Told, table_of
+from raftviz.core.recordings.field_converters import SERVER, SERVER_OR_NOBODY, JsonObject, table_of
 from raftviz.core.recordings.json_validation import InvalidValue, get, inside, need
 from raftviz.core.recordings.server_builder import DecodeContext
 from raftviz.core.sim.links.network import NOTHING
@@ -44,52 +44,52 @@ _RARE = ("leadership_transfer", "round", "configuration")
 """Fields that a recording contains only if their value is neither 0 nor empty."""
 
 
-def encode_message(message: Message, sender: Address, context: DecodeContext) -> Told:
+def encode_message(message: Message, sender: Address, context: DecodeContext) -> JsonObject:
     """Convert the type and the fields of a message to JSON data."""
-    told: Told = {"type": message_name(message)}
+    data: JsonObject = {"type": message_name(message)}
     for name, converter in _TABLES[type(message)].items():
         value = getattr(message, name)
         if name == "command":
-            told |= _encode_command(value, sender, context.names)
+            data |= _encode_command(value, sender, context.names)
         elif value or name not in _RARE:
-            told[name] = converter.write(value, None, context)
-    return told
+            data[name] = converter.write(value, None, context)
+    return data
 
 
-def _encode_command(command: Command, sender: Address, names: Names) -> Told:
+def _encode_command(command: Command, sender: Address, names: Names) -> JsonObject:
     """Convert a command in a message to JSON data.
 
     If the client itself sends the message, its name is left out.
     """
-    told: Told = {"command": command.text}
+    data: JsonObject = {"command": command.text}
     if command.client != sender:
-        told["client"] = names.of(command.client)
-    told["serial"] = command.serial
+        data["client"] = names.of(command.client)
+    data["serial"] = command.serial
     if command.session:
-        told["session"] = command.session
-    return told
+        data["session"] = command.session
+    return data
 
 
 def decode_message(
-    told: Told, sender: Address, context: DecodeContext
+    data: JsonObject, sender: Address, context: DecodeContext
 ) -> tuple[Message, frozenset[str]]:
     """Read a message from JSON data. Return the message, and the names of its fields with unknown values."""
-    kind = MESSAGE_TYPES[need(told, "type", _read_type)]
+    kind = MESSAGE_TYPES[need(data, "type", _read_type)]
     known = ("type", *FIELDS[kind])
-    stray = next((key for key in told if key in OF_MESSAGES and key not in known), None)
+    stray = next((key for key in data if key in OF_MESSAGES and key not in known), None)
     if stray is not None:
         raise InvalidValue(
-            f"the field “{stray}” is not allowed in a message of type {told['type']}", stray
+            f"the field “{stray}” is not allowed in a message of type {data['type']}", stray
         )
     values: dict[str, Any] = {}
     unknown = []
     for name, converter in _TABLES[kind].items():
         if name == "command":
-            values[name] = _command(told, sender, context.names)
-            unknown += [field for field in ("command", "serial") if field not in told]
-        elif name in told:
+            values[name] = _command(data, sender, context.names)
+            unknown += [field for field in ("command", "serial") if field not in data]
+        elif name in data:
             with inside(name):
-                values[name] = converter.read(told[name], None, context)
+                values[name] = converter.read(data[name], None, context)
         elif name in _SERVERS and kind is not NotLeader and sender > 0:
             values[name] = sender
         else:
@@ -101,11 +101,11 @@ def decode_message(
     return kind(**values), frozenset(unknown) if unknown else NOTHING
 
 
-def _command(told: Told, sender: Address, names: Names) -> Command:
-    words = get(told, "command", valid.text, UNKNOWN_COMMAND.text)
-    client = get(told, "client", names.client_or_nobody, min(sender, 0))
+def _command(data: JsonObject, sender: Address, names: Names) -> Command:
+    words = get(data, "command", valid.text, UNKNOWN_COMMAND.text)
+    client = get(data, "client", names.client_or_nobody, min(sender, 0))
     return Command(
-        words, client, get(told, "serial", valid.integer, 0), get(told, "session", valid.integer, 0)
+        words, client, get(data, "serial", valid.integer, 0), get(data, "session", valid.integer, 0)
     )
 
 

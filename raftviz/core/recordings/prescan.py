@@ -68,10 +68,10 @@ class PrescanIndex:
                 end = line.end
                 if line.number % _PROGRESS == 0:
                     yield end
-                if line.told.get("complete") is True and "schema" in line.told:
+                if line.data.get("complete") is True and "schema" in line.data:
                     self.is_complete = True
                     return
-                self._scan_line(line.told)
+                self._scan_line(line.data)
         except (ScriptError, InvalidValue):
             pass  # ``reader`` will report this error when it reads the line again
         yield end
@@ -89,7 +89,7 @@ class PrescanIndex:
                 end = line.end
                 if line.number % _PROGRESS == 0:
                     yield end
-                for entries in _entries(line.told):
+                for entries in _entries(line.data):
                     self._add_commands(entries)
         except ScriptError:
             pass
@@ -104,31 +104,31 @@ class PrescanIndex:
         """The time in µs after which a message counts as lost, if no line says when it arrives."""
         return self.longest_us or _USUAL_US
 
-    def _scan_line(self, told: dict[str, Json]) -> None:
-        if "schema" in told:
-            self._names = read_names(told.get("servers"))
+    def _scan_line(self, data: dict[str, Json]) -> None:
+        if "schema" in data:
+            self._names = read_names(data.get("servers"))
             return
-        branch, time_us = _key(told.get("branch", 0)), _whole(told.get("time_us"))
-        if told.get("kind") == "branch":
-            self._parents[branch] = _key(told.get("parent")), _whole(told.get("fork"))
-            self._next[branch] = _whole(told.get("fork"))
+        branch, time_us = _key(data.get("branch", 0)), _whole(data.get("time_us"))
+        if data.get("kind") == "branch":
+            self._parents[branch] = _key(data.get("parent")), _whole(data.get("fork"))
+            self._next[branch] = _whole(data.get("fork"))
             return
-        number = _whole(told.get("number", self._next.get(branch, 0)))
+        number = _whole(data.get("number", self._next.get(branch, 0)))
         self._next[branch] = number + 1
-        part = told.get("part")
+        part = data.get("part")
         if isinstance(part, str) and part not in self._names.servers:
             self._appeared.setdefault(branch, {}).setdefault(part, number)
-        for sent in _list(told.get("sends")):
+        for sent in _list(data.get("sends")):
             if isinstance(sent, dict):
                 if "arrives_us" not in sent:
                     self._sent[_key(sent.get("id"))] = time_us
                 self._add_clients(sent, branch, number)
-        message = told.get("message")
-        if isinstance(message, dict) and told.get("kind") in ("deliver", "lose"):
-            why = told.get("why", "loss") if told["kind"] == "lose" else ""
+        message = data.get("message")
+        if isinstance(message, dict) and data.get("kind") in ("deliver", "lose"):
+            why = data.get("why", "loss") if data["kind"] == "lose" else ""
             self._end(_key(message.get("id")), branch, Ending(time_us, str(why)))
             self._add_clients(message, branch, number)
-        for entries in _entries(told):
+        for entries in _entries(data):
             if any(isinstance(entry, list) and len(entry) == 2 for entry in entries):
                 self._lacks_commands = True
 
@@ -173,11 +173,11 @@ class PrescanIndex:
                 self.entries.setdefault((read.index, read.term), read)
 
 
-def _entries(told: dict[str, Json]) -> Iterator[list[Any]]:
+def _entries(data: dict[str, Json]) -> Iterator[list[Any]]:
     """Yield all lists of log entries in a line of a recording."""
-    state = told.get("state")
+    state = data.get("state")
     log = state.get("log") if isinstance(state, dict) else None
-    for holder in (log, told.get("message"), *_list(told.get("sends"))):
+    for holder in (log, data.get("message"), *_list(data.get("sends"))):
         if isinstance(holder, dict) and isinstance(holder.get("entries"), list):
             yield holder["entries"]
 

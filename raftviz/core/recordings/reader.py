@@ -15,7 +15,7 @@ from raftviz.core.recordings.clients_and_network import (
 )
 from raftviz.core.recordings.entries import Entries
 from raftviz.core.recordings.events import EVENTS, EventReader, decode_part
-from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.flights import FlightReader
 from raftviz.core.recordings.json_lines import error_at, objects, part_count
 from raftviz.core.recordings.json_validation import Clock, InvalidValue, Json, get, inside, need
@@ -99,7 +99,7 @@ class RecordingReader:
             yield size
         for line in objects(self._lines()):
             try:
-                self._read_line(line.told, line.number, first=not last)
+                self._read_line(line.data, line.number, first=not last)
             except InvalidValue as wrong:
                 raise error_at(wrong, line.number, line.text) from wrong
             last = line.number
@@ -113,7 +113,7 @@ class RecordingReader:
         Counting them takes about a second, but reading them would take minutes.
         """
         first = next(objects(self._lines()), None)
-        events = first.told.get("events") if first is not None else 0
+        events = first.data.get("events") if first is not None else 0
         place = first.number if first is not None else 1
         if events is None:
             events = -schema.MAX_BRANCHES  # the line of a branch can also contain a time
@@ -136,20 +136,20 @@ class RecordingReader:
             events = f"{self._events:,} of {counted(self._expected, 'event')}"
             raise ScriptError(f"the file is incomplete: it contains only {events}", last + 1, 1)
 
-    def _read_line(self, told: Told, line: int, *, first: bool) -> None:
+    def _read_line(self, data: JsonObject, line: int, *, first: bool) -> None:
         if first:
-            self._read_header(told)
+            self._read_header(data)
             return
-        kind = need(told, "kind", _read_kind)
+        kind = need(data, "kind", _read_kind)
         if kind == "start":
-            self._read_start(told)
+            self._read_start(data)
         elif kind == "branch":
             self._begin()
-            self._read_branch(told)
+            self._read_branch(data)
         else:
             self._begin()
-            self._read_event(told, line)
-        self._parts += part_count(told)
+            self._read_event(data, line)
+        self._parts += part_count(data)
         if self._parts > schema.MAX_PARTS:
             raise InvalidValue(
                 f"the recording has more than {schema.MAX_PARTS:,} log entries and messages"
@@ -157,30 +157,30 @@ class RecordingReader:
 
     # Read the header and the initial state
 
-    def _read_header(self, told: Told) -> None:
-        if told.get("schema") != schema.SCHEMA:
+    def _read_header(self, data: JsonObject) -> None:
+        if data.get("schema") != schema.SCHEMA:
             raise InvalidValue(
                 f"this file is not a recording: the first line must contain “schema”: “{schema.SCHEMA}”"
             )
-        version = need(told, "version", lambda it: valid.integer(it, 1))
+        version = need(data, "version", lambda it: valid.integer(it, 1))
         if version > schema.VERSION:
             message = f"the recording has format version {version}, but this raftviz reads only version {schema.VERSION}. Install a newer version of raftviz to open it."
             raise InvalidValue(message, "version")
-        valid.known_keys(told, _HEADER)
-        names = need(told, "servers", read_names)
-        complete = get(told, "complete", valid.truth, default=False)
-        self.title = without_control_characters(get(told, "title", valid.text, ""))
-        self._expected = get(told, "events", valid.integer, None)
-        self._clock = Clock(get(told, "origin_us", valid.integer, 0), keeps_times=self._keeps_times)
+        valid.known_keys(data, _HEADER)
+        names = need(data, "servers", read_names)
+        complete = get(data, "complete", valid.truth, default=False)
+        self.title = without_control_characters(get(data, "title", valid.text, ""))
+        self._expected = get(data, "events", valid.integer, None)
+        self._clock = Clock(get(data, "origin_us", valid.integer, 0), keeps_times=self._keeps_times)
         most = len(names.servers)
-        size = most - get(told, "new_servers", lambda it: valid.integer(it, 0, most - 1), 0)
-        read = get(told, "settings", lambda it: decode_settings(it, size), None)
+        size = most - get(data, "new_servers", lambda it: valid.integer(it, 0, most - 1), 0)
+        read = get(data, "settings", lambda it: decode_settings(it, size), None)
         settings, untold = read or (Settings(servers=size), SETTINGS)
-        times = get(told, "logs", decode_log_times, None)
+        times = get(data, "logs", decode_log_times, None)
         self._settings = settings
-        own = get(told, schema.OWN_SERVER, names.server, 0)
+        own = get(data, schema.OWN_SERVER, names.server, 0)
         self._recording = Recording(names.custom, untold, complete, log_times=times, own_server=own)
-        entries = Entries(names, self._prescan.entries, all_told=complete)
+        entries = Entries(names, self._prescan.entries, is_complete=complete)
         blank = settings.options.blank
         context = self._context = DecodeContext(names, entries, blank, self._clock)
         self._flights = FlightReader(context, self._prescan)
@@ -192,18 +192,18 @@ class RecordingReader:
             NETWORK: unknown_network(settings, untold),
         }
 
-    def _read_start(self, told: Told) -> None:
+    def _read_start(self, data: JsonObject) -> None:
         if self._began:
             raise InvalidValue("a “start” line must come before the first event", "kind")
-        valid.known_keys(told, _START)
-        address = need(told, "part", self._context.names.part)
+        valid.known_keys(data, _START)
+        address = need(data, "part", self._context.names.part)
         if address > self._settings.servers:
             raise InvalidValue(
                 "a new server has no “start” line, because an action creates it", "part"
             )
         before = self._states.get(address) or unknown_client(address)
         self._states[address] = need(
-            told, "state", lambda it: decode_part(before, it, self._context)
+            data, "state", lambda it: decode_part(before, it, self._context)
         )
 
     def _begin(self) -> None:
@@ -222,29 +222,29 @@ class RecordingReader:
 
     # Read branches and events
 
-    def _read_branch(self, told: Told) -> None:
-        valid.known_keys(told, _BRANCH)
-        number = need(told, "branch", lambda it: valid.integer(it, 0, schema.MAX_BRANCHES))
-        branch = self._root(told) if number == 0 else self._new_branch(told, number)
+    def _read_branch(self, data: JsonObject) -> None:
+        valid.known_keys(data, _BRANCH)
+        number = need(data, "branch", lambda it: valid.integer(it, 0, schema.MAX_BRANCHES))
+        branch = self._root(data) if number == 0 else self._new_branch(data, number)
         label = branch.label
-        name = get(told, "name", valid.name, label.name)
-        note = get(told, "note", valid.text, "")
-        branch.label = BranchLabel(name, note, get(told, "colour", valid.integer, label.color))
-        branch.hidden = get(told, "hidden", valid.truth, default=False)
+        name = get(data, "name", valid.name, label.name)
+        note = get(data, "note", valid.text, "")
+        branch.label = BranchLabel(name, note, get(data, "colour", valid.integer, label.color))
+        branch.hidden = get(data, "hidden", valid.truth, default=False)
 
-    def _root(self, told: Told) -> Branch:
-        if "parent" in told or "fork" in told:
+    def _root(self, data: JsonObject) -> Branch:
+        if "parent" in data or "fork" in data:
             raise InvalidValue("branch 0 cannot have a “parent” or a “fork”", "branch")
         return self.history.root
 
-    def _new_branch(self, told: Told, number: int) -> Branch:
+    def _new_branch(self, data: JsonObject, number: int) -> Branch:
         if number in self._tracks:
             raise InvalidValue(f"a previous line has already started branch {number}", "branch")
-        parent = need(told, "parent", self._track)
-        fork = need(told, "fork", valid.integer)
+        parent = need(data, "parent", self._track)
+        fork = need(data, "fork", valid.integer)
         with inside("fork"):
             count = parent.event(fork - 1) + 1 if fork else 0
-        forked_us = get(told, "time_us", self._clock.instant, parent.branch.time_at(count))
+        forked_us = get(data, "time_us", self._clock.instant, parent.branch.time_at(count))
         if forked_us < parent.branch.time_at(count):
             raise InvalidValue(
                 "“time_us” is before the last event that this branch shares with its parent branch",
@@ -261,11 +261,11 @@ class RecordingReader:
             raise InvalidValue(f"unknown branch {value}")
         return track
 
-    def _read_event(self, told: Told, line: int) -> None:
-        track = get(told, "branch", self._track, self._tracks[0])
-        self._flights.branch = told.get("branch", 0)
+    def _read_event(self, data: JsonObject, line: int) -> None:
+        track = get(data, "branch", self._track, self._tracks[0])
+        self._flights.branch = data.get("branch", 0)
         expected = track.next_number
-        self._reader.read(track, told, need(told, "time_us", self._clock.instant))
+        self._reader.read(track, data, need(data, "time_us", self._clock.instant))
         if self._prescan.is_complete and track.numbers[-1] > expected and not self.notice:
             self.notice = (
                 f"The recording may be damaged: event {expected} is missing before line {line}."

@@ -10,7 +10,7 @@ from typing import cast, get_args
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.early_versions import form_of, reason_id_of
-from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM
 from raftviz.core.sim.all_reasons import ALL_REASONS
@@ -41,22 +41,22 @@ Values that are not listed here are integers.
 """
 
 
-def reason_out(because: Explanation) -> Told:
+def reason_out(because: Explanation) -> JsonObject:
     """Convert the reason for an event to JSON data."""
     reason = because.reason
-    told: Told = {"id": reason.id} if reason.id else {}
-    told |= {"section": reason.section, "sentence": reason_sentence(because)}
+    data: JsonObject = {"id": reason.id} if reason.id else {}
+    data |= {"section": reason.section, "sentence": reason_sentence(because)}
     if reason.notable:
-        told["notable"] = True
+        data["notable"] = True
     if because.wording:
-        told["form"] = because.wording
+        data["form"] = because.wording
     values = because.values
     if values:
-        told["values"] = {
+        data["values"] = {
             key: sorted(value) if isinstance(value, frozenset) else value
             for key, value in values.items()
         }
-    return told
+    return data
 
 
 class Reasons:
@@ -68,22 +68,22 @@ class Reasons:
 
     def reason(self, value: Json) -> Explanation:
         """Read the reason for an event. It is a JSON object or only a sentence."""
-        told = valid.mapping({"sentence": value} if isinstance(value, str) else value)
-        known = self._known.get(str(told))
+        data = valid.mapping({"sentence": value} if isinstance(value, str) else value)
+        known = self._known.get(str(data))
         if known is None:
-            known = _read(told, self._naming)
+            known = _read(data, self._naming)
             if len(self._known) < _MOST_KEPT:
-                self._known[str(told)] = known
+                self._known[str(data)] = known
         return known
 
 
-def _read(told: Told, naming: Naming) -> Explanation:
-    valid.known_keys(told, KEYS)
-    sentence = need(told, "sentence", valid.sentence)
-    reason_id, rule, section = (get(told, key, valid.text, "") for key in ("id", "rule", "section"))
-    notable = get(told, "notable", valid.truth, default=False)
-    values = get(told, "values", _values, {})
-    form = cast("SentenceForm | None", get(told, "form", _FORM, None))
+def _read(data: JsonObject, naming: Naming) -> Explanation:
+    valid.known_keys(data, KEYS)
+    sentence = need(data, "sentence", valid.sentence)
+    reason_id, rule, section = (get(data, key, valid.text, "") for key in ("id", "rule", "section"))
+    notable = get(data, "notable", valid.truth, default=False)
+    values = get(data, "values", _values, {})
+    form = cast("SentenceForm | None", get(data, "form", _FORM, None))
     if all(type(value) in _TYPES.get(key, (int,)) for key, value in values.items()):
         known_id = reason_id or reason_id_of(rule, section, sentence, values, naming)
         if known_id in _BY_ID:

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from raftviz.core.recordings import field_converters as convert
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings import storage
-from raftviz.core.recordings.field_converters import Converter, Told
+from raftviz.core.recordings.field_converters import Converter, JsonObject
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
 from raftviz.core.recordings.log_changes import ReadLog, decode_log_changes, encode_log_changes
 from raftviz.core.recordings.schema import ROLES, STATUSES
@@ -107,10 +107,10 @@ def _write_log(new: ReadLog, old: ReadLog | None, draft: HostBuilder) -> Json:
 def _read_timer(value: Json, _: object, draft: HostBuilder) -> tuple[int, int, int]:
     if value == "none":
         return NO_TIMER
-    told, clock = valid.mapping(value), draft.context.clock
-    valid.known_keys(told, frozenset({"from_us", "until_us", "cause"}))
-    until, since = (need(told, "until_us", clock.alarm), need(told, "from_us", clock.instant))
-    return until, since, get(told, "cause", lambda it: valid.integer(it, -1), -1)
+    data, clock = valid.mapping(value), draft.context.clock
+    valid.known_keys(data, frozenset({"from_us", "until_us", "cause"}))
+    until, since = (need(data, "until_us", clock.alarm), need(data, "from_us", clock.instant))
+    return until, since, get(data, "cause", lambda it: valid.integer(it, -1), -1)
 
 
 def _write_timer(timer: tuple[int, int, int], _: object, __: HostBuilder) -> Json:
@@ -156,8 +156,8 @@ def _write_transfer(
     if transfer is None:
         return {}
     known = old is not None and old.text == transfer.text
-    told = attrs.evolve(transfer, text="") if known else transfer
-    return _TRANSFER.write(told, old, context)
+    data = attrs.evolve(transfer, text="") if known else transfer
+    return _TRANSFER.write(data, old, context)
 
 
 _WINDOW = convert.object_of(
@@ -167,8 +167,8 @@ _WINDOW = convert.object_of(
 
 def _read_window(value: Json, old: roles.ReplicationWindow | None, context: DecodeContext) -> Any:
     # Recordings of old versions contain the field “offset”, which is no longer used.
-    told = {key: item for key, item in valid.mapping(value).items() if key != "offset"}
-    return _WINDOW.read(told, old, context)
+    data = {key: item for key, item in valid.mapping(value).items() if key != "offset"}
+    return _WINDOW.read(data, old, context)
 
 
 # The table of all fields
@@ -275,19 +275,19 @@ def decode_host(before: Host, value: Json, context: DecodeContext) -> Host:
 
     ``before`` is the state before the event. ``value`` contains the changes, as JSON data.
     """
-    told = valid.mapping(value)
+    data = valid.mapping(value)
     draft = HostBuilder(before, context)
-    valid.known_keys(told, KEYS)
+    valid.known_keys(data, KEYS)
     for key, form in FORMATS.items():
-        if key in told:
+        if key in data:
             with inside(key):
-                _read_field(form, told[key], draft)
-    if draft.current_term != before.server.current_term and "voted_for" not in told:
+                _read_field(form, data[key], draft)
+    if draft.current_term != before.server.current_term and "voted_for" not in data:
         # The recording does not say for whom the server voted in the new term.
         draft.unknown.add("voted_for")
         draft.voted_for = 0
-    _check_end_of_log(draft, told)
-    _check_status(draft, told)
+    _check_end_of_log(draft, data)
+    _check_status(draft, data)
     return draft.finished()
 
 
@@ -317,14 +317,14 @@ def with_known_status(host: Host) -> Host:
     return replace(host, unknown=host.unknown - {"status"})
 
 
-def _check_status(draft: HostBuilder, told: Mapping[str, Json]) -> None:
+def _check_status(draft: HostBuilder, data: Mapping[str, Json]) -> None:
     """If the role of a server is known, make sure that its status is also known.
 
     Only a running server has a role. So if a line contains the role but not the status, the server
     is running.
     """
-    is_told = told.get("status") is not None
-    if told.get("role") is not None and not is_told:
+    is_stated = data.get("status") is not None
+    if data.get("role") is not None and not is_stated:
         if "status" in draft.unknown or draft.status is Status.CRASHED:
             draft.status = Status.UP
             draft.unknown.discard("status")
@@ -332,21 +332,21 @@ def _check_status(draft: HostBuilder, told: Mapping[str, Json]) -> None:
         _read_field(FORMATS["role"], None, draft)
 
 
-def _check_end_of_log(draft: HostBuilder, told: Mapping[str, Json]) -> None:
+def _check_end_of_log(draft: HostBuilder, data: Mapping[str, Json]) -> None:
     """If the log does not end with the entry that the line of the recording names, correct the log.
 
     If the same line also contains the log itself, raise InvalidValue instead.
     """
-    if "last_log_index" not in told:
-        if "last_log_term" in told:
+    if "last_log_index" not in data:
+        if "last_log_term" in data:
             raise InvalidValue("the field “last_log_index” is missing")
         return
-    index = need(told, "last_log_index", valid.integer)
-    term = need(told, "last_log_term", valid.term) if index else 0
+    index = need(data, "last_log_index", valid.integer)
+    term = need(data, "last_log_term", valid.term) if index else 0
     log = draft.log
     if "log" not in draft.unknown and (log.last_index, log.last_term) == (index, term):
         return
-    if "log" in told and told["log"] is not None:
+    if "log" in data and data["log"] is not None:
         end = f"entry {log.last_index} of term {log.last_term}"
         raise InvalidValue(
             "“last_log_index” and “last_log_term” do not match the log in this line, which ends with "
@@ -360,9 +360,9 @@ def _check_end_of_log(draft: HostBuilder, told: Mapping[str, Json]) -> None:
     draft.read_log = ReadLog(Log((), index, term), hidden=index > 0)
 
 
-def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> Told:
+def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> JsonObject:
     """Return the changes from the state ``before`` to the state ``after`` as JSON data."""
-    told: Told = {}
+    data: JsonObject = {}
     old, new = HostBuilder(before, context), HostBuilder(after, context)
     new.before = before
     new.anew = after.server is not before.server and after.server == before.server
@@ -374,7 +374,7 @@ def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> Told
     for name, form in _formats_to_compare(before, after):
         if form.unknown in new.unknown:
             if form.unknown not in old.unknown:
-                told[name] = None
+                data[name] = None
         elif not form.roles or (role in form.roles and "role" not in new.unknown):
             was, value = _value(form, old), _value(form, new)
             if (
@@ -382,10 +382,10 @@ def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> Told
                 or form.unknown in old.unknown
                 or (was is not value and was != value)
             ):
-                told[name] = form.write(value, was, new)
+                data[name] = form.write(value, was, new)
     if "log" not in new.unknown:
-        told["last_log_index"], told["last_log_term"] = new.log.last_index, new.log.last_term
-    return told
+        data["last_log_index"], data["last_log_term"] = new.log.last_index, new.log.last_term
+    return data
 
 
 def _formats_to_compare(before: Host, after: Host) -> Iterable[tuple[str, FieldFormat]]:

@@ -47,10 +47,10 @@ _RARE = (
 
 
 def _encode_options(options: Options) -> dict[str, Json]:
-    told, usual = convert.write_fields(_OPTIONS, options, None, _NO_CONTEXT), Options()
+    data, usual = convert.write_fields(_OPTIONS, options, None, _NO_CONTEXT), Options()
     return {
         name: value
-        for name, value in told.items()
+        for name, value in data.items()
         if name not in _RARE or value != getattr(usual, name)
     }
 
@@ -138,24 +138,24 @@ def encode_log_times(times: TimeDisplay) -> dict[str, Json]:
 
 def decode_log_times(value: Json) -> TimeDisplay:
     """Read the field ``logs`` of a header."""
-    told = mapping(value)
-    known_keys(told, frozenset({"time_of_day_us", "times_known", "start_us", "precision_us"}))
-    day_us = get(told, "time_of_day_us", lambda it: integer(it, 0, DAY_US - 1), None)
-    is_known = get(told, "times_known", truth, default=True)
-    precision_us = get(told, "precision_us", lambda it: integer(it, 1, DAY_US), US_PER_MS)
-    return TimeDisplay(day_us, is_known, get(told, "start_us", integer, 0), precision_us)
+    data = mapping(value)
+    known_keys(data, frozenset({"time_of_day_us", "times_known", "start_us", "precision_us"}))
+    day_us = get(data, "time_of_day_us", lambda it: integer(it, 0, DAY_US - 1), None)
+    is_known = get(data, "times_known", truth, default=True)
+    precision_us = get(data, "precision_us", lambda it: integer(it, 1, DAY_US), US_PER_MS)
+    return TimeDisplay(day_us, is_known, get(data, "start_us", integer, 0), precision_us)
 
 
 def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str, Json]:
     """Return the settings as JSON data. Leave out the settings in ``untold``, which are unknown."""
-    told = convert.write_fields(_SETTINGS, settings, None, _NO_CONTEXT)
+    data = convert.write_fields(_SETTINGS, settings, None, _NO_CONTEXT)
     if settings.members:
-        told["members"] = settings.members
-    return {field: value for field, value in told.items() if field not in set(untold)}
+        data["members"] = settings.members
+    return {field: value for field, value in data.items() if field not in set(untold)}
 
 
 def decode_settings(value: Json, servers: int) -> tuple[Settings, frozenset[str]]:
     """Read the settings. Return the settings, and the names of the settings that are missing."""
     table = {**_SETTINGS, "members": convert.plain(lambda it: integer(it, 0, servers))}
-    told = convert.read_fields(table, mapping(value), None, _NO_CONTEXT)
-    return Settings(servers=servers, **told), SETTINGS - told.keys()
+    data = convert.read_fields(table, mapping(value), None, _NO_CONTEXT)
+    return Settings(servers=servers, **data), SETTINGS - data.keys()

@@ -11,7 +11,7 @@ from raftviz.core.recordings.entries import (
     encode_configuration,
     encode_entries,
 )
-from raftviz.core.recordings.field_converters import Told, read_bytes, when
+from raftviz.core.recordings.field_converters import JsonObject, read_bytes, when
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.log_changes import (
     ReadLog,
@@ -43,13 +43,13 @@ _WRITE = frozenset({"state", "done_us", "cause", "messages"})
 
 def read_machine(value: Json, old: Values | None, _: HostBuilder) -> Values:
     """Change the values of the state machine. If the new value of a key is ``null``, delete the key."""
-    told = valid.mapping(value)
-    changed = {key: item for key, item in told.items() if item is not None}
-    kept = {key: item for key, item in (old or {}).items() if key not in told}
+    data = valid.mapping(value)
+    changed = {key: item for key, item in data.items() if item is not None}
+    kept = {key: item for key, item in (old or {}).items() if key not in data}
     return {**kept, **_read_values(changed)}
 
 
-def write_machine(values: Values, old: Values | None, _: HostBuilder) -> Told:
+def write_machine(values: Values, old: Values | None, _: HostBuilder) -> JsonObject:
     """Return the changed values of the state machine. Deleted keys have the value ``null``."""
     return _changes(values, old or {})
 
@@ -68,9 +68,9 @@ def read_sessions(value: Json, old: Sessions, draft: HostBuilder) -> Sessions:
 
     If the value for a session is ``null``, delete the session.
     """
-    told = valid.mapping(value)
-    given = {key: said for key, said in told.items() if said is not None}
-    gone = {_read_session_key(draft, key) for key, said in told.items() if said is None}
+    data = valid.mapping(value)
+    given = {key: said for key, said in data.items() if said is not None}
+    gone = {_read_session_key(draft, key) for key, said in data.items() if said is None}
     changed = _read_sessions(draft, given)
     # The sessions are in the order of their last use. So remove the changed sessions, and add them
     # again at the end.
@@ -78,7 +78,7 @@ def read_sessions(value: Json, old: Sessions, draft: HostBuilder) -> Sessions:
     return {**{key: said for key, said in old.items() if key not in gone}, **changed}
 
 
-def write_sessions(sessions: Sessions, old: Sessions, draft: HostBuilder) -> Told:
+def write_sessions(sessions: Sessions, old: Sessions, draft: HostBuilder) -> JsonObject:
     """Return the changed client sessions. Deleted sessions have the value ``null``."""
     names = draft.context.names
     return {
@@ -99,26 +99,26 @@ def _read_session_key(draft: HostBuilder, value: Json) -> int:
 
 
 def _read_session(value: Json) -> tuple[int, str]:
-    told = valid.items(value)
-    if len(told) != 2:
+    data = valid.items(value)
+    if len(data) != 2:
         raise InvalidValue('expected a serial number and a result, such as [3, "ok"]')
-    return valid.integer(told[0]), valid.text(told[1])
+    return valid.integer(data[0]), valid.text(data[1])
 
 
 def read_snapshot(value: Json, _: object, draft: HostBuilder) -> Snapshot | None:
     """Read the snapshot that the server stores."""
     if value == "none":
         return None
-    told = valid.mapping(value)
-    valid.known_keys(told, _SNAPSHOT)
-    index = need(told, "last_included_index", valid.integer)
-    term = need(told, "last_included_term", valid.term)
+    data = valid.mapping(value)
+    valid.known_keys(data, _SNAPSHOT)
+    index = need(data, "last_included_index", valid.integer)
+    term = need(data, "last_included_term", valid.term)
     names = draft.context.names
-    members = get(told, "configuration", lambda it: decode_configuration(it, names), None)
-    if told.get("machine") == "same":
+    members = get(data, "configuration", lambda it: decode_configuration(it, names), None)
+    if data.get("machine") == "same":
         return Snapshot(index, term, draft.replica, members)
-    values = need(told, "machine", _read_values)
-    said = get(told, "sessions", lambda it: _read_sessions(draft, it), {})
+    values = need(data, "machine", _read_values)
+    said = get(data, "sessions", lambda it: _read_sessions(draft, it), {})
     return Snapshot(index, term, draft.context.replica(values, said, fails=False), members)
 
 
@@ -126,17 +126,17 @@ def write_snapshot(snapshot: Snapshot | None, _: object, draft: HostBuilder) -> 
     """Convert a snapshot to JSON data. It contains a state machine only if the server has another one now."""
     if snapshot is None:
         return "none"
-    told: Told = {
+    data: JsonObject = {
         "last_included_index": snapshot.last_included_index,
         "last_included_term": snapshot.last_included_term,
         "machine": "same",
     }
     if snapshot.replica != draft.replica:
-        told["machine"] = dict(snapshot.replica.values)
-        told["sessions"] = write_sessions(snapshot.replica.sessions, {}, draft)
+        data["machine"] = dict(snapshot.replica.values)
+        data["sessions"] = write_sessions(snapshot.replica.sessions, {}, draft)
     if snapshot.configuration is not None:
-        told["configuration"] = encode_configuration(snapshot.configuration, draft.context.names)
-    return told
+        data["configuration"] = encode_configuration(snapshot.configuration, draft.context.names)
+    return data
 
 
 # Read and write the disk
@@ -180,9 +180,9 @@ def _read_persistent(draft: HostBuilder, value: Json) -> Persistent:
     """
     if value == "all":
         return draft.persistent
-    told = valid.mapping(value)
-    valid.known_keys(told, _COPY)
-    same = get(told, "log_until", valid.integer, 0)
+    data = valid.mapping(value)
+    valid.known_keys(data, _COPY)
+    same = get(data, "log_until", valid.integer, 0)
     log = draft.log if same else Log()
     if same < log.snapshot_index:
         raise InvalidValue(
@@ -191,10 +191,10 @@ def _read_persistent(draft: HostBuilder, value: Json) -> Persistent:
             "log_until",
         )
     kept = ReadLog(log.truncate_from(same + 1) if same else log, hidden=False)
-    read = get(told, "log", lambda it: decode_log_changes(kept, it, draft.context.entries), kept)
-    saved = get(told, "snapshot", lambda it: read_snapshot(it, None, draft), draft.snapshot)
-    term = need(told, "current_term", valid.term)
-    vote = need(told, "voted_for", draft.context.names.server_or_nobody)
+    read = get(data, "log", lambda it: decode_log_changes(kept, it, draft.context.entries), kept)
+    saved = get(data, "snapshot", lambda it: read_snapshot(it, None, draft), draft.snapshot)
+    term = need(data, "current_term", valid.term)
+    vote = need(data, "voted_for", draft.context.names.server_or_nobody)
     return Persistent(term, vote, read.log, saved)
 
 
@@ -221,14 +221,14 @@ def _read_pending_write(draft: HostBuilder, value: Json) -> Write:
     if type(value) is int:
         before = draft.before.disk.writes
         return before[valid.integer(value, 0, len(before) - 1)]
-    told = valid.mapping(value)
-    valid.known_keys(told, _WRITE)
+    data = valid.mapping(value)
+    valid.known_keys(data, _WRITE)
     return Write(
-        need(told, "state", lambda it: _read_persistent(draft, it)),
-        need(told, "done_us", draft.context.clock.alarm),
-        get(told, "cause", lambda it: valid.integer(it, -1), -1),
+        need(data, "state", lambda it: _read_persistent(draft, it)),
+        need(data, "done_us", draft.context.clock.alarm),
+        get(data, "cause", lambda it: valid.integer(it, -1), -1),
         get(
-            told,
+            data,
             "messages",
             lambda it: valid.each(it, lambda stored: _read_waiting_message(draft, stored)),
             (),
@@ -237,10 +237,10 @@ def _read_pending_write(draft: HostBuilder, value: Json) -> Write:
 
 
 def _read_waiting_message(draft: HostBuilder, value: Json) -> tuple[Address, Message]:
-    told = dict(valid.mapping(value))
-    target = need(told, "to", draft.context.names.address)
-    del told["to"]
-    return target, decode_message(told, draft.id, draft.context)[0]
+    data = dict(valid.mapping(value))
+    target = need(data, "to", draft.context.names.address)
+    del data["to"]
+    return target, decode_message(data, draft.id, draft.context)[0]
 
 
 def read_image(value: Json, _: object, draft: HostBuilder) -> None:
@@ -254,26 +254,26 @@ def _write_persistent(persistent: Persistent, draft: HostBuilder) -> Json:
     if persistent == draft.persistent:
         return "all"
     log, names = persistent.log, draft.context.names
-    told: Told = {
+    data: JsonObject = {
         "current_term": persistent.current_term,
         "voted_for": names.of(persistent.voted_for),
     }
     if boundary_of(log) == boundary_of(draft.log):
         same = log.last_common_index(draft.log)
-        told["log_until"] = same
+        data["log_until"] = same
         if same < log.last_index:
-            told["log"] = {
+            data["log"] = {
                 "from": same + 1,
                 "entries": encode_entries(log.slice(same + 1, log.last_index), names),
             }
     else:
-        told["log"] = encode_whole_log(ReadLog(log, hidden=False), names)
+        data["log"] = encode_whole_log(ReadLog(log, hidden=False), names)
     if persistent.snapshot != draft.snapshot:
-        told["snapshot"] = write_snapshot(persistent.snapshot, None, draft)
-    return told
+        data["snapshot"] = write_snapshot(persistent.snapshot, None, draft)
+    return data
 
 
-def _write_pending_write(write: Write, draft: HostBuilder) -> Told:
+def _write_pending_write(write: Write, draft: HostBuilder) -> JsonObject:
     context = draft.context
     return {
         "state": _write_persistent(write.persistent, draft),

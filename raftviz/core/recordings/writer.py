@@ -9,7 +9,7 @@ from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.entries import Entries
 from raftviz.core.recordings.events import encode_event, encode_part
-from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.json_lines import check_line, check_size, part_count
 from raftviz.core.recordings.server_builder import DecodeContext, unknown_host
 from raftviz.core.recordings.settings import encode_log_times, encode_settings
@@ -45,8 +45,8 @@ def recorded_branches(history: History) -> list[RecordedBranch]:
         while line.parent is not None:
             ends[line.parent.number] = max(ends.get(line.parent.number, 0), line.fork)
             line = line.parent
-    told = [branch for branch in history.branches if branch.number in ends]
-    return [RecordedBranch(at, branch, ends[branch.number]) for at, branch in enumerate(told)]
+    data = [branch for branch in history.branches if branch.number in ends]
+    return [RecordedBranch(at, branch, ends[branch.number]) for at, branch in enumerate(data)]
 
 
 def event_count(history: History) -> int:
@@ -66,13 +66,13 @@ def recording_lines(history: History, title: str = "") -> Iterator[str]:
         raise _too_large(f"it has more than {schema.MAX_EVENTS:,} events")
     if len(writer.recorded_branches) > schema.MAX_BRANCHES:
         raise _too_large(f"it has more than {schema.MAX_BRANCHES:,} branches")
-    for number, told in enumerate(_objects(writer, title), 1):
-        line = with_codes(_line(told), history.hidden_variants)
-        data = line.encode()
-        size += len(data) + 1
-        parts += part_count(told)
+    for number, data in enumerate(_objects(writer, title), 1):
+        line = with_codes(_line(data), history.hidden_variants)
+        encoded = line.encode()
+        size += len(encoded) + 1
+        parts += part_count(data)
         try:
-            check_line(data, number)
+            check_line(encoded, number)
             check_size(size, number)
         except ScriptError as error:
             raise _too_large(error.message) from error
@@ -85,15 +85,15 @@ def _too_large(reason: str) -> OSError:
     return OSError(errno.EFBIG, f"raftviz could not open this recording, because {reason}")
 
 
-def _objects(writer: "_Writer", title: str) -> Iterator[Told]:
+def _objects(writer: "_Writer", title: str) -> Iterator[JsonObject]:
     yield writer.header(title)
     yield from writer.start()
     for recorded in writer.recorded_branches:
         yield from writer.branch(recorded)
 
 
-def _line(told: Told) -> str:
-    return json.dumps(told, ensure_ascii=False, separators=(",", ":"))
+def _line(data: JsonObject) -> str:
+    return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
 
 
 class _Writer:
@@ -114,31 +114,31 @@ class _Writer:
             recorded.branch.number: recorded.number for recorded in self.recorded_branches
         }
 
-    def header(self, title: str) -> Told:
+    def header(self, title: str) -> JsonObject:
         untold = self.recording.untold if self.recording else ()
-        told: Told = {"schema": schema.SCHEMA, "version": schema.VERSION}
+        data: JsonObject = {"schema": schema.SCHEMA, "version": schema.VERSION}
         if title:
-            told["title"] = title
-        told["servers"] = list(self.names.servers)
+            data["title"] = title
+        data["servers"] = list(self.names.servers)
         if created := len(self.names.servers) - len(self.history.start.hosts):
-            told["new_servers"] = created
-        told["events"] = sum(end - branch.fork for _, branch, end in self.recorded_branches)
+            data["new_servers"] = created
+        data["events"] = sum(end - branch.fork for _, branch, end in self.recorded_branches)
         if self.recording is None or self.recording.complete:
-            told["complete"] = True
+            data["complete"] = True
         if self.recording and self.recording.own_server:
-            told[schema.OWN_SERVER] = self.names.of(self.recording.own_server)
+            data[schema.OWN_SERVER] = self.names.of(self.recording.own_server)
         if self.history.start.time_us:
-            told["origin_us"] = self.history.start.time_us
+            data["origin_us"] = self.history.start.time_us
         if self.history.is_from_logs:
-            told["logs"] = encode_log_times(self.history.times)
+            data["logs"] = encode_log_times(self.history.times)
         settings = encode_settings(self.history.settings, untold)
         if settings:
-            told["settings"] = settings
-        return told
+            data["settings"] = settings
+        return data
 
     # Write the initial state of the cluster
 
-    def start(self) -> Iterator[Told]:
+    def start(self) -> Iterator[JsonObject]:
         start = self.history.start
         for server, host in start.hosts.items():
             blank = unknown_host(server, self.context.blank)
@@ -147,14 +147,14 @@ class _Writer:
             yield _start(self.names.of(address), encode_part(None, client, self.context))
         yield _start(schema.NETWORK_NAME, encode_part(None, start.network, self.context))
 
-    def _start_of_host(self, server: int, told: Told) -> Iterator[Told]:
+    def _start_of_host(self, server: int, data: JsonObject) -> Iterator[JsonObject]:
         """Yield the lines with the initial state of a server. A long log needs several lines."""
         name = self.names.of(server)
-        log: Told = told.get("log") or {}
+        log: JsonObject = data.get("log") or {}
         entries = log.get("entries", [])
         if len(entries) <= _ENTRIES_A_LINE:
-            if told:
-                yield _start(name, told)
+            if data:
+                yield _start(name, data)
             return
         for first in range(0, len(entries), _ENTRIES_A_LINE):
             part = {
@@ -164,28 +164,28 @@ class _Writer:
             if not first:
                 part = {**log, **part}
             yield _start(name, {"log": part})
-        rest = {field: value for field, value in told.items() if field != "log"}
+        rest = {field: value for field, value in data.items() if field != "log"}
         yield _start(name, rest)
 
     # Write branches and events
 
-    def branch(self, recorded: RecordedBranch) -> Iterator[Told]:
+    def branch(self, recorded: RecordedBranch) -> Iterator[JsonObject]:
         number, branch, end = recorded
         label = branch.label
-        told: Told = {"kind": "branch", "branch": number, "name": label.name}
+        data: JsonObject = {"kind": "branch", "branch": number, "name": label.name}
         if label.note:
-            told["note"] = label.note
-        told["colour"] = label.color
+            data["note"] = label.note
+        data["colour"] = label.color
         if branch.hidden:
-            told["hidden"] = True
+            data["hidden"] = True
         if branch.parent is not None:
-            told["parent"] = self._numbers[branch.parent.number]
-            told["fork"] = branch.fork
-            told["time_us"] = branch.forked_us
-        yield told
+            data["parent"] = self._numbers[branch.parent.number]
+            data["fork"] = branch.fork
+            data["time_us"] = branch.forked_us
+        yield data
         for at, record in enumerate(branch.records(branch.fork, end), branch.fork):
             yield encode_event(record, at, number, self.context)
 
 
-def _start(name: str, state: Told) -> Told:
+def _start(name: str, state: JsonObject) -> JsonObject:
     return {"kind": "start", "part": name, "state": state}

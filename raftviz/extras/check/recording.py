@@ -14,7 +14,7 @@ from raftviz.core.explain.events.subject import MISTAKE
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.entries import Entries
-from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.log_changes import ReadLog, encode_whole_log
 from raftviz.core.recordings.messages import encode_message
 from raftviz.core.recordings.server_builder import DecodeContext, unknown_host
@@ -74,11 +74,11 @@ def _with_guilty_event(finding: Finding) -> Transcript:
     return transcript
 
 
-def _service_values(shown: ShownState) -> Told:
+def _service_values(shown: ShownState) -> JsonObject:
     """Name the entries that a server has just skipped, repeated, taken back or applied."""
     now = shown.served[-1]
     end = shown.served[-2][-1] if shown.served[1:] else now[0] - 1
-    is_snapshot, values = now[0] == 0, Told()
+    is_snapshot, values = now[0] == 0, JsonObject()
     if now[-1] < end if is_snapshot else now[0] != end + 1:
         values["note"] = f"applyCh: {' → '.join(map(_served_text, shown.served[-_LAST_SERVED:]))}"
     indexes = range(now[-1] + 1, end + 1) if is_snapshot else range(end + 1, now[0]) or now[-1:]
@@ -110,7 +110,7 @@ class _TranscriptWriter:
         self._ended = {event.event.message for event in self._events}
         self._end_us = max((event.time_us for event in self._events), default=0) + FLIGHT_US // 2
 
-    def lines(self, finding: Finding) -> Iterator[Told]:
+    def lines(self, finding: Finding) -> Iterator[JsonObject]:
         name, has_copies = self._names.of(self._tested), self._transcript.has_copies
         whose = "Each server is your program" if has_copies else f"{name} is your program"
         yield {
@@ -141,7 +141,7 @@ class _TranscriptWriter:
                     last["reasons"][0]["values"] = _service_values(self._shown[self._tested])
         yield from (*lines, last)
 
-    def _start(self) -> Iterator[Told]:
+    def _start(self) -> Iterator[JsonObject]:
         """Yield the states after the events that only prepare the situation."""
         servers = {
             id_: Server(id_, current_term=self._transcript.first_term) for id_ in self._hosts
@@ -157,7 +157,7 @@ class _TranscriptWriter:
             if event.server in self._shown:
                 self._shown[event.server].follow(event)
 
-    def _note(self, time_us: int, sentence: str) -> Told:
+    def _note(self, time_us: int, sentence: str) -> JsonObject:
         return {
             "kind": "note",
             "time_us": time_us,
@@ -166,10 +166,10 @@ class _TranscriptWriter:
             "reasons": [{"sentence": sentence, "notable": True}],
         }
 
-    def _lines_of(self, timed: TimedEvent, broken_rule: str) -> Iterator[Told]:
+    def _lines_of(self, timed: TimedEvent, broken_rule: str) -> Iterator[JsonObject]:
         """Yield the lines of an event. Only the guilty event has a ``broken_rule``."""
         event, name = timed.event, self._names.of(timed.event.server)
-        line: Told = {"kind": "note", "time_us": timed.time_us, "part": name}
+        line: JsonObject = {"kind": "note", "time_us": timed.time_us, "part": name}
         if timed.omitted and event.server in self._shown:
             before = self._shown_state(event.server)
             self._follow(timed.omitted)
@@ -200,7 +200,7 @@ class _TranscriptWriter:
             ]
         }
 
-    def _kind_fields(self, event: Event) -> Told:
+    def _kind_fields(self, event: Event) -> JsonObject:
         """Return the kind of an event, unless it is a note, and the fields that only this kind has."""
         if event.kind is EventKind.RESTART:
             return {"kind": "act", "act": f"restart {self._names.of(event.server)}"}
@@ -219,7 +219,7 @@ class _TranscriptWriter:
         action = action_text(event) if is_told else ""
         return action and f"{self._names.of(event.server)} {action}."
 
-    def _state_after(self, event: Event, broken_rule: str) -> Told:
+    def _state_after(self, event: Event, broken_rule: str) -> JsonObject:
         """The guilty event already shows what only the probe has found out."""
         shown, transcript = self._shown[event.server], self._transcript
         before, shown.broken_rule = shown.log, broken_rule
@@ -245,7 +245,7 @@ class _TranscriptWriter:
 
     # States
 
-    def _changes(self, server: Server) -> Told:
+    def _changes(self, server: Server) -> JsonObject:
         """The timers of the other servers fire only on demand, so the recording has none."""
         unknown = {"timer"} | (set() if _is_valid_log(server.log) else {"log", "durable"})
         disk = Disk(Persistent(server.current_term, server.voted_for, server.log))
@@ -256,10 +256,10 @@ class _TranscriptWriter:
         self._hosts[server.id] = after
         return _with_valid_numbers(encode_host_delta(before, after, self._context))
 
-    def _shown_state(self, server: int) -> Told:
+    def _shown_state(self, server: int) -> JsonObject:
         shown = self._shown[server]
         log = shown.log
-        state: Told = {
+        state: JsonObject = {
             "status": "up",
             "role": shown.role,
             "current_term": shown.term,
@@ -275,7 +275,7 @@ class _TranscriptWriter:
 
     # Messages
 
-    def _fields(self, sent: SentMessage) -> Told:
+    def _fields(self, sent: SentMessage) -> JsonObject:
         """Values that a recording cannot contain, such as negative indexes, become unknown."""
         message = sent.message
         if isinstance(message, OtherMessage):
@@ -294,13 +294,13 @@ class _TranscriptWriter:
         ends = {"from": self._names.of(sent.sender), "to": self._names.of(sent.receiver)}
         return ends | {key: value for key, value in told.items() if value is not None}
 
-    def _departure(self, sent: SentMessage) -> Told:
+    def _departure(self, sent: SentMessage) -> JsonObject:
         """A message that neither arrives nor is lost is still on its way at the end."""
         self._ids[sent] = id_ = f"m{len(self._ids) + 1}"
         arrival = {} if sent in self._ended else {"arrives_us": self._end_us + FLIGHT_US // 2}
         return {"id": id_, **self._fields(sent), **arrival}
 
-    def _arrival(self, sent: SentMessage) -> Told:
+    def _arrival(self, sent: SentMessage) -> JsonObject:
         """A duplicate has no id, because an id arrives only once."""
         id_, self._ids[sent] = self._ids.get(sent), ""
         return {"id": id_} if id_ else self._fields(sent)
@@ -314,7 +314,7 @@ def _is_valid_log(log: Log) -> bool:
     return all(map(_is_valid, (log.last_index, log.snapshot_term, *(entry.term for entry in log))))
 
 
-def _with_valid_numbers(told: Told) -> Told:
+def _with_valid_numbers(told: JsonObject) -> JsonObject:
     return {
         key: None if type(value) is int and not _is_valid(value) else value
         for key, value in told.items()

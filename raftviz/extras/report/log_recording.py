@@ -25,7 +25,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 
-Told = dict[str, Any]
+JsonObject = dict[str, Any]
 
 _UNTIMED_US = ms(20)
 """The distance between two events on the timeline if their times are unknown."""
@@ -94,7 +94,7 @@ class _EventWriter:
     def _name(self, server: int) -> str:
         return self._account.log.servers[server - 1]
 
-    def events(self, quoting: QuotingEvents) -> Iterator[Told]:
+    def events(self, quoting: QuotingEvents) -> Iterator[JsonObject]:
         """Yield the events in the order of time, and add those that quote a line to ``quoting``."""
         log, states = self._account.log, LogStates(self._account)
         texts = [quoted_lines(file) for file in log.files]
@@ -122,22 +122,22 @@ class _EventWriter:
             count += len(events)
             yield from events
 
-    def _note(self, server: int, sight: Sight, text: str) -> Told:
+    def _note(self, server: int, sight: Sight, text: str) -> JsonObject:
         time_us = max(0, sight.time_us - self._account.zero_us)  # a first line can lack its time
         return {"kind": "note", "part": self._name(server), "time_us": time_us, "text": text}
 
-    def _violation(self, finding: Contradiction, earlier: int) -> Told:
+    def _violation(self, finding: Contradiction, earlier: int) -> JsonObject:
         told = self._note(finding.second.server, finding.second, finding.explanation)
         return told | {
             "violates": finding.property.name,
             "cause": earlier if earlier >= 0 else None,
         }
 
-    def _change(self, change: StateChange, sight: Sight) -> Told:
+    def _change(self, change: StateChange, sight: Sight) -> JsonObject:
         told = self._note(change.server, sight, change.text)
         return told | {"state": change.state, "reasons": [_reason(change.why)]}
 
-    def _event(self, sight: Sight, text: str, state: Told) -> Told:
+    def _event(self, sight: Sight, text: str, state: JsonObject) -> JsonObject:
         told = self._note(sight.server, sight, for_display(text))
         if message := self._messages.received(sight):
             told |= {"kind": "deliver", "message": self._message(message, sight)}
@@ -151,11 +151,11 @@ class _EventWriter:
             told["sends"] = sends
         return told
 
-    def _message(self, message: LogMessage, sight: Sight) -> Told:
+    def _message(self, message: LogMessage, sight: Sight) -> JsonObject:
         kind, sender, receiver, term = message.route
         if message.id and receiver == sight.server:
             return {"id": message.id}  # the event that sent this message contains the rest
-        told: Told = {"type": kind, "to": self._name(receiver)}
+        told: JsonObject = {"type": kind, "to": self._name(receiver)}
         told |= {"id": message.id} if message.id else {"from": self._name(sender)}
         if term:
             told["term"] = term
@@ -169,5 +169,5 @@ class _EventWriter:
         return told
 
 
-def _reason(sentence: str) -> Told:
+def _reason(sentence: str) -> JsonObject:
     return {"sentence": sentence}

@@ -16,7 +16,7 @@ from raftviz.core.sim.units import NEVER, US_PER_S
 from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.observations import Sight
 
-Told = dict[str, Any]
+JsonObject = dict[str, Any]
 
 _SHUTDOWN_US = 2 * US_PER_S
 """If logs do not show starts, a server that was told to end has ended when it writes no line for this time."""
@@ -34,7 +34,7 @@ class StateChange(NamedTuple):
 
     server: int
     text: str
-    state: Told
+    state: JsonObject
     why: str
 
 
@@ -72,11 +72,11 @@ class LogStates:
             event for event in account.events if event.kind == "crashed" and event.basis != "guess"
         ]
 
-    def state_in(self, sight: Sight) -> Told:
+    def state_in(self, sight: Sight) -> JsonObject:
         """Return the values that a line contains, and None for the values that it outdates."""
         facts, shown = sight.facts, self._shown[sight.server]
         shown.lines += 1
-        state: Told = dict.fromkeys(shown.passing)
+        state: JsonObject = dict.fromkeys(shown.passing)
         if shown.status != "up":
             state |= {"status": "up"} | ({"refuses": ""} if shown.status == "stopped" else {})
             shown.status = "up"
@@ -106,7 +106,7 @@ class LogStates:
             shown.passing += ("log",)
         return state
 
-    def _role_and_term(self, sight: Sight, shown: _Shown) -> Told:
+    def _role_and_term(self, sight: Sight, shown: _Shown) -> JsonObject:
         facts = sight.facts
         role, term = self._role_in(sight), facts.get("term")
         if (
@@ -115,7 +115,7 @@ class LogStates:
             and self._account.evidence(sight) in self._step_downs
         ):
             role = "follower"
-        state: Told = {}
+        state: JsonObject = {}
         if (
             role == "candidate"
             and self._account.log.files[sight.file].pattern.candidate_may_pre_vote
