@@ -1,5 +1,7 @@
 """Draws the pieces of the rows. A symbol needs a look in ``pieces.py``, and a case in ``draw_look``."""
 
+from typing import assert_never
+
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_glyph
 from raftviz.ui.base.theme.cluster_symbols import ticket, ticket_ink
 from raftviz.ui.base.theme.entry_tile import TileLook, tile
@@ -101,6 +103,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from _capsule(look, box, theme, typeface)
         case pieces.MishapsLook():
             yield from _mishaps_arrow(look, box, theme)
+        case _:
+            assert_never(look)
 
 
 def _mishaps_arrow(look: pieces.MishapsLook, box: Box, theme: Theme) -> Drawing:

@@ -5,7 +5,7 @@ the model asks for the id of this detail. Only a pointer that quotes the picture
 """
 
 from collections.abc import Mapping
-from typing import Literal
+from typing import Literal, assert_never
 
 import msgspec
 
@@ -67,13 +67,15 @@ class KeptDetails(msgspec.Struct, frozen=True):
                 return any(keeps("value", label) or keeps("name", label) for label in labels)
             case "bugs" | "harm" | "note":
                 return False
-            case _:
+            case "applied" | "commit_index" | "members" | "repeat" | "sessions":
                 return keeps(detail[0])
+            case _:
+                assert_never(detail[0])
 
     def _wordings(self, detail: DetailId) -> tuple[str, ...]:
         """Return what the stage says of a detail."""
         moment, hosts, around = self.moment, self.hosts, self.around
-        texts: tuple[str, ...] = ()
+        texts: tuple[str, ...]
         match detail[0]:
             case "bugs":
                 texts = self.bug_words
@@ -94,4 +96,8 @@ class KeptDetails(msgspec.Struct, frozen=True):
                 texts = detail[1].name, detail[1].status
             case "note":
                 texts = detail[1]
+            case "commit_index" | "sessions":
+                texts = ()
+            case _:
+                assert_never(detail[0])
         return texts
