@@ -95,6 +95,7 @@ class ChunkedTask(QObject):
         failed: Callable[[Exception], object] = lambda _: None,
         progress: Callable[[], float] | None = None,
     ) -> None:
+        """Prepare the task, which ``begin`` starts. ``words`` are the text of the progress dialog."""
         super().__init__(parent)
         self._window = parent
         self._words = words

@@ -75,6 +75,7 @@ class LogsView(PaintedArea):
     """Emitted when the user scrolls horizontally. The argument is the scroll position in columns."""
 
     def __init__(self) -> None:
+        """Create an empty view, which has no table and no grid until it gets a frame."""
         super().__init__()
         self._slide_zoom: float | None = None
         self.outline: CardsOutline | None = None

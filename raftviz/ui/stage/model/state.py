@@ -303,6 +303,7 @@ def _keeps_backdrop(before: StageState, moment: Moment, network: Network, harm: 
 def _backdrop(
     moment: Moment, servers: tuple[int, ...], network: Network, harm: Harm
 ) -> StageBackdrop:
+    """Calculate the backdrop. A ``network`` other than that of the moment has a planned partition."""
     cluster = cluster_at(moment)
     options = {
         server: network.current_options(cluster.options, server)

@@ -29,6 +29,7 @@ class ActPrompt(ScrollingDialog):
         parent: QWidget | None = None,
         naming: Naming = STANDARD_NAMING,
     ) -> None:
+        """Create the field, which completes the names of actions, and the three labels below it."""
         super().__init__("Type an action", parent, width=560)
         self._servers = servers
         self._machine = machine

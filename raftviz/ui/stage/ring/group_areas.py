@@ -110,6 +110,7 @@ def _off_lanes(boxes: Sequence[Box], lanes: Sequence[Lane], font: float) -> Box:
 
 
 def _area(plan: RingLayout, servers: frozenset[int], radius: float, term: int) -> GroupArea:
+    """Return the convex hull around some servers, or discs with bands if a hull would touch another server."""
     members = tuple(map(plan.center, sorted(servers)))
     others = [plan.center(server) for server in plan.servers if server not in servers]
     edge = [max(members, key=lambda at: at[0] * dx + at[1] * dy) for dx, dy in _DIRECTIONS]

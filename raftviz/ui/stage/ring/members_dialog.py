@@ -25,6 +25,7 @@ class MembersDialog(ScrollingDialog):
     """Lets the user choose the voters among the existing servers and those that can still be created."""
 
     def __init__(self, controller: SessionController, parent: QWidget) -> None:
+        """Create a check box for each possible server, and check those of the wanted voters."""
         super().__init__("Change members", parent, width=480)
         session, self._naming = controller.session, controller.naming
         moment = session.moment

@@ -46,6 +46,10 @@ def _placed(
     taken: tuple[Box, ...],
     lanes: frozenset[Lane],
 ) -> FieldsSign | None:
+    """Return the free box for these lines that is nearest to a token, or None if no place is free.
+
+    Prefer a box whose line to the token crosses no server.
+    """
     font = token_font(plan)
     wide = max(text_width(line, font) for line in lines) + 0.5 * font
     high = len(lines) * line_height(font) + 0.5 * font

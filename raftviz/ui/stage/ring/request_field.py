@@ -57,6 +57,7 @@ class RequestField(QFrame):
     cancelled = Signal()
 
     def __init__(self, context: AppContext) -> None:
+        """Create the field and its options as a child of the window."""
         super().__init__(context.window)
         self._window, self._controller = context.window, context.controller
         self._action = context.actions["type-request"]

@@ -61,6 +61,7 @@ def copies_words(state: StageState, index: int, leader: int = 0) -> list[str]:
 
 
 def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
+    """Say whether an entry is committed, saved and applied, and whether the leader has another one."""
     naming, index, server = state.moment.naming, entry.index, host.server
     lines: list[Text] = []
     names_leader = state.moment.secrecy.shows_leader_names
