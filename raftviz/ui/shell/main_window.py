@@ -216,13 +216,15 @@ class MainWindow(WindowParts):
             DemoBar(self)
 
     def _show_stops(self) -> None:
+        from raftviz.ui.shell.figure_view import FigureView
         from raftviz.ui.shell.presenter.picture_cover import PictureCover, PollPicture
         from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
         from raftviz.ui.shell.presenter.slide_layout import SlideLayout
-        from raftviz.ui.shell.stop_view import StopView
 
         SlideLayout(self, self.presenter.title_card)
-        StopView(self, ProjectedBar(self, self.presenter.prompt).point_at, self.presenter.spotlight)
+        FigureView(
+            self, ProjectedBar(self, self.presenter.prompt).point_at, self.presenter.spotlight
+        )
         PictureCover(self.context, self.places, is_projected=False)
         PictureCover(self.context, self.presenter.title_card, is_projected=True)
         PollPicture(self.context, self.places.stage_card)

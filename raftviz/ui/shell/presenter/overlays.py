@@ -124,10 +124,10 @@ class Spotlight(Overlay):
 
     def _card_in(self, cover: Overlay, server: int | None) -> QPainterPath:
         """Return the card of a server in a figure. Other covers, such as two endings, have no single card for it."""
-        from raftviz.ui.shell.stop_view import StopView
+        from raftviz.ui.shell.figure_view import FigureView
 
         path = QPainterPath()
-        if isinstance(cover, StopView) and server in cover.server_boxes:
+        if isinstance(cover, FigureView) and server in cover.server_boxes:
             path.addRect(QRectF(*cover.server_boxes[server]))
         return path
 

@@ -6,7 +6,7 @@ from PySide6.QtTest import QTest
 
 from raftviz.core.sim.actions.types import Copy, Crash, Elect, Timeout
 from raftviz.core.sim.units import ms
-from raftviz.ui.shell.stop_view import StopView
+from raftviz.ui.shell.figure_view import FigureView
 from tests.ui.teaching.classes.class_window import one_screen, person
 from tests.ui.teaching.classes.what_if_bar import bar_of, present_slide, take
 from tests.ui.user import Person
@@ -18,8 +18,8 @@ __all__ = ["one_screen", "person"]
 FIGURE = "Figure 8: Another ending"
 
 
-def figure(person: Person) -> StopView:
-    view = person.window.findChild(StopView)
+def figure(person: Person) -> FigureView:
+    view = person.window.findChild(FigureView)
     view.grab()
     return view
 

@@ -16,8 +16,8 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.shell.figure_view import FigureView
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
-from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.ring import shapes
@@ -173,7 +173,7 @@ class TestSpotlightOnAFigure:
     def dimmed_servers(self, person: Person) -> list[int]:
         """Return the servers whose cards have a dark background."""
         image = person.window.stage.grab().toImage()
-        boxes = person.window.findChild(StopView).server_boxes
+        boxes = person.window.findChild(FigureView).server_boxes
         places = {server: map(round, box.at(0.95, 0.5)) for server, box in boxes.items()}
         return [server for server, at in places.items() if image.pixelColor(*at).lightness() < 128]
 
@@ -227,7 +227,7 @@ def test_a_figure_with_its_key_stays_in_its_area(person: Person, monkeypatch) ->
 
     present(person, "figure-8", 0)
     monkeypatch.setattr(figure_painter, "_paint_at", note_ends)
-    view = person.window.findChild(StopView)
+    view = person.window.findChild(FigureView)
     view.grab()
     assert max(ends) <= view.width()
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.compat.archived_lessons import archived_text
 from raftviz.teaching.lessons.library.catalog import shipped_folder
-from raftviz.ui.shell.stop_view import StopView
+from raftviz.ui.shell.figure_view import FigureView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
@@ -32,7 +32,7 @@ def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
     person: Person, show: SlideShow
 ) -> None:
     press(person, "present")
-    view, seen = person.window.findChild(StopView), []
+    view, seen = person.window.findChild(FigureView), []
     for stop in show.shown.stops:
         assert view.isVisible()
         assert view.accessibleDescription() == stop.sentence

@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.sim.actions.types import Crash, Partition
+from raftviz.ui.shell.figure_view import FigureView
 from raftviz.ui.shell.presenter.mode import END_TITLE
-from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.teaching.classes.console import AT_END
 from raftviz.ui.teaching.classes.slide_show import SlideShow
@@ -65,7 +65,7 @@ def first_row(grid: LogGrid) -> tuple[float, float]:
 
 
 def switch_s1(person: Person) -> None:
-    view = person.window.findChild(StopView)
+    view = person.window.findChild(FigureView)
     if person.window.class_plans.show.detours.is_voting():
         press(person, "what-if")
     view.repaint()
@@ -81,7 +81,7 @@ class TestOnOneScreen:
         type_at(person.window.canvas, "80\n5\n")
         switch_s1(person)
         assert not person.state.hosts[1].is_up
-        assert person.window.findChild(StopView).isVisible()
+        assert person.window.findChild(FigureView).isVisible()
         person.press("Esc")
         assert person.state.hosts[1].is_up
         assert show.shown.current_stop.name == "(c)"
@@ -240,5 +240,5 @@ def test_a_click_on_the_teachers_screen_changes_the_projected_figure(person: Per
     logs = person.window.presenter.console.cluster.stage.logs
     choose_first(logs.viewport(), *first_row(logs.grid))
     assert not person.state.hosts[1].is_up
-    assert person.window.findChild(StopView).isVisible()
+    assert person.window.findChild(FigureView).isVisible()
     assert not person.window.findChild(WhatIfBar).isVisible()

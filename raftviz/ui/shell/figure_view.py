@@ -22,7 +22,7 @@ from raftviz.ui.teaching.share.figure_painter import paint_figure
 _MARGIN = 16
 
 
-class StopView(Overlay):
+class FigureView(Overlay):
     """Covers the stage while the window shows a figure. It exists while a plan is open."""
 
     def __init__(
