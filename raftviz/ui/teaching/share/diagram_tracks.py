@@ -41,7 +41,7 @@ def start_on_page(start: Start, first: Moment) -> tuple[int, int]:
 
 
 class DiagramTracks:
-    """Collects what the diagram shows. Pass all states to ``note``, in order."""
+    """Collects what the diagram shows. Pass all states to ``observe``, in order."""
 
     def __init__(
         self, symbols: ShapeSymbols, stretch: Stretch, size: tuple[float, float], text_scale: float
@@ -76,7 +76,7 @@ class DiagramTracks:
             **self.messages.data,
         }
 
-    def note(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
+    def observe(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
         """Add the next states. A step has its number of events in the page, and the subject of the last one."""
         planned = []
         for count, state, subject in steps:
@@ -84,24 +84,24 @@ class DiagramTracks:
             cluster = state.cluster
             inputs = state.backdrop, state.sides, state.servers, state.clients
             if self._plan is None or inputs != self._inputs:
-                self._inputs, self._plan = inputs, self._note_layers(count, state)
+                self._inputs, self._plan = inputs, self._observe_layers(count, state)
             around = (state.servers, waiting_links(state.clients)) if state.tallies else ()
             tallies = self._plan, state.tallies, around
-            self._note("tallies", count, tallies, self._tallies, state)
+            self._observe("tallies", count, tallies, self._tallies, state)
             if cluster.hosts is not self._hosts:
-                self._note_timers(count, state)
+                self._observe_timers(count, state)
             # False says that the groups of an earlier event are outdated.
             kept = (
                 self._argument if self._argument and shows_groups(state, self._argument) else None
             )
             self._argument = subject.argument or kept
             if self._argument:
-                self._layers["groups"].note(count, self.groups(subject, state))
+                self._layers["groups"].observe(count, self.groups(subject, state))
             else:
                 tints = voter_tints(state)
-                self._layers["groups"].note(count, self._areas(tints, state) if tints else False)
+                self._layers["groups"].observe(count, self._areas(tints, state) if tints else False)
             planned.append((count, self._plan, state, subject))
-        self.messages.note(planned)
+        self.messages.observe(planned)
 
     def groups(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol of the two groups with which a sentence argues, or None."""
@@ -117,19 +117,19 @@ class DiagramTracks:
         )
         return self._symbols.spot(shapes.groups(sign, plan))
 
-    def _note_layers(self, count: int, state: StageState) -> RingLayout:
+    def _observe_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         network = state.network_view, *[server.status for server in state.servers]
         ground = plan, state.backdrop, state.sides, network, state.clients if plan.sides else ()
-        self._note("ground", count, ground, self._ground, state)
-        self._note("sideWords", count, ground, self._side_words, state)
-        self._note("glides", count, (plan, state.backdrop), self._glide, state)
-        self._note("clients", count, (plan, state.clients), self._clients, state)
-        self._note("servers", count, (plan, state.servers), self._servers, state)
+        self._observe("ground", count, ground, self._ground, state)
+        self._observe("sideWords", count, ground, self._side_words, state)
+        self._observe("glides", count, (plan, state.backdrop), self._glide, state)
+        self._observe("clients", count, (plan, state.clients), self._clients, state)
+        self._observe("servers", count, (plan, state.servers), self._servers, state)
         return plan
 
-    def _note_timers(self, count: int, state: StageState) -> None:
+    def _observe_timers(self, count: int, state: StageState) -> None:
         before, self._hosts = self._hosts, state.cluster.hosts
         for server, host in self._hosts.items():
             # An option can start the timer of a leader without changing the leader.
@@ -137,9 +137,9 @@ class DiagramTracks:
                 if timer := timer_of(state.moment, host, state.backdrop.around):
                     start_us, end_us = timer
                     timer = start_us - self._start.time_us, end_us - start_us
-                self._timers[server].note(count, timer)
+                self._timers[server].observe(count, timer)
 
-    def _note(
+    def _observe(
         self,
         layer: str,
         count: int,
@@ -151,7 +151,7 @@ class DiagramTracks:
             self._shown[layer], key = shown, (layer, shown)
             if (number := self._known.get(key)) is None:
                 number = self._known[key] = self._lists.number(tuple(rows(shown[0], state)))
-            self._layers[layer].note(count, number)
+            self._layers[layer].observe(count, number)
 
     def _ground(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         picture = still_parts(plan, ring_state(state))

@@ -76,7 +76,7 @@ class Table:
 class ValueTrack(list[object]):
     """The changes of a value: pairs of a number of events and the value after these events."""
 
-    def note(self, count: int, value: object) -> None:
+    def observe(self, count: int, value: object) -> None:
         """Add a value if it differs from the previous one."""
         if not self or self[-1] != value:
             self.extend((count, value))

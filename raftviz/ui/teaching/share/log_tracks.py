@@ -65,7 +65,7 @@ _COMMIT_WORDS = {"known": ", committed", "open": ", not known to be committed", 
 
 
 class LogTracks:
-    """Collects what the logs show. Pass all states to ``note``, in order.
+    """Collects what the logs show. Pass all states to ``observe``, in order.
 
     Each entry also has a track of its own, so that the reader can scroll back to folded entries.
     """
@@ -128,7 +128,7 @@ class LogTracks:
             },
         }
 
-    def note(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
+    def observe(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
         """Add the logs of the next states. Each step begins with its number of events in the page."""
         # Separate loops are faster, because the code of each one stays in the processor's cache.
         tables, before = {}, self._table
@@ -144,14 +144,14 @@ class LogTracks:
             if is_same and before and _survives_event(before, state):
                 continue
             table = logs_table(state, subject, builder=self._builder)
-            self._tracks["whiteboard"].note(count, int(state.is_whiteboard))
+            self._tracks["whiteboard"].observe(count, int(state.is_whiteboard))
             if table != before:
                 tables[count] = table
             before = table
         grids = [*map(self._grid_for, tables.values())]
         scenes = [*map(logs_scene, tables.values(), grids)]
         for (count, table), grid, scene in zip(tables.items(), grids, scenes, strict=True):
-            self._note_table(count, table, grid, scene)
+            self._observe_table(count, table, grid, scene)
         self._table = before
 
     def _grid_for(self, table: LogsTable) -> LogGrid:
@@ -160,28 +160,28 @@ class LogTracks:
             self._last_grid = basis, grid_for(table, self._room)
         return self._last_grid[1]
 
-    def _note_table(self, count: int, table: LogsTable, grid: LogGrid, scene: LogsScene) -> None:
+    def _observe_table(self, count: int, table: LogsTable, grid: LogGrid, scene: LogsScene) -> None:
         before, self._table, tracks = self._table, table, self._tracks
         if before is None:
             self._first = max(1, table.last_index - EARLIER_ENTRIES)
         for at, part in enumerate(scene.around):
             if self._changes(at, part):
                 pieces = [*part.arrange(*part.arguments)]
-                self._around[at].note(count, self._lists.number(tuple(map(self._spot, pieces))))
+                self._around[at].observe(count, self._lists.number(tuple(map(self._spot, pieces))))
                 if pieces and type(pieces[0].look) is BandLook:
-                    self._note_committed(count, table, grid, pieces[0])
+                    self._observe_committed(count, table, grid, pieces[0])
         if not table.committed.last_index:
-            tracks["band"].note(count, None)
+            tracks["band"].observe(count, None)
         if grid != self._grid:
             self._grid = grid
-            tracks["views"].note(count, self._view(grid))
-        self._note_rows(count, scene, table, grid)
+            tracks["views"].observe(count, self._view(grid))
+        self._observe_rows(count, scene, table, grid)
 
-    def _note_committed(self, count: int, table: LogsTable, grid: LogGrid, band: Piece) -> None:
-        """Note the band and the new tiles of the committed log, as they look while the reader scrolls."""
+    def _observe_committed(self, count: int, table: LogsTable, grid: LogGrid, band: Piece) -> None:
+        """Add the band and the new tiles of the committed log, as they look while the reader scrolls."""
         old, new, (x, y, _, high) = self._committed, table.committed, band.box
         symbol = self._symbol(band.look, grid.right - x, high)
-        self._tracks["band"].note(count, (symbol, x, y, new.last_index))
+        self._tracks["band"].observe(count, (symbol, x, y, new.last_index))
         if new == old:
             return
         self._committed, wide = new, _COLUMN * grid.shape.small
@@ -191,9 +191,9 @@ class LogTracks:
                 shape = replace(grid.shape, columns=(Column(index, index, 0, wide, is_fold=False),))
                 tiles = committed_tiles(table, replace(grid, shape=shape)).items()
                 spots = [self._spot(Piece(look, box.moved(0, -y))) for look, box in tiles]
-                self._committed_cells[index].note(count, spots)
+                self._committed_cells[index].observe(count, spots)
 
-    def _note_rows(self, count: int, scene: LogsScene, table: LogsTable, grid: LogGrid) -> None:
+    def _observe_rows(self, count: int, scene: LogsScene, table: LogsTable, grid: LogGrid) -> None:
         tracks, places = self._tracks, []
         for at, (part, row) in enumerate(zip(scene.rows, table.rows, strict=True)):
             server, log = part.server, row.body.log
@@ -202,19 +202,19 @@ class LogTracks:
                 continue
             for name, shown in (("head", part.head), ("body", part.body), ("side", part.side)):
                 if self._changes((name, server), shown):
-                    tracks[name, server].note(count, self._row_list(shown))
+                    tracks[name, server].observe(count, self._row_list(shown))
                     if name == "body":
-                        tracks["ends", server].note(
+                        tracks["ends", server].observe(
                             count, (log.snapshot_index, row.body.known or 0)
                         )
             knows_commits = row.drawn_body.known is not None
             if self._knows_commits.setdefault(server, knows_commits) != knows_commits:
                 # A crash makes all tiles neutral, and a restart gives them their colors again.
                 self._knows_commits[server] = knows_commits
-                self._note_cells(count, server, row.drawn_body, renews_all=True)
+                self._observe_cells(count, server, row.drawn_body, renews_all=True)
             elif log is not self._logs[server]:
-                self._note_cells(count, server, row.drawn_body)
-        tracks["places"].note(count, places)
+                self._observe_cells(count, server, row.drawn_body)
+        tracks["places"].observe(count, places)
 
     def _changes(self, key: object, part: ScenePart | SceneRow) -> bool:
         before, self._parts[key] = self._parts.get(key), part
@@ -235,10 +235,10 @@ class LogTracks:
         last = shape.columns[-1].last if shape.columns else 0
         return self._lists.number((last, *columns))
 
-    def _note_cells(
+    def _observe_cells(
         self, count: int, server: int, body: RowBody, *, renews_all: bool = False
     ) -> None:
-        """Note two tiles for each new entry: before and after the server knows that it is committed."""
+        """Add two tiles for each new entry: before and after the server knows that it is committed."""
         log, is_told = body.log, body.known is not None
         old, tracks, self._logs[server] = self._logs[server], self._cells[server], log
         assert self._grid is not None
@@ -252,9 +252,9 @@ class LogTracks:
             tiles = [
                 self._cell(entry, change, high, commit, has_term=has_terms) for commit in kinds
             ]
-            tracks[entry.index].note(count, tiles)
+            tracks[entry.index].observe(count, tiles)
         for index in range(max(log.last_index + 1, self._first), old.last_index + 1):
-            tracks[index].note(count, 0)
+            tracks[index].observe(count, 0)
 
     def _cell_symbol(
         self,

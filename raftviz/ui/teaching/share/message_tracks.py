@@ -32,7 +32,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class MessageTracks:
-    """Collects the messages. Pass all states to ``note``, in order."""
+    """Collects the messages. Pass all states to ``observe``, in order."""
 
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
@@ -103,19 +103,19 @@ class MessageTracks:
         sign = fields_sign(plan, signs, subject.messages, taken)
         return sign and self._symbols.spot(shapes.fields(sign))
 
-    def note(self, steps: Sequence[tuple[int, RingLayout, StageState, SentenceSubject]]) -> None:
+    def observe(self, steps: Sequence[tuple[int, RingLayout, StageState, SentenceSubject]]) -> None:
         """Add the messages of the next states. Each step begins with its number of events in the page."""
         for count, plan, state, subject in steps:
             self._count = count
-            self._note_state(plan, state)
-            self._needs_all_words.note(count, needs_all_words(state))
+            self._observe_state(plan, state)
+            self._needs_all_words.observe(count, needs_all_words(state))
             if plan.has_labels and (lost := lost_message(state, subject.number, has_words=True)):
                 loss = message_layout.loss_sign(plan, lost)
                 self._losses[str(count)] = self._symbols.spot(shapes.loss(loss))
                 self._kinds.add("lost")
 
-    def note_wave(self, subject: SentenceSubject, state: StageState) -> None:
-        """Add which messages are lost or faint while the sentence tells a wave. The state has been noted."""
+    def observe_wave(self, subject: SentenceSubject, state: StageState) -> None:
+        """Add which messages are lost or faint while the sentence tells a wave. The state has been observed."""
         count = state.moment.count - self._start.count
         if subject.losses:
             self._wave_losses[count] = [number + 1 - self._start.count for number in subject.losses]
@@ -135,7 +135,7 @@ class MessageTracks:
                 if look not in self._faint_looks:
                     self._faint_looks[int(look)] = self._look(faint_look(trajectory.look), plan) - 1
 
-    def _note_state(self, plan: RingLayout, state: StageState) -> None:
+    def _observe_state(self, plan: RingLayout, state: StageState) -> None:
         # A large cluster has thousands of messages, which do not depend on each other.
         last = state.moment.last if plan is self._plan and not plan.has_labels else None
         if last and (sent := self._tracker.sent_in(last, state)) is not None:

@@ -245,7 +245,7 @@ class PageExport:
         harms = {card["at"][0] + start.count for card in cards}
         moments, rests = run.moments(stretch), {}
         while batch := [*islice(moments, _AT_A_TIME)]:
-            states = yield from stage.noting(batch, by_count)
+            states = yield from stage.observing(batch, by_count)
             yield
             sentences.prepare(batch, by_count)
             for moment, shown in zip(batch, states, strict=True):
@@ -256,7 +256,7 @@ class PageExport:
                 follow = all(
                     host.server.leader_id for host in shown.all_hosts.values() if host.is_up
                 )
-                told = sentences.note(
+                told = sentences.observe(
                     moment.count - start.count,
                     moment,
                     violated,
@@ -264,10 +264,12 @@ class PageExport:
                     all_follow=follow,
                 )
                 if run.is_free_play:
-                    pauses.note(shown, told, *stage.noted_subjects[moment.count], sentences.wave)
+                    pauses.observe(
+                        shown, told, *stage.observed_subjects[moment.count], sentences.wave
+                    )
                     if sentences.wave:
                         subject = sentences.wave.subject.shown_at(moment)
-                        stage.diagram.messages.note_wave(subject, shown)
+                        stage.diagram.messages.observe_wave(subject, shown)
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
                     caption = caption_at(
                         moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT
@@ -317,7 +319,9 @@ class PageExport:
         panels, track = PagePanels(self._charts, stretch.cursor, run.panels), ValueTrack()
         for moment in run.moments(stretch):
             is_at_rest = run.stop_context_at(moment, stretch) is not None
-            track.note(moment.count - stretch.start.count, panels.at(moment, is_at_rest=is_at_rest))
+            track.observe(
+                moment.count - stretch.start.count, panels.at(moment, is_at_rest=is_at_rest)
+            )
             yield
         return track
 

@@ -21,7 +21,7 @@ from raftviz.ui.teaching.share.stage_tracks import outlined
 
 
 class PauseTracks:
-    """Collects the significant events and the outlines. Call ``note`` for each moment, in order.
+    """Collects the significant events and the outlines. Call ``observe`` for each moment, in order.
 
     During playback, the cards show the checks and deletions of the last milestone. Only where a pause
     shows others, the page gets a second picture of the logs.
@@ -62,7 +62,7 @@ class PauseTracks:
             "pausedLogs": self._logs.data if any(self._has_logs[1::2]) else None,
         }
 
-    def note(
+    def observe(
         self,
         state: StageState,
         told: Headline,
@@ -91,11 +91,13 @@ class PauseTracks:
         elif not state.is_whiteboard:
             subject = only_named(Caption(told, subject, moment))
         self._ages.append(min(count, moment.count - self._significant_count))
-        self._subjects.note(count, _named_outlines(subject, state))
+        self._subjects.observe(count, _named_outlines(subject, state))
         has_logs = self._logs_differ and not state.is_whiteboard
-        self._has_logs.note(count, has_logs)
+        self._has_logs.observe(count, has_logs)
         if has_logs:
-            self._logs.note([(count, beside_ring(state, *self._ring), self._significant_subject)])
+            self._logs.observe(
+                [(count, beside_ring(state, *self._ring), self._significant_subject)]
+            )
 
 
 def _named_outlines(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:

@@ -61,7 +61,7 @@ _Texts = tuple[int, ...]
 
 
 class SentenceTracks:
-    """Collects the texts about each event. Call ``prepare`` for the next moments, then ``note`` for each."""
+    """Collects the texts about each event. Call ``prepare`` for the next moments, then ``observe`` for each."""
 
     def __init__(self, texts: Table, stretch: Stretch, *, is_free_play: bool = False) -> None:
         self._texts, self._stretch, self._is_free_play = texts, stretch, is_free_play
@@ -84,9 +84,9 @@ class SentenceTracks:
         """0 if an event is not significant. Otherwise 1, plus the number of events since the one that its step tells."""
         self._waves = WaveTracks(stretch)
         self.wave: Caption | None = None
-        """The caption of the wave up to the last noted moment, if its event belongs to one."""
+        """The caption of the wave up to the last observed moment, if its event belongs to one."""
         self._captions: dict[int, Caption | None] = {}
-        """The result of ``WaveTracks.note`` for each prepared count that tells waves."""
+        """The result of ``WaveTracks.observe`` for each prepared count that tells waves."""
         self._wave_steps: dict[int, Decision | None] = {}
         """The decisions of the prepared waves, by the counts of their main events."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
@@ -121,7 +121,7 @@ class SentenceTracks:
     ) -> None:
         """Tell the waves of the next moments. As for the logs, separate loops are faster."""
         self._captions = {
-            moment.count: self._waves.note(moment, violations.get(moment.count, ()))
+            moment.count: self._waves.observe(moment, violations.get(moment.count, ()))
             for moment in moments
             if self._is_free_play
             and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
@@ -138,7 +138,7 @@ class SentenceTracks:
         is_first = count == self._stretch.start.count
         return self._has_all_steps or is_first or main.count in self._detailed
 
-    def note(
+    def observe(
         self,
         count: int,
         moment: Moment,
@@ -185,7 +185,7 @@ class SentenceTracks:
             remark = protection_note(moment)
         if tells_waves and not remark:
             remark = waiting_note(moment)
-        self._silence.note(count, self._texts.number(remark) if remark else 0)
+        self._silence.observe(count, self._texts.number(remark) if remark else 0)
         return told
 
     def rest(self, caption: Caption) -> dict[str, object]:

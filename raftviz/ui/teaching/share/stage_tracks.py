@@ -20,7 +20,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class StageTracks:
-    """Collects what the stage shows. Pass all moments of the stretch to ``noting``, in order.
+    """Collects what the stage shows. Pass all moments of the stretch to ``observing``, in order.
 
     The reader decides which event the sentence is about, so the script outlines its subject. All
     other remarks in the logs are about the last milestone that has a sentence.
@@ -47,8 +47,8 @@ class StageTracks:
         self.has_bug_badge = True
         self.is_quiet = False
         """Whether the stage leaves all sentences and outlines to a lesson."""
-        self.noted_subjects: dict[int, tuple[SentenceSubject, SentenceSubject]] = {}
-        """For each count in the last call of ``noting``, the subjects of its event and of the logs."""
+        self.observed_subjects: dict[int, tuple[SentenceSubject, SentenceSubject]] = {}
+        """For each count in the last call of ``observing``, the subjects of its event and of the logs."""
         self._subjects = ValueTrack()
         self._state: StageState | None = None
         self._violations: tuple[Violation, ...] = ()
@@ -70,7 +70,7 @@ class StageTracks:
         return self._logs.kinds | self.diagram.kinds
 
     def rest(self, subject: SentenceSubject, state: StageState) -> dict[str, object]:
-        """Return what the stage marks and draws at a resting caption whose moment has been noted."""
+        """Return what the stage marks and draws at a resting caption whose moment has been observed."""
         return {
             "subject": outlined(self._shown(subject), state),
             "groups": self.diagram.groups(subject, state),
@@ -81,7 +81,7 @@ class StageTracks:
     def _shown(self, subject: SentenceSubject) -> SentenceSubject:
         return subject.unmarked() if self.is_quiet else subject
 
-    def noting(
+    def observing(
         self, moments: Iterable[Moment], violations: Mapping[int, Sequence[Violation]]
     ) -> Generator[None, None, list[StageState]]:
         """Add the next moments, and return their states. ``violations`` has those of each moment's count."""
@@ -105,13 +105,13 @@ class StageTracks:
                 subject = milestone_subject(moment, self._milestones.get(count), violated)
                 if violated or count in self._told:
                     self._told_subject = subject
-            self._subjects.note(count - start, outlined(self._shown(subject), state))
+            self._subjects.observe(count - start, outlined(self._shown(subject), state))
             steps.append((count - start, state, subject, self._told_subject))
-        self.noted_subjects = {start + count: (own, told) for count, _, own, told in steps}
+        self.observed_subjects = {start + count: (own, told) for count, _, own, told in steps}
         yield
-        self.diagram.note([(count, state, subject) for count, state, subject, _ in steps])
+        self.diagram.observe([(count, state, subject) for count, state, subject, _ in steps])
         yield
-        self._logs.note(
+        self._logs.observe(
             [(count, beside_ring(state, *self._ring), told) for count, state, _, told in steps]
         )
         return [step[1] for step in steps]

@@ -39,13 +39,13 @@ def sheet_tracks(
         for now in run.diagram_moments(answers):
             sheet = growing.sheet_at(now)
             if sheet is None:
-                track.note(now.count - start.count, 0)
+                track.observe(now.count - start.count, 0)
             elif (
                 sheet is not previous
                 or now.count in stops
                 or any(now.count - 1 in panel.places.xs for panel in sheet.panels)
             ):
-                track.note(now.count - start.count, sheet_symbol(drawings, sheet, now))
+                track.observe(now.count - start.count, sheet_symbol(drawings, sheet, now))
             previous = sheet
             yield
         tracks.append(track)

@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Moment
 
 
 class WaveTracks:
-    """Finds the waves in one pass. Call ``note`` for each moment that tells waves, in order."""
+    """Finds the waves in one pass. Call ``observe`` for each moment that tells waves, in order."""
 
     def __init__(self, stretch: Stretch) -> None:
         self._start, self._milestones = stretch.start.count, stretch.cursor.milestones
@@ -34,7 +34,7 @@ class WaveTracks:
             "isCurrent": self._is_current,
         }
 
-    def note(self, moment: Moment, violated: Sequence[Violation]) -> Caption | None:
+    def observe(self, moment: Moment, violated: Sequence[Violation]) -> Caption | None:
         """Return the caption of the wave up to this moment, or None if its event is in no wave."""
         wave, count = self._wave_until(moment), moment.count - self._start
         if wave is None:

@@ -136,7 +136,7 @@ def labeled(text: str) -> list[Label]:
 
 def stage_data(stretch, drawings, areas=AREAS):
     tracks = StageTracks(drawings, "", stretch, areas, TEXT_SCALE)
-    result_of(tracks.noting(stretch.moments(), {}))
+    result_of(tracks.observing(stretch.moments(), {}))
     return tracks.data
 
 
@@ -278,7 +278,7 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
         table = Table("")
         tracks = sentence_tracks.SentenceTracks(table, stretch)
         for count, moment in enumerate(stretch.moments()):
-            tracks.note(count, moment, (), lacks_leader=True)
+            tracks.observe(count, moment, (), lacks_leader=True)
         rows = table.rows
         *others, checks, outcomes = (
             [rows[number] for number in column] for column in tracks.data["events"][2:]
@@ -333,7 +333,7 @@ def test_a_long_page_words_a_finished_disk_write_once_for_each_server(monkeypatc
     )
     tracks = sentence_tracks.SentenceTracks(Table(""), stretch)
     for count, moment in enumerate(stretch.moments()):
-        tracks.note(count, moment, (), lacks_leader=False)
+        tracks.observe(count, moment, (), lacks_leader=False)
     writes = [
         record for record in worded if [why.reason for why in record.because] == [ALREADY_DURABLE]
     ]
@@ -343,7 +343,9 @@ def test_a_long_page_words_a_finished_disk_write_once_for_each_server(monkeypatc
 def test_before_a_question_a_whiteboard_begins_with_the_sentence_of_the_window():
     stretch, table = stretch_of("cluster 3\nwhiteboard on\n"), Table("")
     tracks = sentence_tracks.SentenceTracks(table, stretch)
-    tracks.note(0, stretch.moment(stretch.end.count, NO_SECRETS.only_facts), (), lacks_leader=True)
+    tracks.observe(
+        0, stretch.moment(stretch.end.count, NO_SECRETS.only_facts), (), lacks_leader=True
+    )
     (sentence,) = tracks.data["events"][2]
     assert table.rows[sentence] == "The cluster has no leader."
 
