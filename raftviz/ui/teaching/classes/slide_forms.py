@@ -111,7 +111,7 @@ class TextSlideDialog(_FormDialog):
         self.form.addRow("Note", self.note)
         self.form.addRow("Minutes", self.minutes)
         self.question = QuestionChooser(None, question)
-        if is_plain(slide) and (question or not slide.directives):
+        if is_text_slide(slide) and (question or not slide.directives):
             self.form.addRow("Ask", self.question)
         self.buttons.accepted.connect(self.submit)
         self.title.setFocus()
@@ -141,7 +141,7 @@ class TextSlideDialog(_FormDialog):
             self._save(slide)
 
 
-def is_plain(slide: Slide) -> bool:
+def is_text_slide(slide: Slide) -> bool:
     """Return whether a slide has only a text or a picture, and perhaps a question."""
     is_linked = slide.lesson or slide.activity or (slide.picture and slide.points)
     return not is_linked and all(directive.name == "predict" for directive in slide.directives)

@@ -22,7 +22,7 @@ from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog, is_plain
+from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog, is_text_slide
 from raftviz.ui.teaching.classes.strip.dialog import PLAYED, StoryStrip, description_of
 from raftviz.ui.teaching.classes.what_if.kept_slide import picture_settings, what_if_title
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -119,11 +119,11 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
 
     def reading() -> Generator[None, None, None]:
         nonlocal draft, question
-        if slide.lesson or is_plain(slide):  # The cache refuses the lessons of open homework.
+        if slide.lesson or is_text_slide(slide):  # The cache refuses the lessons of open homework.
             prepared = yield from show.cache.fresh(slide)
             if prepared and prepared.moment and prepared.moment.prediction:
                 question = prepared.moment.prediction.question
-        if (slide.lesson or slide.directives) and not is_plain(slide):
+        if (slide.lesson or slide.directives) and not is_text_slide(slide):
             draft = yield from reading_story(slide, plans.folder, plans.lesson_folders)
 
     def ask(error: Exception | None = None) -> None:
