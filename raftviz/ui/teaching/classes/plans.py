@@ -164,18 +164,18 @@ class ClassPlans(QObject):
         if self.show is None or self.plan is None:
             return None
         plan, path, data, history = self.plan, self.path, self._data, self.history
-        place = self.show.place()
+        position = self.show.position()
 
         def list_slides() -> None:
             self._remember(path, data)
             self.history = history
-            self._take(plan, place.number).continue_from(place)
+            self._take(plan, position.number).continue_from(position)
             self._reread()
 
         def resume() -> None:
             list_slides()
-            if self.show is not None and place.stop is not None:
-                self.show.open(self.show.number, place.stop)
+            if self.show is not None and position.stop is not None:
+                self.show.open(self.show.number, position.stop)
 
         suspended = _SuspendedClass(list_slides, self.show.slides, self.show.options)
         self.close()

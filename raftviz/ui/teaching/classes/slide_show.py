@@ -39,7 +39,7 @@ _LAST = -1
 
 
 @attrs.frozen
-class ShowPlace:
+class ShowPosition:
     """Where a suspended class stands."""
 
     number: int
@@ -140,16 +140,16 @@ class SlideShow(QObject):
             if shown.run is self._lessons.run:
                 self._lessons.changed.emit()
 
-    def place(self) -> ShowPlace:
+    def position(self) -> ShowPosition:
         """Return where the class stands."""
         is_on_slide = self.is_open and not self._filing.is_modified
         stop, started_s = self._index if is_on_slide else None, self._started_s
-        return ShowPlace(self.number, stop, self.has_begun, started_s, self.cache.polls)
+        return ShowPosition(self.number, stop, self.has_begun, started_s, self.cache.polls)
 
-    def continue_from(self, place: ShowPlace) -> None:
+    def continue_from(self, position: ShowPosition) -> None:
         """Take the clock and the votes of an earlier show of these slides."""
-        self.has_begun, self._started_s = place.has_begun, place.started_s
-        self.cache.polls = place.polls
+        self.has_begun, self._started_s = position.has_begun, position.started_s
+        self.cache.polls = position.polls
 
     def end(self) -> None:
         """Stop showing slides."""
