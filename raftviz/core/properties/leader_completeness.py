@@ -78,6 +78,7 @@ def _lacks(leader: Server, commit: Fact) -> bool:
 def _failure(
     context: CheckContext, leader: Server, missing: Sequence[Fact], earlier: int
 ) -> CheckFailure:
+    """Describe a leader that lacks the ``missing`` committed entries. The text names the last of them."""
     commit = missing[-1]
     term, entry = commit.value
     still_leads = leader is context.new or any(
