@@ -5,7 +5,7 @@ allowed logs for each server. Before a reign, a follower may have any log that i
 leader can turn into an allowed one. So the search only chooses the leader and its voters.
 
 The searches are generators that yield None after each bit of work. So the window can respond. They raise
-OutOfStepsError at their limit.
+WorkLimitError at their limit.
 """
 
 from collections import defaultdict, deque
@@ -79,8 +79,8 @@ class BackwardSearch:
         self._tried: dict[Era, list[tuple[Demand, int]]] = defaultdict(list)
         self._met: set[tuple[int, Demand, int]] = set()
 
-    def _spend(self, steps: int) -> None:
-        self.sets.limit.spend(steps * self._weight)
+    def _spend(self, units: int) -> None:
+        self.sets.limit.spend(units * self._weight)
 
     def through(self, era: Era, goal: Demand) -> Iterator[Way | None]:
         """Yield the ways through an era that end in a demand, those with the fewest reigns first."""

@@ -26,7 +26,7 @@ from raftviz.core.analysis.position import (
     voters_for,
 )
 from raftviz.core.analysis.reigns import NOT_DECIDED, Possibility, Reign, logs_after
-from raftviz.core.analysis.step_limit import OutOfStepsError, StepLimit
+from raftviz.core.analysis.work_limit import WorkLimit, WorkLimitError
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import enumerated, say
@@ -81,7 +81,7 @@ class _Prelude:
 
 
 def _preludes(
-    position: Position, around: ClusterCircumstances, limit: StepLimit
+    position: Position, around: ClusterCircumstances, limit: WorkLimit
 ) -> Iterator[_Prelude]:
     """Yield what the current leaders can still do. Even a stale one can write, and reach servers in old terms.
 
@@ -113,17 +113,17 @@ def _preludes(
 
 
 class FateFinder:
-    """Answers for the entries of one position. All its searches share one limit of steps.
+    """Answers for the entries of one position. All its searches share one limit of work.
 
     The last reign of a “yes” names only the winner. What it does then is obvious.
     """
 
     def __init__(self, position: Position, around: ClusterCircumstances | None = None) -> None:
         self._position, self._around = position, around or ClusterCircumstances()
-        self._limit = StepLimit()
+        self._limit = WorkLimit()
         try:
             self._preludes = [*_preludes(position, self._around, self._limit)]
-        except OutOfStepsError:
+        except WorkLimitError:
             self._preludes = []
         self._possible = {
             server: {own}.union(*(prelude.choices[server] for prelude in self._preludes))
@@ -241,7 +241,7 @@ class FateFinder:
                 found := (yield from self._search(is_wanted))
             ):
                 return found
-        except OutOfStepsError:
+        except WorkLimitError:
             return NOT_DECIDED
         best = max(map(freshness, filter(is_wanted, logs.values())), default=(0, 0))
         refusing = (log for log in logs.values() if freshness(log) > best)

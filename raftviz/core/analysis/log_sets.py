@@ -12,7 +12,7 @@ from math import inf
 from typing import NamedTuple
 
 from raftviz.core.analysis.position import Terms, entries_in, freshness, has
-from raftviz.core.analysis.step_limit import StepLimit
+from raftviz.core.analysis.work_limit import WorkLimit
 
 LogSet = int
 """A set of logs: the bit n stands for ``LogSets.forms[n]``."""
@@ -41,7 +41,7 @@ def members(logs: LogSet) -> Iterator[int]:
 class LogSets:
     """Numbers the beginnings of some logs. Unseen entries can have terms from ``first_unseen`` on."""
 
-    def __init__(self, logs: Iterable[Terms], first_unseen: float, limit: StepLimit) -> None:
+    def __init__(self, logs: Iterable[Terms], first_unseen: float, limit: WorkLimit) -> None:
         self.limit = limit
         seen: list[Terms] = [(), *entries_in(logs)]
         self.last_entries = {entry[-1]: entry for entry in seen if entry}

@@ -16,7 +16,7 @@ from raftviz.core.analysis.objections import objections
 from raftviz.core.analysis.position import Position, entries_in
 from raftviz.core.analysis.reigns import NOT_DECIDED, Possibility, Reign, logs_after
 from raftviz.core.analysis.retelling import retold
-from raftviz.core.analysis.step_limit import OutOfStepsError, StepLimit
+from raftviz.core.analysis.work_limit import WorkLimit, WorkLimitError
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import enumerated, paragraph, say
@@ -38,13 +38,13 @@ def can_occur(position: Position, max_term: int = NEVER) -> Generator[None, None
     eras = _eras(position, limits)
     try:
         return NOT_DECIDED if len(eras) > _MOST_ERAS else (yield from _search(position, eras))
-    except OutOfStepsError:
+    except WorkLimitError:
         return NOT_DECIDED
 
 
 def _search(position: Position, eras: Sequence[Era]) -> Generator[None, None, Possibility]:
     logs, empty = position.logs, dict.fromkeys(position.logs, ())
-    limit, has_doubt, reached = StepLimit(), False, set[int]()
+    limit, has_doubt, reached = WorkLimit(), False, set[int]()
     # A history without unseen entries is easier to follow, and faster to find.
     for first_unseen in (inf, 1):
         sets = LogSets(logs.values(), first_unseen, limit)

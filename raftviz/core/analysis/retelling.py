@@ -7,20 +7,20 @@ import attrs
 
 from raftviz.core.analysis.position import Logs, Position, Terms, has
 from raftviz.core.analysis.reigns import Reign, logs_after
-from raftviz.core.analysis.step_limit import OutOfStepsError, StepLimit
+from raftviz.core.analysis.work_limit import WorkLimit, WorkLimitError
 
 
-def retold(reigns: list[Reign], position: Position, limit: StepLimit) -> tuple[Reign, ...]:
+def retold(reigns: list[Reign], position: Position, limit: WorkLimit) -> tuple[Reign, ...]:
     """Return a history with the same end, in which entries stay with their leaders, and are copied at once."""
     teller = _Reteller(reigns, position, limit)
-    with suppress(OutOfStepsError):  # The history is right after each change.
+    with suppress(WorkLimitError):  # The history is right after each change.
         for changes in (teller.early_copies, teller.other_leaders, teller.early_copies):
             teller.try_all(changes)
     return tuple(teller.reigns)
 
 
 class _Reteller:
-    def __init__(self, reigns: list[Reign], position: Position, limit: StepLimit) -> None:
+    def __init__(self, reigns: list[Reign], position: Position, limit: WorkLimit) -> None:
         self.reigns, self._goal, self._limit = [*reigns], position.logs, limit
         self._given_terms = {position.term_of(leader) for leader in position.leaders}
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.analysis import step_limit
+from raftviz.core.analysis import work_limit
 from raftviz.core.analysis.answers import answers_about, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.position_text import read_position
@@ -82,7 +82,7 @@ def test_a_stale_leader_that_writes_again_endangers_an_entry_on_a_majority():
 
 
 def test_beyond_the_limit_of_steps_the_answer_is_unknown(monkeypatch):
-    monkeypatch.setattr(step_limit, "MOST_STEPS", 1)
+    monkeypatch.setattr(work_limit, "MOST_UNITS", 1)
     answers = about(TWO_ELECTIONS)
     assert (answers.origin.is_possible, fates(answers)[1, 3]) == (None, "unknown")
 

@@ -5,7 +5,7 @@ import tracemalloc
 
 import pytest
 
-from raftviz.core.analysis import step_limit
+from raftviz.core.analysis import work_limit
 from raftviz.core.analysis.answers import answers_about
 from raftviz.core.analysis.fates import FateFinder
 from raftviz.core.analysis.origin import can_occur
@@ -16,7 +16,7 @@ from tests.core.analysis.hard_positions import HARD_POSITIONS
 MOST_BYTES = 250_000_000
 """The interpreter and the program need the rest of 300 MB."""
 
-STEPS = step_limit.MOST_STEPS // 10
+UNITS = work_limit.MOST_UNITS // 10
 """Measuring slows the solver down, so these tests give it a tenth of its limit, and allow a tenth."""
 
 
@@ -30,18 +30,18 @@ def search(position):
 
 @pytest.fixture(autouse=True)
 def _smaller_limit(monkeypatch):
-    monkeypatch.setattr(step_limit, "MOST_STEPS", STEPS)
+    monkeypatch.setattr(work_limit, "MOST_UNITS", UNITS)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", HARD_POSITIONS)
-def test_the_limit_of_steps_bounds_the_calls(name):
+def test_the_limit_of_work_bounds_the_calls(name):
     calls = 0
 
     def count(_frame, event, _argument):
         nonlocal calls
         calls += event == "call"
-        assert calls < 30 * STEPS
+        assert calls < 30 * UNITS
 
     before = sys.getprofile()
     sys.setprofile(count)
@@ -53,7 +53,7 @@ def test_the_limit_of_steps_bounds_the_calls(name):
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", HARD_POSITIONS)
-def test_the_limit_of_steps_bounds_the_memory(name):
+def test_the_limit_of_work_bounds_the_memory(name):
     tracemalloc.start()
     try:
         search(HARD_POSITIONS[name])
