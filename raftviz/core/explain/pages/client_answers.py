@@ -187,6 +187,7 @@ def _rival(
 
 
 def _result_answer(course: RequestCourse) -> WhyAnswer:
+    """Answer how a client got its result: from a read, or from an entry and its commit."""
     past, request, tickets = course.past, course.request, _tickets(course.past)
     receipt, title = _receipt(past, request), _title(past, request, tickets)
     response = past.record(request.done).event
@@ -312,6 +313,7 @@ def _repeat_title(past: RunPast, request: SentRequest) -> Phrase:
 
 
 def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyAnswer:
+    """Answer why a request is in the log twice, and say whether the servers execute the repeat."""
     past, (first, repeat) = course.past, copies[:2]
     pairs = zip(course.attempts, course.outcomes, strict=True)
     delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)

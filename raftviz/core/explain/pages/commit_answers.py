@@ -46,6 +46,7 @@ def explain_commit(page: EntryPage) -> bool:
 
 
 def _tell_commit(page: EntryPage, event: int) -> None:
+    """Write which copies the leader counted when it committed the entry in ``event``."""
     past, entry = page.past, page.entry
     page.event, page.rule = event, why.LEADER_COMMITS.rule
     because = past.record(event).find(why.LEADER_COMMITS) if event >= 0 else None

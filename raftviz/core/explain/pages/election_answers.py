@@ -68,6 +68,7 @@ def about_event(past: RunPast, number: int) -> PickedQuestion | None:
 
 
 def _of_event(past: RunPast, number: int) -> _Offer | None:
+    """Return the question about what an event did to a server's role or votes, or None."""
     record = past.record(number)
     before, after = record.before, record.after
     if not (isinstance(before, Host) and isinstance(after, Host) and after.is_up):
@@ -103,6 +104,7 @@ def _of_event(past: RunPast, number: int) -> _Offer | None:
 
 
 def _offers(past: RunPast) -> Iterator[_Offer]:
+    """Yield the questions about the number of leaders, each server's role, and the last refused election."""
     leaders, servers = leader_answers.leaders(past), past.moment.servers
     if not leaders and not any("role" in past.host(server).unknown for server in servers):
         answer = partial(vote_answers.no_leader, past)

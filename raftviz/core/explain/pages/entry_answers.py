@@ -55,6 +55,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
 
 
 def _lacking(page: EntryPage) -> bool:
+    """Write why a server lacks the entry. Return False if the question does not apply."""
     past, entry, me, event = page.past, page.entry, page.picked.who, page.picked.event
     page.rule = "send-entries"
     if event >= 0 and past.record(event).part != me:
@@ -90,6 +91,7 @@ def _lacking(page: EntryPage) -> bool:
 
 
 def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
+    """Write why the requests of ``leader``, which leads until the event ``end``, have not brought the entry."""
     past, entry, me = page.past, page.entry, page.picked.who
     if me not in known_cluster(past.moment, leader.id).configuration_of(leader.server).members:
         template = (
@@ -133,6 +135,7 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
 
 
 def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
+    """Write how the leader will send the entry again, after its last request had this ``fate``."""
     past, me = page.past, page.picked.who
     moment, window = past.moment, leader.server.as_leader.flow.get(me)
     if not guarantees_hold(moment) or window is None or not leader.is_up:
@@ -175,6 +178,7 @@ def _tell_repetition(page: EntryPage) -> bool:
 
 
 def _deletion(page: EntryPage) -> bool:
+    """Write why the entry was deleted, or why it will be. Return False if neither is the case."""
     past, entry = page.past, page.entry
     page.rule = why.REPLACE_ENTRIES.rule
     is_kept = any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment))

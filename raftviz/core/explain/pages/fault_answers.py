@@ -192,6 +192,7 @@ def _named(past: RunPast, noun: _MessageNoun, messages: list[StoppedMessage]) ->
 
 
 def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) -> Phrase:
+    """Return the first sentence of the answer, which says what the fault has stopped."""
     past, messages = fault.past, list(fault.messages)
     act, parts = action_of(past.record(fault.number)), []
     if leader := fault.stopped_leader:

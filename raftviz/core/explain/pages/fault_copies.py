@@ -108,6 +108,7 @@ def _holders(past: RunPast, commit: int) -> tuple[int, ...]:
 def _commit(
     past: RunPast, leader: int, term: int, index: int, messages: list[StoppedMessage]
 ) -> FaultEffect | None:
+    """Say whether the stopped ``messages`` have delayed or prevented the commit of the entry at ``index``."""
     first = messages[0].event
     host = past.as_of(first).host(leader)
     if not leads(host, term) or host.server.commit_index >= index:

@@ -144,6 +144,7 @@ def _one_way(fault: PastFault, then: RunPast, leader: int) -> Iterator[FaultEffe
 
 
 def _majority(fault: PastFault, event: int, leader: int) -> Iterator[FaultEffect]:
+    """Say whether a leader could reach a majority after ``event``, and if not, whether it stepped down."""
     past, then = fault.past, fault.past.as_of(event)
     reached, is_enough = reached_servers(then, leader)
     down = past.first_after(("role", leader), event)

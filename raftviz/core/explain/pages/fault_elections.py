@@ -166,6 +166,7 @@ def _running_timer(past: RunPast, silence: _Silence) -> FaultEffect:
 
 
 def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffect]:
+    """Say that a follower timed out without heartbeats, and who won the election that followed."""
     past, me, leader, end = fault.past, silence.host.id, silence.leader, silence.end
     lost = past.index.facts.forwards(("lost", leader, me), silence.host.timer_cause, end)
     losses = {blame_for(past, loss): loss for loss, _ in lost}
@@ -264,6 +265,7 @@ def vote_effects(fault: PastFault) -> Iterator[FaultEffect]:
 
 
 def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | None:
+    """Say whether the candidate ``me`` won the election in which a fault stopped this message."""
     message, then = stopped.flight.message, past
     term = raft.term_of(message)
     if isinstance(message, raft.PreVoteRequest | raft.PreVoteResponse):

@@ -324,6 +324,7 @@ def _direction(line: ExchangeLine) -> str:
 
 
 def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Text) -> Phrase:
+    """Fill a template about one or several lines of a roll call, with the right number and tense."""
     line, naming = lines[0], past.moment.naming
     wording, main, direction = line.wording, line.exchanges[0], _direction(line)
     servers, is_many = naming.mentions(each.server for each in lines), bool(lines[1:])

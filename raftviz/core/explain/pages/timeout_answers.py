@@ -114,6 +114,7 @@ def _unknown_leader(past: RunPast, me: int) -> tuple[RollSummary, RollCall | Non
 
 
 def _silence(past: RunPast, leader: int, me: int) -> tuple[RollSummary, RollCall | None]:
+    """Return a clause that says why no heartbeat reset the timer of ``me``, and the roll call that shows it."""
     roll_call, reset = heartbeat_roll_call(past, leader, me), past.host(me).timer_cause
     (line,) = roll_call.lines
     assert isinstance(line, ExchangeLine)

@@ -293,6 +293,7 @@ class ChangeText:
         return _UNTOLD if lacks_message or change.kind is Kind.REDIRECT else usual, {}
 
     def _of_client(self, number: int) -> EventClause:
+        """Return the clause for a client's request, retry or response. The request began in the event ``number``."""
         change, client = self.change, self.change.record.after
         request = self._moment.branch[number]
         assert isinstance(request.after, Client)

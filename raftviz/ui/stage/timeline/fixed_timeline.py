@@ -55,6 +55,7 @@ class FixedTimeline:
         only_elections: bool = False,
         head_us: int = NEVER,
     ) -> None:
+        """Read the messages, actions, disk writes, leases and results of clients that the time range shows."""
         self._index = TimelineIndex(history, branch)
         self._index.extend(branch.count_at(end_us))
         self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)

@@ -71,6 +71,7 @@ class TimelineView(TimeChart):
     _first_painted = Signal()
 
     def __init__(self) -> None:
+        """Create an empty timeline, which has no branch to show yet."""
         super().__init__(_FIRST_US_PER_PX)
         self._chart, self._kept = PaintedChart(), PixmapCache()
         self._history: History | None = None

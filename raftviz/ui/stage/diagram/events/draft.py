@@ -172,6 +172,7 @@ class DiagramDraft:
         return ([*series][-1] for _, series in groupby(self._read_marks(), series_of))
 
     def _read_marks(self) -> Iterator[EventMark]:
+        """Yield the marks of the events in order, without heartbeats and retries that change nothing."""
         scope, said = self.scope, defaultdict[int, set[object]](set)
         named = {scope.focus, scope.story.awaited, *(harm.event for harm in scope.harms)}
         for number in self._numbers:

@@ -96,6 +96,7 @@ def _summary(scope: DiagramScope, last: EventMark, own: list[_Attempt]) -> Event
 def _attempts(
     scope: DiagramScope, marks: Sequence[EventMark], arrows: Sequence[MessageArrow]
 ) -> list[_Attempt]:
+    """Group the marks and arrows of elections by the timeout with which each attempt began."""
     attempts, latest = list[_Attempt](), dict[int, _Attempt]()
     tries = Counter[tuple[int, int]]()
     for mark in marks:

@@ -77,6 +77,7 @@ class MarkMaker:
         return with_action_name(self._mark_of_changes(number, response), self._scope, number)
 
     def _mark_of_changes(self, number: int, response: Flight | None) -> EventMark | None:
+        """Return the mark for what an event has changed, or None if there is nothing to draw."""
         scope, record = self._scope, self._end.branch[number]
         before, after = record.before, record.after
         if record.creates_server or not (isinstance(before, Host) and isinstance(after, Host)):

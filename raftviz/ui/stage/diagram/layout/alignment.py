@@ -61,6 +61,7 @@ def _combed_alike(
 def _merged(
     diagrams: Sequence[Diagram], columns: list[list[Column]], upper_spots: dict[Spot, Spot]
 ) -> Iterator[Abreast]:
+    """Yield the columns of all diagrams in one order. Columns with the same event share a position."""
     if len(diagrams) == 1:
         yield from ({0: column} for column in columns[0])
         return

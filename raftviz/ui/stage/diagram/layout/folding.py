@@ -119,6 +119,7 @@ def _can_fold(arrow: MessageArrow, opened: Container[int]) -> bool:
 
 
 def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> Iterator[Station]:
+    """Return the stations of a diagram in order, each with those of its arrows that are drawn."""
     marks = {mark.spot: _shortened(mark) if is_tight else mark for mark in diagram.marks}
     tiled = {
         mark.spot for mark in diagram.marks if any(sign.form in TILE_FORMS for sign in mark.signs)

@@ -96,6 +96,7 @@ class Placement:
         area: Box,
         sizes: DiagramSizes,
     ) -> None:
+        """Route the arrows between the stations of a finished track, and then improve the places of the notes."""
         self.draft, self.diagram, self.ys, self.area, self.sizes = (
             draft,
             track.diagram,
@@ -248,6 +249,7 @@ class Placement:
             yield from ((*corners, (it, y)) for it in xs if it == x or left < it < right)
 
     def _path(self, arrow: MessageArrow, *, ends_early: bool = False) -> tuple[Point, ...]:
+        """Return the corners of an arrow. The arrow of a message that has not arrived ends before the receiver."""
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
         x = self.edge  # An earlier message begins where the starting states end.

@@ -121,6 +121,7 @@ class Track:
         *,
         is_tight: bool,
     ) -> None:
+        """Begin a track at ``left`` with the starting state of each lane. ``ys`` has the heights of the lanes."""
         self.clients = ClientTrack(diagram, client_ys, left, sizes, is_tight=is_tight)
         self._client_rows = client_rows(len(client_ys)) * sizes.font
         self.diagram, self._ys, self._left, self._sizes = diagram, ys, left, sizes
