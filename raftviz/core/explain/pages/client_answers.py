@@ -111,6 +111,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     if picked.kind is QuestionKind.REPEATED:
         copies = _repeats(past, request)
         return _repeat_answer(course, copies) if copies else None
+    assert picked.kind in (QuestionKind.WAITS, QuestionKind.RESULT)
     if request.done >= 0:
         return _result_answer(course)
     client = past.moment.state.clients[request.client]

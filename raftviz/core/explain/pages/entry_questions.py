@@ -138,12 +138,14 @@ def title(past: RunPast, picked: PickedQuestion, entry: Entry) -> Phrase:
             template += " not know that {entry} is <committed>?"
         case QuestionKind.LACKS_ENTRY:
             template = "Why does {servers} lack {entry}?"
-        case _:
+        case QuestionKind.DELETION:
             template = "Why will {entry} be deleted?"
             if picked.who:
                 event = facts.last_deletion(past, entry, picked.who)
                 is_lost = event >= 0 and not isinstance(moment.branch[event].event, Delivered)
                 template = f"Why did {{servers}} {'lose' if is_lost else 'delete'} {{entry}}?"
+        case _:
+            raise ValueError(f"{picked.kind} has no title among the questions about entries")
     names = moment.naming.mentions(filter(None, servers))
     return say(template, entry=entry_name(past, entry), servers=names)
 

@@ -1,7 +1,7 @@
 """The modules that ask and answer the questions of *Why?*."""
 
 from collections.abc import Iterable
-from typing import Protocol
+from typing import Protocol, assert_never
 
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import (
@@ -41,8 +41,38 @@ def topic_questions(past: RunPast) -> list[WhyQuestion]:
 
 
 def topic_answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
-    """Return the answer of the first topic that can answer a question, or None."""
-    return next(filter(None, (topic.answer(past, picked) for topic in TOPICS)), None)
+    """Return the answer to a question, or None if the question does not apply at the moment."""
+    return _topic_of(picked.kind).answer(past, picked)
+
+
+def _topic_of(kind: QuestionKind) -> WhyTopic:
+    match kind:
+        case QuestionKind.FAULT:
+            return fault_answers
+        case (
+            QuestionKind.NO_LEADER
+            | QuestionKind.TWO_LEADERS
+            | QuestionKind.LEADS
+            | QuestionKind.NOT_WON
+            | QuestionKind.RISING_TERM
+            | QuestionKind.TIMED_OUT
+            | QuestionKind.NO_TIMEOUT
+            | QuestionKind.STEPPED_DOWN
+            | QuestionKind.RETURNED
+            | QuestionKind.OTHER_VOTE
+        ):
+            return election_answers
+        case QuestionKind.WAITS | QuestionKind.RESULT | QuestionKind.REPEATED:
+            return client_answers
+        case (
+            QuestionKind.LACKS_ENTRY
+            | QuestionKind.COMMIT
+            | QuestionKind.UNKNOWN_COMMIT
+            | QuestionKind.DELETION
+        ):
+            return entry_answers
+        case _:
+            assert_never(kind)
 
 
 def own_answer(past: RunPast, number: int) -> WhyAnswer | None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Set
 from functools import partial
+from typing import assert_never
 
 from raftviz.core.explain.wordings.action_text import act_sentence, event_words
 from raftviz.core.reason_words.table import words_for
@@ -185,7 +186,8 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
             )
         case ActionPerformed():
             return act_sentence(event, record.part, naming=naming)
-    raise TypeError(event)
+        case _:
+            assert_never(event)
 
 
 def event_clause(record: Record, naming: Naming) -> Phrase:

@@ -1,5 +1,7 @@
 """Finds and describes what is at the mouse position in the timeline, such as a message."""
 
+from typing import assert_never
+
 import attrs
 import numpy as np
 
@@ -143,6 +145,8 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
         case MessageFate.FLYING:
             state = "Still held" if index.legs.value(row, "held") else "Not delivered yet"
             lines.append(f"{state}{when('at', head_us)}")
+        case _:
+            assert_never(fate)
     return joined("\n", lines)
 
 

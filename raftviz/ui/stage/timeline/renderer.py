@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from math import inf
+from typing import assert_never
 
 import attrs
 import numpy as np
@@ -323,7 +324,8 @@ class TimelineRenderer:
             at = self._pointer(x, y)
             found = hit_test.band_at(self.picture, at) or hit_test.split_at(self.picture, at)
         words: Text
-        match None if self._is_hidden(found, moment) else found:
+        shown = None if self._is_hidden(found, moment) else found
+        match shown:
             case bookmark_flags.FlagSign(marked=marked):
                 words = bookmarks_text(marked, self.picture.times)
             case ActionMark() as mark:
@@ -334,8 +336,10 @@ class TimelineRenderer:
                 words = hit_test.split_words(self.index, split)
             case int(row):
                 words = hit_test.leg_words(self.index, row, self.head_us)
-            case _:
+            case Split() | None:
                 words = ""
+            case _:
+                assert_never(shown)
         return words
 
     def _pointer(self, x: float, y: float) -> hit_test.Pointer:

@@ -3,6 +3,8 @@
 import attrs
 import pytest
 
+from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.pages import entry_questions
 from raftviz.core.explain.pages.answer import QuestionGroup
 from raftviz.core.explain.pages.questions import MOST_QUESTIONS, all_questions, questions_at
 from raftviz.core.session import selection
@@ -97,3 +99,11 @@ def test_an_overtaking_booking_is_listed_once_and_instead_of_its_commit():
     titles = [str(question.title) for question in listed(asked)]
     assert sum("who booked" in title for title in titles) == 1
     assert not any("committed" in title for title in titles)
+
+
+def test_a_question_of_another_kind_does_not_get_the_title_of_a_deletion(troubled):
+    past = RunPast(troubled.causality, troubled.at())
+    (entry,) = past.host(1).server.log.slice(1, 1)
+    picked = selection.PickedQuestion(selection.QuestionKind.LEADS, 0, entry.index, entry.term)
+    with pytest.raises(ValueError, match="has no title"):
+        entry_questions.title(past, picked, entry)
