@@ -110,7 +110,7 @@ class _Chart:
             colored(self.painter, None, fill).drawRoundedRect(box, 5, 5)
 
     def stream(self, stream: MessageStream) -> None:
-        """Paint a band in the place of messages that are too dense for arrows."""
+        """Paint a shaded area in the place of messages that are too dense for arrows."""
         scale, lanes, theme = self.picture.scale, self.picture.lanes, self.style.theme
         left = max(scale.x(stream.start_us), -20.0)
         right = min(scale.x(stream.end_us), self.picture.head_x, scale.width + 20.0)
