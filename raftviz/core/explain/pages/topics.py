@@ -46,6 +46,7 @@ def topic_answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
 
 
 def _topic_of(kind: QuestionKind) -> WhyTopic:
+    """Return the topic that answers a kind of question. A new kind fails the type check until it has one."""
     match kind:
         case QuestionKind.FAULT:
             return fault_answers
