@@ -135,6 +135,7 @@ def _corrected(
     *,
     is_reworded: bool,
 ) -> "Assignment":
+    """Save in the assignment's file which earlier wordings still count, and return the assignment."""
     from raftviz.teaching.classes.class_plan import editable_bytes  # noqa: PLC0415
     from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
     from raftviz.teaching.homework.work_matching import version_of  # noqa: PLC0415

@@ -462,6 +462,7 @@ def _candidacies(
     down: frozenset[int],
     is_cut: Callable[[int, int], bool] = lambda *_: False,
 ) -> Iterator[Candidacy]:
+    """Yield for each running server which votes it gets if it alone starts an election."""
     running = [servers[number] for number in sorted(servers.keys() - down)]
     new_term = max(server.current_term for server in servers.values()) + 1
     for own in running:

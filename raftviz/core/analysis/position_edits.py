@@ -1,6 +1,7 @@
 """The small changes with which a user sets up a position."""
 
 from enum import Enum
+from typing import assert_never
 
 import attrs
 
@@ -59,6 +60,8 @@ class PositionEdit:
                 logs[len(logs) + 1] = logs[1][:assumed]
             case PositionPart.REMOVED:
                 del logs[server]
+            case _:
+                assert_never(self.part)
         numbers = {old: new for new, old in enumerate(logs, 1)}
         return attrs.evolve(
             position,

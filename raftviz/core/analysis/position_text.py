@@ -104,6 +104,7 @@ def _read_words(text: str) -> Position | None:
 
 
 def _read_known_form(text: str) -> Position:
+    """Return the position in a text whose rows all have a known form. Raises TypedLogError."""
     lines = split_lines(text)
     rows, notes = _joined(_read_rows(lines.pieces))
     if not rows:

@@ -247,6 +247,7 @@ class _RowReader:
         return True
 
     def _read_entries(self) -> None:
+        """Read the entries of the row. Raises TypedLogError for an empty cell, or for mixed separators."""
         entries, separators = self.row.entries, self.row.separators
         while entry := self._take(self._form):
             entries.append(entry)

@@ -4,6 +4,8 @@ An event contains its kind, its time, the server or client to which it belongs, 
 server or client, and the messages that it sends.
 """
 
+from typing import assert_never
+
 import attrs
 
 from raftviz.core.properties.properties import BY_NAME
@@ -251,7 +253,10 @@ def _own_fields(event: Event, context: DecodeContext) -> JsonObject:
                 for key, field_value in (("text", text), ("violates", violates))
                 if field_value
             }
-    return {}
+        case TimedOut() | Wrote() | Applied() | Woke():
+            return {}
+        case _:
+            assert_never(event)
 
 
 def encode_part(before: Part | None, after: Part, context: DecodeContext) -> JsonObject:

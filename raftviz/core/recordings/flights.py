@@ -111,6 +111,7 @@ class FlightReader:
     def _new(
         self, track: BranchBeingRead, data: JsonObject, sender: Address, others: list[Flight]
     ) -> Flight:
+        """Read a message that an event sends. If the line does not say when it ends, use the prescan."""
         names, place = self._context.names, len(track)
         source = get(data, "from", names.address, sender)
         target = need(data, "to", names.address)

@@ -130,6 +130,7 @@ def _with_members(read: ReadLog, data: Mapping[str, Json], names: Names) -> Read
 
 
 def _spliced(old: ReadLog | None, data: Mapping[str, Json], entries: Entries) -> ReadLog:
+    """Return the log in which the entries of a line replace the old ones from the index ``from`` on."""
     added = get(data, "entries", entries.entries, ())
     last = old.log.last_index if old is not None else 0
     first = get(data, "from", lambda it: valid.integer(it, 1), 0)

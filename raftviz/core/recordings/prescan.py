@@ -105,6 +105,7 @@ class PrescanIndex:
         return self.longest_us or _USUAL_US
 
     def _scan_line(self, data: dict[str, Json]) -> None:
+        """Collect what one line says about branches, clients, and the sending and the end of messages."""
         if "schema" in data:
             self._names = read_names(data.get("servers"))
             return

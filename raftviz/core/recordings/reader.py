@@ -158,6 +158,7 @@ class RecordingReader:
     # Read the header and the initial state
 
     def _read_header(self, data: JsonObject) -> None:
+        """Check the first line, read its names and settings, and give each part an unknown state."""
         if data.get("schema") != schema.SCHEMA:
             raise InvalidValue(
                 f"this file is not a recording: the first line must contain “schema”: “{schema.SCHEMA}”"

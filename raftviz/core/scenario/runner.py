@@ -1,6 +1,7 @@
 """Run the statements of a parsed scenario on a simulated cluster."""
 
 from collections.abc import Iterator
+from typing import assert_never
 
 import attrs
 
@@ -79,6 +80,7 @@ class ScenarioRunner:
         bookmarks: dict[str, Moment] | None = None,
         most: int = 0,
     ) -> None:
+        """Prepare the cluster and the empty results. No statement runs before ``play`` or ``playing``."""
         self.scenario = scenario
         self.world = world or World.at(_history_of(scenario))
         self.watcher: Watcher | None = self.world.watcher
@@ -180,6 +182,7 @@ class ScenarioRunner:
         return self.world.branch
 
     def _play(self, placed: syntax_tree.NumberedStatement) -> Iterator[None]:  # noqa: C901, PLR0912 - one case for each kind of statement
+        """Run one statement, and yield regularly if it simulates many events."""
         statement = placed.statement
         world = self.world
         previous_at, self._previous_at = self._previous_at, None
@@ -225,6 +228,8 @@ class ScenarioRunner:
                 self._open(statement, placed)
             case syntax_tree.Trace():
                 yield from self._compare(statement)
+            case _:
+                assert_never(statement)
 
     # Perform actions
 

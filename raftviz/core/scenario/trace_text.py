@@ -37,6 +37,7 @@ def message_text(message: messages.Message, naming: Naming = STANDARD_NAMING) ->
 
 
 def _fields(message: messages.Message, naming: Naming) -> str:  # noqa: C901, PLR0911 - one line for each type
+    """Return the fields of a message as short text, such as “term=1 last=0:0”."""
     if isinstance(message, messages.RequestVoteRequest | messages.PreVoteRequest):
         last = f"term={message.term} last={message.last_log_index}:{message.last_log_term}"
         is_transfer = (

@@ -296,6 +296,7 @@ class SpeedLimits:
         return self._time_us + (0 if self._elections else (self._known_us - self._time_us) / 8)
 
     def _read_ahead(self, time_us: float) -> None:
+        """Read the events soon after this time, and collect their speed limits and auto-pauses."""
         events = self._events
         if events is None or not (
             events.are_current()

@@ -30,7 +30,7 @@ class CaptionEvent:
         """The number of events up to and including the event that the sentence tells."""
         self._priority = Priority.BACKGROUND
         self._waiting: list[Milestone] = []
-        """The milestones that can be told next: the most important one since the told event, and the last one."""
+        """The milestones that can be told next: the highest in priority since the told event, and the last one."""
         self._since_s = 0.0
         self._secrecy = NO_SECRETS
 
@@ -78,6 +78,7 @@ class CaptionEvent:
         return host.server.current_term > record.after.server.current_term
 
     def _tell_next(self, session: Session, now_s: float) -> None:
+        """Switch to the best waiting milestone if it outranks the current one, or that one has had its time."""
         if not self._waiting:
             return
         moment, last = session.moment, self._waiting[-1]

@@ -235,7 +235,7 @@ class Milestones:
     def stops(self, branch: Branch, first: int, last: int) -> list[int]:
         """Return the positions between two positions at which a presentation stops, as numbers of events.
 
-        It stops only once for each time: after the last of the most important milestones.
+        It stops only once for each time: after the last of the milestones with the highest priority.
         """
         stops, found = self._stops(branch, first, last), dict[int, int]()
         stops.sort(key=attrgetter("priority"))

@@ -29,7 +29,7 @@ from raftviz.raft.server import Leader, Server
 
 
 class Priority(IntEnum):
-    """How much a milestone matters. If there is no time or no room for all, the more important ones stay."""
+    """How much a milestone matters. If there is no time or no room for all, the higher priorities stay."""
 
     BACKGROUND = 0
     """An event of a command that a client sends regularly."""
@@ -314,6 +314,7 @@ def _of_server(
 
 
 def _of_new_entries(history: History, branch: Branch, added: Change) -> Milestone | None:
+    """Return the milestone of an event that adds entries to a log, or None if the copy is routine."""
     number, entries, new = added.number, added.entries, added.server
     committed = branch.committed(number)
     commit = committed.event_of(entries[0].index, entries[0].term)

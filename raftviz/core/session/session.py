@@ -74,6 +74,7 @@ class Session(HistoryCursor):
     """
 
     def __init__(self, history: History, checker: Checker, title: str = "") -> None:
+        """Create a session for a history. The ``checker`` has the violations of this history."""
         super().__init__(history, checker)
         self.title = title
         self.notice = ""

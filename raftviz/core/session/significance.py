@@ -57,7 +57,7 @@ def ends_fine_step(moment: Moment) -> bool:
 
 
 def after_main_event(moment: Moment) -> Moment:
-    """Return the moment after the event that a step's caption describes: the most important significant one."""
+    """Return the moment after the event that a step's caption describes: the significant one of highest priority."""
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard or not ends_short_write(last, moment):
         return before_write(moment)
