@@ -39,6 +39,7 @@ class Announcer(QObject):
     """Announces each new text once. Without a screen reader, it reads nothing."""
 
     def __init__(self, window: WindowParts) -> None:
+        """Connect to each signal after which the window can show a new text."""
         super().__init__(window)
         self._window, context = window, window.context
         self._lessons, self._home = context.get(LessonController), context.get(HomeController)

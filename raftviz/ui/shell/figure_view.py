@@ -28,6 +28,7 @@ class FigureView(Overlay):
     def __init__(
         self, window: WindowParts, point_at: Callable[[Picked | None], None], spotlight: Overlay
     ) -> None:
+        """Create the view. ``point_at`` receives what the teacher points at, and ``spotlight`` stays on top."""
         super().__init__(window.stage)
         self._spotlight = spotlight
         self.setAccessibleName("Figure")
@@ -70,6 +71,7 @@ class FigureView(Overlay):
             detour.is_figure = not self.isHidden()
 
     def _cover_or_hide(self) -> None:
+        """Cover the stage if the slide asks for a figure, and a figure can explain the shown run."""
         session, detour = self._controller.session, self._show.detours.current
         shown, origin = self._show.shown, self._show.detours.origin
         is_other_run = bool(self._show.detours.title)

@@ -165,6 +165,7 @@ class MainWindow(WindowParts):
         self.logs.set_timer_explained(explained=not knows_timers(self.progress))
 
     def _connect_controllers(self) -> None:
+        """Connect the signals with which one feature asks for another, which it must not import."""
         from raftviz.ui.panels.selection.commands import open_position
         from raftviz.ui.teaching.classes.commands import list_slides
         from raftviz.ui.teaching.exams.commands import show_exam

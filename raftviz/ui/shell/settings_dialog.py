@@ -32,6 +32,7 @@ class SettingsDialog(ScrollingDialog):
     """Shows all settings. Each change takes effect immediately."""
 
     def __init__(self, context: AppContext) -> None:
+        """Create a row for each setting, with the functions that read and change its value."""
         super().__init__("Settings", context.window)
         self._context = context
         self._preferences = preferences = context.preferences

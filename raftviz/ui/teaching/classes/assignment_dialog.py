@@ -74,6 +74,7 @@ class AssignmentDialog(Dialog):
     """Emitted when the assignment has been written to this file."""
 
     def __init__(self, context: AppContext) -> None:
+        """Create the tree of choices, its preview, and the list of an empty assignment."""
         super().__init__("Set homework", context.window, width=920, height=660)
         self._context, self._opened, self._opened_data = context, _NEW, b""
         self.path: Path | None = None

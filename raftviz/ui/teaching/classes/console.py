@@ -55,6 +55,7 @@ class Console(QWidget):
     """A window for the teacher's screen, while the main window is on the projector."""
 
     def __init__(self, context: AppContext, plans: ClassPlans, theme: Theme) -> None:
+        """Create the teacher's screen for the open plan. It accepts the same keys for slides as the main window."""
         super().__init__(windowTitle="Teacher's screen — raftviz")
         show, actions = plans.show, context.actions
         assert show is not None

@@ -75,6 +75,7 @@ class HomeworkChoices(QTreeWidget):
     """Emitted when the teacher sets or removes a tick."""
 
     def __init__(self, lessons: Iterable[Lesson]) -> None:
+        """List the test, the rounds, the exercises, and each lesson that has a task or a question."""
         super().__init__()
         self.setHeaderHidden(True)
         self.setColumnCount(2)

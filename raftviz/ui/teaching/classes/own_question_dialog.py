@@ -25,6 +25,7 @@ class OwnQuestionDialog(ScrollingDialog):
     def __init__(
         self, parent: QWidget, slide: Slide, old: WrittenQuestion, save: Callable[[Slide], object]
     ) -> None:
+        """Fill the form from the question of ``slide``, and the misconceptions from ``old``."""
         super().__init__("Your own question", parent, width=600)
         self._slide, self._old, self._save = slide, old, save
         self.form = AnswersForm(read_question(slide))

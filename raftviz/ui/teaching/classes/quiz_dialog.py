@@ -56,6 +56,7 @@ class QuizDialog(Dialog):
     """Edits a slide with a test or with rounds. Calls ``save`` with the result. Raises ValueError."""
 
     def __init__(self, parent: QWidget, slide: Slide, save: Callable[[Slide], object]) -> None:
+        """Fill the form with the topics and the number of questions that ``slide`` has now."""
         old = read_link(slide.activity).chosen
         super().__init__(old.title, parent, width=980, height=660)
         self._slide, self._old, self._student = slide, old, 0

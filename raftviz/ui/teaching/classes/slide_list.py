@@ -80,6 +80,7 @@ class SlideList(QToolBar):
     """
 
     def __init__(self, context: AppContext, plans: ClassPlans, show: SlideShow) -> None:
+        """Create the list and its buttons, and keep them up to date with ``show``."""
         super().__init__("Slides", context.window, movable=False)
         self.setObjectName("slides")
         self.setStyleSheet("QToolBar { border: none; }")
@@ -223,6 +224,7 @@ class SlideList(QToolBar):
         self._context.open_dialog(dialog)
 
     def _more_menu(self) -> QMenu:
+        """Return the menu with the commands for the selected slide and for the whole plan."""
         context, plans, show, menu = self._context, self._plans, self._show, QMenu(self)
         row = self.list.currentRow
         menu.addAction("Edit slide…", lambda: self._edit(row()))

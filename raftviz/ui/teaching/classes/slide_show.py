@@ -350,6 +350,7 @@ class SlideShow(QObject):
         slide, filing = self.slides[number], self._filing
 
         def show() -> None:
+            """Put the prepared slide into the window, and report what is wrong with it in the status bar."""
             self.number, self._opened = number, slide.content
             self.is_at_end = False
             self.shown = self.cache.get(slide.content)

@@ -119,6 +119,7 @@ def _timeline(
     asked: Sequence[int],
     secrecy: Secrecy,
 ) -> dict[str, Any]:
+    """Return the timeline for one width. ``asked`` has the numbers of events before the questions."""
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
     height = min(62 + max(84, 17 * index.servers), 260) + 15 * bool(bookmarks)

@@ -78,6 +78,7 @@ class ExportDialog(ScrollingDialog):
     """The options of the chosen kind."""
 
     def __init__(self, context: AppContext, kind: str) -> None:
+        """Create a button for each kind of export, and show the options of ``kind``."""
         super().__init__("Export", context.window, width=920)
         self._context = context
         self._forms: dict[str, ExportForm] = {}

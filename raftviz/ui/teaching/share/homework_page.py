@@ -120,6 +120,7 @@ class HomeworkPageExport:
         }
 
     def _lesson(self, variant: PageLesson, share: float) -> Preparing:
+        """Solve the assigned steps of a lesson, and return their texts, pictures and questions for the page."""
         run, steps = LessonRun(variant.lesson), []
         keys = {question.answer.question.id: question.key for question in variant.questions}
         parts: list[dict[str, Any]] = []

@@ -77,6 +77,7 @@ class HomeworkQuestions:
         }
 
     def _prediction(self, run: LessonRun, answer: Answer) -> dict[str, object]:
+        """Return the answers to a question about the run, with the explanations and stories of wrong ones."""
         question, correct = answer.question, answer.correct.value
         servers, choices = run.lesson.servers, []
         targets = targets_of(question, servers)
@@ -124,6 +125,7 @@ class HomeworkQuestions:
         return {"text": f"Suppose that {belief_text(variant)}.", **played}
 
     def _decision(self, session: Session, answer: Answer, decision: OpenDecision) -> Preparing:
+        """Return the answers to a server's decision, each with its verdict, and each wrong one with its story."""
         question, choices = answer.question, []
         assert isinstance(question, DecisionQuestion)
         entries = entry_answers(decision) if decision.name in BY_INDEX else None

@@ -73,6 +73,7 @@ class LogTracks:
     def __init__(
         self, drawings: Drawings, family: str, stretch: Stretch, areas: StageLayout
     ) -> None:
+        """Begin with empty tracks. ``family`` names the font, and ``areas`` gives the logs their size."""
         self._drawings, self._typeface, self._stretch = drawings, QtTypeface(family), stretch
         servers = stretch.moment(stretch.end.count).servers
         self._room = LogsRoom(areas.logs.w, max(areas.logs.h, 22 * len(servers) + 100))

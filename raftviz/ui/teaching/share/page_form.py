@@ -62,6 +62,7 @@ class PageForm(ExportForm):
     """Asks what a page shows."""
 
     def __init__(self, context: AppContext) -> None:
+        """Create the fields. The contents that need a lesson are offered only if its solutions may be shown."""
         super().__init__(context, "One file that plays in every browser, without raftviz.")
         lessons = context.get(LessonController)
         self._lesson = None if lessons.hides_solutions else lessons.run

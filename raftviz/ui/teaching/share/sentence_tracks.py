@@ -64,6 +64,7 @@ class SentenceTracks:
     """Collects the texts about each event. Call ``prepare`` for the next moments, then ``observe`` for each."""
 
     def __init__(self, texts: Table, stretch: Stretch, *, is_free_play: bool = False) -> None:
+        """Find the milestones of the stretch, and begin with empty tracks. ``texts`` numbers the sentences."""
         self._texts, self._stretch, self._is_free_play = texts, stretch, is_free_play
         self._milestones = milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count

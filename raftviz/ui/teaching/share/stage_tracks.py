@@ -34,6 +34,7 @@ class StageTracks:
         areas: StageLayout,
         text_scale: float,
     ) -> None:
+        """Create the tracks of the ring and the logs. ``family`` names the font, and ``areas`` has their sizes."""
         self._stretch, symbols = stretch, ShapeSymbols(drawings, family)
         self.diagram = DiagramTracks(symbols, stretch, areas.ring[2:], text_scale)
         self._ring = areas.ring[2:], text_scale

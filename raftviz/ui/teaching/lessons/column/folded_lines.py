@@ -32,6 +32,7 @@ class FoldedLine(WrappingButton):
     """Opens a text with its picture. While the text is open, the button is checked."""
 
     def __init__(self, text: PassageText, run: LessonRun, lessons: LessonController) -> None:
+        """Create the line for a text. It begins with ✓ or ✗ for a result, and otherwise with ↶."""
         blocks = [*map(run.current.block_at, text.blocks)]
         words = native_keys(folded_line(blocks))
         is_watched = only_plays(run.current, run.current.block_at(text.blocks[0]))

@@ -65,6 +65,7 @@ class LessonPanel(View):
     """Shows the current step of a lesson with its texts, tasks and questions."""
 
     def __init__(self, context: AppContext) -> None:
+        """Create the widgets that all steps share: the titles, the page, the result line and the buttons."""
         super().__init__()
         self.lessons = lessons = context.get(LessonController)
         self._theme: Theme = LIGHT
@@ -547,6 +548,7 @@ class LessonPanel(View):
         self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
 
     def _show_buttons(self, run: LessonRun) -> None:
+        """Update the buttons below the step, and keep the keyboard focus off those that are disabled."""
         # The search for the next lesson reads the progress in all lessons, and a class sees no buttons.
         offers_next = run.is_finished and not (
             self.lessons.can_finish or self.lessons.audience.sees_slide

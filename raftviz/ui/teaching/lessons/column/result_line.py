@@ -35,6 +35,7 @@ class ResultLine(QFrame):
     """Shows a notice, such as a refusal, or else the result of the last move. Without words, it is hidden."""
 
     def __init__(self, context: AppContext) -> None:
+        """Create the line, and refresh it whenever the run, the lesson or the status message changes."""
         super().__init__()
         self.setObjectName("result-line")
         self._controller = controller = context.controller

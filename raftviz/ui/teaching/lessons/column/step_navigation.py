@@ -43,6 +43,7 @@ class StepButtons(QWidget):
     def __init__(
         self, actions: Mapping[str, QAction], go_on: Callable[[], None], undo: Callable[[], None]
     ) -> None:
+        """Create the buttons. ``actions`` has the window's commands by id, and *Next* calls ``go_on``."""
         super().__init__()
 
         def link(text: str, command: str) -> QPushButton:

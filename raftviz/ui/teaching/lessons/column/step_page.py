@@ -59,6 +59,7 @@ class StepPage(StepArea):
     def __init__(
         self, lessons: LessonController, controller: SessionController, stage: Stage
     ) -> None:
+        """Create an empty page, which fits its contents again whenever its size changes."""
         super().__init__()
         self._lessons, self._controller, self._stage = lessons, controller, stage
         self.widgets = StepWidgets(lessons, controller)

@@ -42,6 +42,7 @@ class StepSliders(Overlay):
     def __init__(
         self, context: AppContext, run: LessonRun, study: SliderStudy, panel: QWidget
     ) -> None:
+        """Create the timeline of ``study``, at the positions at which the student has left the sliders."""
         self._stage = context.get(Stage).parentWidget() or context.get(Stage)
         super().__init__(self._stage)
         self._lessons, self._controller = context.get(LessonController), context.controller

@@ -118,6 +118,7 @@ def _replaced_part(rule: Rule, move: RepeatedMove) -> str:
 def _endings(
     changed: ContinuationSession, raft: ContinuationSession, repetition: RaftRepetition
 ) -> tuple[RunEnding, RunEnding]:
+    """Return how the student's moves end with the changed rule, and how they end with Raft's rule."""
     raft.finish(-1)
     for run in (changed, raft):
         run.harms += _FURTHER_HARMS

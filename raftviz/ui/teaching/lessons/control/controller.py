@@ -66,6 +66,7 @@ class LessonController(QObject):
     """Emitted when the user opens a class plan. The argument is the name of its file."""
 
     def __init__(self, context: AppContext, progress: ProgressStore) -> None:
+        """Create the objects that work with the open lesson, and pass on their changes as ``changed``."""
         super().__init__(context.window)
         self._context, self._controller = context, context.controller
         self._filing = context.get(DocumentController)

@@ -30,6 +30,7 @@ class SessionFollower(QObject):
         controller.time_advanced.connect(self._observe)
 
     def _observe(self) -> None:
+        """Let the lesson check the new events, and pause when it has a result to show."""
         run = self._active.run
         # An update of the window emits the same signals again.
         is_busy = self._is_observing or self.is_paused

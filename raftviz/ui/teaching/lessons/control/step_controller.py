@@ -58,6 +58,7 @@ class StepController(QObject):
         progress: ProgressRecorder,
         side_trips: SideTrips,
     ) -> None:
+        """Begin with the behavior for a single student. Homework and slides replace the stored functions."""
         super().__init__(active)
         self._context, self._controller = context, context.controller
         self._active, self._progress = active, progress
