@@ -1,1 +1,39 @@
-"""The column beside the stage, with the text of a step and the buttons below it."""
+"""The column beside the stage, with the text of a step and the buttons below it.
+
+``teaching.lessons.running`` introduces steps, blocks, tasks and passages, and ``teaching.classes`` slides and
+stops. These widgets show the open lesson, and pass the student's clicks to ``ui.teaching.lessons.control``.
+In the examples, a student has crashed S1 in the second step of ``lessons/01-why-agree.md``::
+
+    The disk fails                                      the title of the step
+    Earlier
+      ↶  What can go wrong with a single server?        two folded lines
+      ✓  Stop the server: click “Crash”.
+    A crash leaves the bookings on the disk. …          the text of the current passage
+    Click S1. Then click “Wipe the disk” …              the open task
+    Undo   Restart step   Hint   Show me   Back   Next  the buttons
+
+Panel
+    The whole column. It stays while the steps change.
+Page
+    The scrolling part of the panel, here from "Earlier" to the open task. Its widgets are created again
+    when the step changes or advances. To *fit* a widget is to size it for the *room*, the pixels left free.
+Card
+    A box on the page for a task, a question, a hint or a result. On the stage, a card shows a server's log.
+Folded line
+    An earlier text, shortened to one line. A click opens the text with the picture that it describes.
+Result line
+    The one place for raftviz's own sentences, as opposed to the author's. If the student crashes S1 in the
+    first step, it says "S1 crashed." A *notice*, such as the refusal of an action, replaces that sentence.
+Case
+    A finished run with one illegal move, which the student must find. Its *harm* is the damage at the end.
+Sample
+    A slide's column without controls, which is created only to be measured. With a sample for each stop,
+    the slide finds a type size that fits all of them, so that nothing moves when the teacher goes on.
+
+Read in this order:
+
+1. ``panel`` joins the parts, ``step_page`` holds the page, and ``step_widgets`` fills it.
+2. The other parts: ``folded_lines``, ``result_line``, ``step_navigation`` and ``scrolling``.
+3. For slides: ``slide_column`` and ``case_slide``.
+4. What a step puts over or below the stage: ``step_sliders``, ``step_operations`` and ``case_details``.
+"""
