@@ -162,6 +162,11 @@ class Slide:
     """The note as it stands in ``source``, with its escapes."""
 
     @property
+    def is_reserve(self) -> bool:
+        """Whether the title marks a spare slide."""
+        return _RESERVE.fullmatch(self.title) is not None
+
+    @property
     def shown_title(self) -> str:
         """The title that the class reads. Only the teacher sees that a slide is marked as a reserve."""
         if (marked := _RESERVE.fullmatch(self.title)) is None:

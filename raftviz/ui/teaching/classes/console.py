@@ -178,6 +178,8 @@ class Console(QWidget):
         key = f"{native_keys('Page Down')}: {show.forward_text}."
         if show.is_at_end:
             key = AT_END
+            if show.number + 1 < len(show.slides):
+                key += f" {native_keys('F12')} shows the reserve."
         elif show.wrong_answer.offers_story:
             key += f" {PLAYS_STORY}."
         how = "press /" if show.detours.is_voting() else "click a server"

@@ -315,16 +315,31 @@ class SlideShow(QObject):
         return round(60 * minutes - (self._controller.clock() - self._started_s))
 
     @property
+    def planned_count(self) -> int:
+        """The number of slides without the reserve at the end, unless the plan has only a reserve."""
+        planned = (at for at, slide in enumerate(self.slides, 1) if not slide.is_reserve)
+        return max(planned, default=len(self.slides))
+
+    @property
+    def _is_last(self) -> bool:
+        """Whether the slide ends the class or its reserve."""
+        return self.number + 1 in (self.planned_count, len(self.slides))
+
+    @property
     def progress_text(self) -> str:
         """A text such as “Slide 2 of 9 · 4:30 left”."""
         minutes, seconds = divmod(abs(self.left_s), 60)
         words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
-        return f"Slide {self.number + 1} of {len(self.slides)} · {words}"
+        if (extra := self.number + 1 - self.planned_count) > 0:
+            return f"Reserve {extra} of {len(self.slides) - self.planned_count} · {words}"
+        return f"Slide {self.number + 1} of {self.planned_count} · {words}"
 
     @property
     def mark_text(self) -> str:
-        """Tells the class where it is, such as “8 / 13”."""
-        place = f"{self.number + 1} / {len(self.slides)}"
+        """Tells the class where it is, such as “8 / 13”, or “13 + 2” in the reserve."""
+        count = self.planned_count
+        extra = self.number + 1 - count
+        place = f"{count} + {extra}" if extra > 0 else f"{self.number + 1} / {count}"
         if self.detours.current:
             return f"{self.detours.warning or 'What if…?'}  ·  Esc returns  ·  {place}"
         if self.wrong_answer.offers_story:
@@ -484,7 +499,7 @@ class SlideShow(QObject):
     @property
     def _next_stop_text(self) -> str:
         shown = self.shown
-        leave = "show the next slide" if self.number + 1 < len(self.slides) else "show the end"
+        leave = "show the end" if self._is_last else "show the next slide"
         if self._target is not None:
             return "skip the playback"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
@@ -536,16 +551,16 @@ class SlideShow(QObject):
         self._move(1)
 
     def next_slide(self) -> None:
-        """Show the next slide. In a talk, the end screen follows the last one."""
-        if self.number + 1 < len(self.slides):
-            self.open(self.number + 1)
-        elif self._is_presenting() and not self.is_at_end:
+        """Show the next slide. In a talk, the end screen comes before the reserve, and after it."""
+        if self._is_last and self._is_presenting() and not self.is_at_end:
             self.pointer.end()
             self.detours.leave()
             self.wrong_answer.close()
             self._skip_playback()
             self._controller.pause()
             self._show_end(shown=True)
+        elif self.number + 1 < len(self.slides):
+            self.open(self.number + 1)
         else:
             self._controller.show_status("This was the last slide.")
 

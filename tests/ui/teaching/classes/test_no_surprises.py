@@ -113,7 +113,9 @@ class TestBeginning:
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
-        assert show.progress_text == f"Slide 1 of {len(show.slides)} · {show.slide.minutes}:00 left"
+        assert (
+            show.progress_text == f"Slide 1 of {show.planned_count} · {show.slide.minutes}:00 left"
+        )
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
         show = present_slide(person, "Reserve: A booking without a majority", 1)
@@ -339,6 +341,10 @@ class TestIncludedPlans:
         for _ in range(300):
             text = projected(person), show.stop and show.stop.sentence
             assert text != before
+            if show.is_at_end and show.number + 1 < len(show.slides):
+                show.next_slide()
+                finish_search(show)
+                continue
             if show.is_at_end:
                 break
             if (

@@ -1,6 +1,8 @@
 """Only the teacher sees which slides are a reserve."""
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
 
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import Slide, read_plan
@@ -88,3 +90,28 @@ def test_a_handout_has_no_mark():
     parts = [HandoutPart.of_slide(slide, prepared(slide)) for slide in SLIDES]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=True)))
     assert ("A tie" in html, "Reserve" in html) == (True, False)
+
+
+@pytest.fixture
+def last_slide(person, one_screen, tmp_path):
+    plan = "---\ntitle: A\n---\n\n- 1 min: One\n- 1 min: Two\n- 0 min: Reserve: Three\n"
+    (tmp_path / "short.plan.md").write_text(plan, encoding="utf-8")
+    return present(person, "short", 1, folder=tmp_path)
+
+
+@pytest.mark.slow
+def test_the_counter_leaves_out_the_reserve(last_slide):
+    assert last_slide.mark_text == "2 / 2"
+
+
+@pytest.mark.slow
+def test_the_class_ends_before_its_reserve(person, last_slide):
+    press(person, "present-next")
+    assert (last_slide.is_at_end, last_slide.slide.title) == (True, "Two")
+
+
+@pytest.mark.slow
+def test_f12_leads_from_the_end_to_the_reserve(person, last_slide):
+    press(person, "present-next")
+    QTest.keyClick(person.window, Qt.Key.Key_F12)
+    assert (last_slide.is_at_end, last_slide.mark_text) == (False, "2 + 1")
