@@ -61,7 +61,7 @@ REQUEST_VOTE_RESPONSE = {
 GUARANTEES = {
     "Election Safety": "No term has two leaders.",
     "Leader Append-Only": "While a server leads, its log only grows:\nit replaces and deletes no entry.",
-    "Log Matching": "If two logs have the same term at an index,\nthey are equal up to this index.",
+    "Log Matching": "Two logs with an entry of the same index\nand term are equal up to this entry.",
     "Leader Completeness": "Once an entry is committed,\nthe leader of each later term has it.",
     "State Machine Safety": "Servers never execute different entries\nat the same index.",
 }

@@ -165,10 +165,6 @@ class Canvas:
         label = f"*t{term}*{STAR if starred else ''}"
         self.text(box.center().x(), box.center().y(), label, 30, colors.on_solid if solid else INK)
 
-    def missing_entry(self, box: QRectF) -> None:
-        self.box(box, LIGHT.broken_soft, RED, 10, dashed=True)
-        self.star(box.center().x(), box.center().y() + 1, 21, missing=True)
-
 
 def around(x: float, y: float, width: float, height: float) -> QRectF:
     """Return the rectangle with this center."""

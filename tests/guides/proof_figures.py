@@ -64,6 +64,10 @@ EARLIER_ENTRIES = (
     "*Earlier entries are safe, too.* By Log Matching,",
     "every log with ★ also has all entries before ★.",
 )
+CONCLUSION = (
+    "*State Machine Safety follows.* Servers apply only committed entries,",
+    "and no later leader replaces these. *So every ticket stays valid.*",
+)
 CARD_SIZE = 760, 1060
 
 
@@ -108,6 +112,7 @@ def draw_figure_8(canvas: Canvas) -> None:
                 canvas.entry(box, entry_term, solid=(part, row) == ("(e)", 0))
         canvas.box(QRectF(x - 89 + 84 * framed, 185, 82, 66 * copies), edge=color)
         canvas.text(x, 550, f"*{result}*", 30, color)
+    canvas.text(WIDTH - MARGIN, 60, "dark: known to be committed", 26, MUTED, RIGHT)
 
 
 def draw_terms(canvas: Canvas, *, last_lacks: bool) -> None:
@@ -159,6 +164,15 @@ def draw_voting_rule(canvas: Canvas) -> None:
         canvas.text(688, y, reason, 30, GREEN if gets_vote else RED, LEFT)
 
 
+def draw_server(canvas: Canvas, x: float, y: float, number: int, radius: float) -> None:
+    """Draw a server in the color of its part in the proof. S1 and S5 lead at different times, so neither has a crown."""
+    if color := {1: LIGHT.term(T).solid, 5: RED}.get(number):
+        canvas.disc(x, y, radius, color)
+        canvas.text(x, y, f"*S{number}*", 33, LIGHT.surface)
+    else:
+        canvas.server(x, y, f"S{number}", radius)
+
+
 def draw_majorities(canvas: Canvas) -> None:
     stored, voted = QRectF(MARGIN, 112, 712, 320), QRectF(520, 192, 712, 320)
     canvas.box(stored, GOLD, radius=40)
@@ -166,15 +180,15 @@ def draw_majorities(canvas: Canvas) -> None:
     canvas.box(stored.intersected(voted), blend(GOLD, LIGHT.accent_soft, 0.5), radius=40)
     canvas.box(stored, edge=GOLD_EDGE, radius=40)
     canvas.box(voted, edge=BLUE, radius=40)
-    canvas.text(80, 152, "*a majority stored ★ in term T*", 32, LIGHT.on_ticket, LEFT)
-    canvas.text(1200, 472, "*a majority voted for S5 in term U*", 32, BLUE, RIGHT)
+    canvas.text(80, 152, "*in term T, a majority stored ★*", 32, LIGHT.on_ticket, LEFT)
+    canvas.text(1200, 472, "*later, in term U, a majority voted for S5*", 32, BLUE, RIGHT)
     for number, x in enumerate((168, 404, 640, 876, 1112), 1):
-        canvas.server(x, 298, f"S{number}", 52, {1: T, 5: U}.get(number, 0))
+        draw_server(canvas, x, 298, number, 52)
         if number in (1, 2, 3, 5):
             canvas.star(x + 52, 332, 27, missing=number == 5)
     canvas.text(168, 392, "leader of T", 30)
     canvas.text(640, 392, "*the voter*", 34)
-    canvas.text(1112, 392, "leader of U", 30)
+    canvas.text(1112, 392, "leader of U", 30, RED)
 
 
 def draw_order(canvas: Canvas) -> None:
@@ -207,7 +221,7 @@ def draw_keeping(canvas: Canvas) -> None:
     canvas.text(610, y, "*the voter has ★ on disk all this time*", 32, LIGHT.on_ticket)
     senders = (
         (156, T, "leader of T\nhas ★", "*stores ★*"),
-        (383, 3, "an older\nleader", "rejects the\nstale term"),
+        (383, 3, "leader of a\nterm below T", "rejects the\nstale term"),
         (610, 5, "leader of 5\nhas ★", "no conflict\nup to ★"),
         (837, 6, "leader of 6\nhas ★", "no conflict\nup to ★"),
     )
@@ -218,8 +232,8 @@ def draw_keeping(canvas: Canvas) -> None:
         canvas.text(x, 204, sender, color=INK if term >= T else MUTED)
         canvas.arrow((x, 270), (x, y - 42), color)
         canvas.text(x, y + 66, event, 30, INK if term >= T else MUTED)
-    canvas.disc(1064, 152, 24, LIGHT.broken_soft, RED)
-    canvas.text(1064, 204, "candidate\nof term U")
+    canvas.disc(1064, 152, 24, RED)
+    canvas.text(1064, 204, "candidate\nof term U", color=RED)
     canvas.arrow((1064, y - 44), (1064, 268), BLUE)
     canvas.text(1064, y + 66, "*votes*", 30, BLUE)
 
@@ -229,45 +243,42 @@ def log_box(index: int, y: float) -> QRectF:
 
 
 def draw_log(canvas: Canvas, y: float, owner: str, log: Sequence[int], star: int = 3) -> None:
-    """Draw a card with a log, in which ★ has the index ``star``. The term 0 means that ★ is missing."""
-    canvas.box(around(WIDTH / 2, y, INNER_WIDTH, 82), CARD)
+    """Draw a card with a log, in which ★ has the index ``star``."""
+    canvas.box(around(WIDTH / 2, y, INNER_WIDTH, 76), CARD)
     canvas.text(72, y, owner, 30, align=LEFT)
     for index, term in enumerate(log, 1):
-        if term:
-            canvas.entry(log_box(index, y), term, starred=index == star)
-        else:
-            canvas.missing_entry(log_box(index, y))
+        canvas.entry(log_box(index, y), term, starred=index == star)
 
 
-def draw_matching(canvas: Canvas, upper: float, lower: float) -> None:
-    """Show that two logs are equal up to index 4, so that the lower log must have ★."""
-    y = (upper + lower) / 2
-    canvas.text(392, y, "*Log Matching*", color=BLUE, align=RIGHT)
-    for index in (1, 2, 4):
+def draw_matching(canvas: Canvas, y: float, length: int) -> None:
+    """Show that the logs above and below ``y`` are equal up to the index ``length``."""
+    canvas.text(392, y, "*Log Matching*", 26, BLUE, RIGHT)
+    for index in range(1, length + 1):
         canvas.relation(log_box(index, y).center().x(), y, "=", BLUE)
-    x = log_box(3, y).center().x()
-    canvas.arrow((x, upper + 36), (x, lower - 34), RED)
+
+
+def draw_contradiction(canvas: Canvas, y: float, log: Sequence[int]) -> None:
+    """Draw the log that the leader of U must have, although step 1 says that it lacks ★."""
+    draw_log(canvas, y, "*the leader of U*", log)
+    canvas.box(log_box(3, y).adjusted(-6, -6, 6, 6), edge=RED)
+    canvas.text(1208, y, "*must have ★*", color=RED, align=RIGHT)
 
 
 def draw_equal_terms(canvas: Canvas) -> None:
     canvas.text(
-        MARGIN,
-        118,
-        "Compare the last term of the leader of U with the last term of the voter:",
-        30,
-        align=LEFT,
+        MARGIN, 108, "Compared with the voter's, the last term of the leader of U is:", align=LEFT
     )
     for column, case in enumerate(("lower: gets no vote", "*equal: this step*", "higher: step 6")):
-        box, is_shown = QRectF(MARGIN + 400 * column, 152, 384, 54), column == 1
-        canvas.box(box, BLUE if is_shown else CARD, radius=27)
-        canvas.text(box.center().x(), 179, case, 30, LIGHT.on_accent if is_shown else MUTED)
-    draw_log(canvas, 274, "*the voter*", (1, 2, 4, 5))
-    draw_log(canvas, 414, "*the leader of U*", (1, 2, 0, 5, 5))
-    draw_matching(canvas, 274, 414)
-    canvas.text(1208, 274, "when it votes", color=MUTED, align=RIGHT)
-    canvas.text(1208, 414, "at its election", color=MUTED, align=RIGHT)
-    left, right = log_box(1, 0).left(), log_box(4, 0).right()
-    canvas.bracket(left, right, 476, "must equal the voter's log")
+        box, is_shown = QRectF(MARGIN + 400 * column, 132, 384, 44), column == 1
+        canvas.box(box, BLUE if is_shown else CARD, radius=22)
+        canvas.text(box.center().x(), 154, case, color=LIGHT.on_accent if is_shown else MUTED)
+    draw_log(canvas, 230, "*the voter*", (1, 2, 4, 5))
+    canvas.text(1208, 230, "when it votes", color=MUTED, align=RIGHT)
+    draw_matching(canvas, 286, 4)
+    draw_log(canvas, 342, "*the leader of term 5*", (1, 2, 4, 5, 5))
+    canvas.text(1208, 342, "created each t5", color=MUTED, align=RIGHT)
+    draw_matching(canvas, 398, 5)
+    draw_contradiction(canvas, 454, (1, 2, 4, 5, 5))
 
 
 def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -> None:
@@ -280,7 +291,7 @@ def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -
         canvas.entry(around(columns[at], 178, 104, 58), terms[at])
     relations: Sequence[tuple[Relation, str, bool]] = (
         ("≤", first_reason, terms[0] <= terms[1]),
-        ("<", "the voting rule leaves\nonly this case", terms[1] < terms[2]),
+        ("<", "lower gets no vote,\nand equal was step 5", terms[1] < terms[2]),
         ("<", "a candidate has only\nentries of earlier terms", terms[2] < terms[3]),
     )
     for x, (relation, reason, holds) in zip(middles(columns), relations, strict=True):
@@ -295,10 +306,9 @@ def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -
 def draw_higher_term(canvas: Canvas) -> None:
     draw_inequalities(canvas, (T, 5, 6, U), "the voter has ★,\nan entry of term T")
     draw_log(canvas, 360, "*the leader of term 6*", (1, 2, 4, 6))
-    draw_log(canvas, 492, "*the leader of U*", (1, 2, 0, 6))
-    draw_matching(canvas, 360, 492)
     canvas.text(1208, 360, "created t6", color=MUTED, align=RIGHT)
-    canvas.text(1208, 492, "at its election", color=MUTED, align=RIGHT)
+    draw_matching(canvas, 420, 4)
+    draw_contradiction(canvas, 480, (1, 2, 4, 6))
 
 
 def draw_question(canvas: Canvas) -> None:
@@ -312,12 +322,12 @@ def draw_question(canvas: Canvas) -> None:
     canvas.text(820, 432, "*these four vote for S5*", 32, BLUE, RIGHT)
     for row, log in enumerate(FIGURE_8["(c)"]):
         y = 156 + 92 * row
-        canvas.server(240, y, f"S{row + 1}", 31, {0: 4, 4: 5}.get(row, 0))
+        draw_server(canvas, 240, y, row + 1, 31)
         for column, term in enumerate(log):
             canvas.entry(around(344 + 116 * column, y, 104, 62), term, starred=term == 2)
     canvas.text(642, 156, "leader of T", 30, align=LEFT)
     canvas.text(528, 340, "*the voter*", 30, align=LEFT)
-    canvas.text(528, 524, "leader of U", 30, align=LEFT)
+    canvas.text(528, 524, "later the leader of U", 30, RED, LEFT)
 
 
 def draw_answer(canvas: Canvas) -> None:
@@ -332,17 +342,17 @@ def draw_summary(canvas: Canvas) -> None:
     canvas.box(QRectF(MARGIN, 96, INNER_WIDTH, 62), GOLD)
     canvas.text(72, 127, CLAIM.replace("\n", " "), 32, align=LEFT)
     for row, (number, step) in enumerate(SUMMARY):
-        y = 194 + 50 * row
+        y = 188 + 45 * row
         if number:
-            canvas.disc(72, y, 21, BLUE)
+            canvas.disc(72, y, 20, BLUE)
             canvas.text(72, y, f"*{number}*", color=LIGHT.on_accent)
         canvas.text(110, y, step.replace("\n", " "), 30, align=LEFT)
-    canvas.text(110, 544, CONTRADICTION.replace("\n", " "), 30, RED, LEFT)
-    canvas.box(QRectF(MARGIN, 584, INNER_WIDTH, 112), CARD)
+    canvas.text(110, 503, CONTRADICTION.replace("\n", " "), 30, RED, LEFT)
+    canvas.box(QRectF(MARGIN, 532, INNER_WIDTH, 64), CARD)
     for column, term in enumerate((1, 2, 4)):
-        box = around(120 + 104 * column, 640, 94, 58)
+        box = around(120 + 104 * column, 564, 94, 48)
         canvas.entry(box, term, starred=term == T, solid=True)
-    canvas.text(408, 619, "\n".join(EARLIER_ENTRIES), 32, align=LEFT)
+    canvas.text(408, 564, "*Earlier entries are safe, too,* by Log Matching.", 30, align=LEFT)
 
 
 def draw_summary_card(canvas: Canvas) -> None:
@@ -376,9 +386,9 @@ FIGURES = (
         "The theorem: Leader Completeness",
         draw_theorem,
         (
-            "The leader of term T commits ★, an entry of its own term.",
-            "*Then the leader of every later term has ★ in its log.*",
-            "We use Log Matching: two logs that share an entry are equal up to it.",
+            CLAIM.replace("\n", " "),
+            "We use Log Matching: if two logs have an entry with the same",
+            "index and term, they are equal up to this entry.",
         ),
     ),
     Figure(
@@ -432,22 +442,23 @@ FIGURES = (
     ),
     Figure(
         "step-5",
-        "Step 5: Equal last terms are impossible",
+        "Step 5: Equal last terms lead to a contradiction",
         draw_equal_terms,
         (
-            "By the voting rule, the leader of U has a log that is at least as long.",
-            "One leader created both last entries, so this log contains the voter's log.",
+            "By Election Safety, one and the same leader created both last entries.",
+            "By Log Matching, both logs are prefixes of that leader's log.",
+            "By the voting rule, the prefix of the leader of U is at least as long.",
             "*So the leader of U has ★. This contradicts step 1.*",
         ),
     ),
     Figure(
         "step-6",
-        "Step 6: A higher last term is impossible",
+        "Step 6: A higher last term leads to a contradiction",
         draw_higher_term,
         (
             "So a leader between T and U created the last entry of the leader of U.",
             "That leader had ★ (step 1), and appended the entry after ★.",
-            "*So the leader of U has ★ in this case, too. The assumption is false.*",
+            "*By Log Matching, the leader of U has ★. This contradicts step 1, too.*",
         ),
     ),
     Figure(
@@ -455,8 +466,8 @@ FIGURES = (
         "Try the proof on Figure 8 (c)",
         draw_question,
         (
-            "Suppose that S1 commits t2 (★) in term *T = 4*.",
-            "S5 can still win term *U = 5* without ★.",
+            "*S1 breaks the commit rule:* it commits t2 (★)",
+            "in term *T = 4*. S5 still wins term *U = 5* without ★.",
         ),
         width=900,
     ),
@@ -470,6 +481,6 @@ FIGURES = (
             "*This is why a leader counts copies only for an entry of its own term.*",
         ),
     ),
-    Figure("summary", "The whole proof", draw_summary),
+    Figure("summary", "The whole proof", draw_summary, CONCLUSION),
 )
 """The figures in the order of their pages."""

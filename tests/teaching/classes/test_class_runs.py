@@ -56,7 +56,7 @@ CLAIMS = {
     "Reserve: A booking without a majority": {
         "loss": 'not has(S2, "book Bob") and not committed("book Bob")'
     },
-    "Messages get lost": {
+    "Reserve: Messages get lost": {
         "lost": 'copies("book Ann") == 2 and not committed("book Ann")',
         "again": 'copies("book Ann") == 3 and committed("book Ann")',
     },
@@ -118,7 +118,7 @@ CLAIMS = {
 """For the title of a slide, what the sentences of its stops claim."""
 
 FIGURE_8 = ["Figure 8: Leaders crash", "Figure 8: Another ending"]
-LOST = "Messages get lost"
+LOST = "Reserve: Messages get lost"
 CLIENTS = [
     "A repeated request",
     "Bob asks a new leader",

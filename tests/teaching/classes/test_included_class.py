@@ -111,7 +111,7 @@ def test_each_slide_has_a_note():
 
 
 def test_a_restart_keeps_only_what_the_slide_puts_on_disk():
-    slide = prepared(titled("What must be on disk"))
+    slide = prepared(titled("Reserve: What must be on disk"))
     slide.restore(next(stop for stop in slide.stops if stop.name == "restart"))
     server = slide.session.moment.state.hosts[2].server
     kept = server.current_term, server.voted_for, server.log.last_index
@@ -130,8 +130,8 @@ def test_each_figure_has_a_slide_with_its_title(file):
 
 def test_the_second_class_ends_with_the_guarantees_and_then_the_proof_in_its_order():
     links = [slide.picture for slide in filterfalse(is_reserve, slides_of("second-class"))]
-    proof = (f"raft-proof.pdf#page={page}" for page in range(2, 13))
-    assert links[-13:] == ["raft-overview.pdf#page=4", "raft-overview.pdf#page=5", *proof]
+    proof = (f"raft-proof.pdf#page={page}" for page in (*range(2, 11), 12))
+    assert links[-11:] == ["raft-overview.pdf#page=4", *proof]
 
 
 def test_each_guarantee_has_its_rules():

@@ -34,7 +34,7 @@ from tests.ui.teaching.classes.class_window import (
     projected,
     resize,
 )
-from tests.ui.teaching.classes.what_if_bar import bar_of, click
+from tests.ui.teaching.classes.what_if_bar import bar_of, click, present_slide
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -326,12 +326,10 @@ def test_each_page_of_a_wide_story_takes_a_press(person: Person, tmp_path: Path)
 
 
 @pytest.mark.long
-@pytest.mark.usefixtures("one_screen")
+@pytest.mark.usefixtures("one_screen", "shipped")
 def test_a_dense_story_of_the_second_class_labels_only_its_first_disk(person: Person) -> None:
-    person.home("classes")["second-class"].click()
-    show = person.window.class_plans.show
-    press(person, "present")
-    while not (show.slide.title == "What must be on disk" and show.shown.run.state.revealed):
+    show = present_slide(person, "Reserve: What must be on disk")
+    while not show.shown.run.state.revealed:
         next_stop(person)
     click(person, "wrong-answer")
     finish_search(show)
