@@ -79,6 +79,7 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
 
 
 def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
+    """Yield the headings and then a row for each student, as the program of ``form`` expects them."""
     students = [(row, student) for row, student, reason in _students(book, form) if not reason]
     match form:
         case TableForm.SPREADSHEET:
