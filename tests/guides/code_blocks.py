@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-BLOCK = re.compile(r"^(```|~~~~)(\w*)\n(.*?)^\1$", re.MULTILINE | re.DOTALL)
+BLOCK = re.compile(r"^(````?|~~~~)(\w*)\n(.*?)^\1$", re.MULTILINE | re.DOTALL)
 
 
 def blocks(page: Path) -> list[tuple[str, str]]:

@@ -182,6 +182,16 @@ def test_files_are_valid(page: Path, tmp_path: Path) -> None:
             assert kind in ("sh", "python", "text", "toml", *OTHER_LANGUAGES)
 
 
+@pytest.mark.usefixtures("shipped")
+def test_the_example_of_an_assignment_passes_the_check(tmp_path: Path) -> None:
+    (text,) = (text for kind, text in blocks(GUIDES / "file-formats.md") if kind == "markdown")
+    file = tmp_path / "a.plan.md"
+    file.write_text(text, encoding="utf-8")
+    result = CliRunner().invoke(commands.main, ["lessons", "check", str(file)])
+    assert result.exit_code == 0, result.output
+    assert f"{file}:" not in result.output  # a warning names its line
+
+
 @pytest.mark.parametrize("file", ["assets/guides/sharing.md", ".ci/run"])
 def test_the_animation_of_an_election_shows_one(clone: Path, tmp_path: Path, file: str) -> None:
     example = r"export (\S+) election\.gif --from (\d+) --to (\d+)"
