@@ -15,7 +15,7 @@ from raftviz.raft.variants.variant import Extension, Liveness, replaces
     lesson="repairing-a-follower",
 )
 def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
-    """Correct: a follower commits only entries up to the last entry of the leader's request.
+    """Correct: a follower commits only entries that the request shows to match the leader's log.
 
     Mistake: Figure 2 says "index of last new entry", which is the last entry of the request. The
     code uses the last entry of the follower's log instead. After a heartbeat, which contains no
