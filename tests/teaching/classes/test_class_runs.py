@@ -68,7 +68,7 @@ CLAIMS = {
         "(c)": 'copies("x=B") == 3 and not committed("x=B")',
         "(d)": 'S5.term == 5 and copies("x=B") == 0',
     },
-    "Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
+    "Reserve: Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
     "A repeated request": {
         "two seats": 'S2.last_log_index == 2 and S3.last_log_index == 2 and value(S1, "seat 2") == "Bob"'
     },
@@ -117,7 +117,7 @@ CLAIMS = {
 }
 """For the title of a slide, what the sentences of its stops claim."""
 
-FIGURE_8 = ["Figure 8: Leaders crash", "Figure 8: Another ending"]
+FIGURE_8 = ["Figure 8: Leaders crash", "Reserve: Figure 8: Another ending"]
 LOST = "Reserve: Messages get lost"
 CLIENTS = [
     "A repeated request",

@@ -131,7 +131,8 @@ def test_each_figure_has_a_slide_with_its_title(file):
 def test_the_second_class_ends_with_the_guarantees_and_then_the_proof_in_its_order():
     links = [slide.picture for slide in filterfalse(is_reserve, slides_of("second-class"))]
     proof = (f"raft-proof.pdf#page={page}" for page in (*range(2, 11), 12))
-    assert links[-11:] == ["raft-overview.pdf#page=4", *proof]
+    before = "raft-proof.pdf#page=1", "raft-overview.pdf#page=4", "raft-overview.pdf#page=5"
+    assert links[-13:] == [*before, *proof]
 
 
 def test_each_guarantee_has_its_rules():

@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")
 
 __all__ = ["one_screen", "person"]
 
-FIGURE = "Figure 8: Another ending"
+FIGURE = "Reserve: Figure 8: Another ending"
 
 
 def figure(person: Person) -> FigureView:
