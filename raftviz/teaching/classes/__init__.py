@@ -1,6 +1,9 @@
 r"""Class plans and their slides: read a plan, simulate each slide, and decide what the class sees.
 
-This package has no Qt code. The examples use a plan with one slide, which shows an election:
+A teacher writes a *class plan*: a Markdown list with one item for each slide. Here the only slide shows an
+election. ``read_plan`` reads the text, and ``preparing`` simulates the slide and finds its stops. The window
+plays from stop to stop on a projector. "What the class sees" is this picture, without notes or early answers.
+Nothing here uses Qt. Slow functions end in "-ing", and yield often so that the window keeps responding.
 
 >>> from raftviz.system.generators import result_of
 >>> from raftviz.teaching.classes.class_plan import read_plan
@@ -9,29 +12,24 @@ This package has no Qt code. The examples use a plan with one slide, which shows
 >>> text += b"  ```{session}\n  raft 1\n  cluster 3 seed=1\n  timeout S1\n  run 50ms\n  ```\n"
 >>> plan = read_plan(text + b"  ```{moment}\n  at: 0ms\n  to: 50ms\n  ```")
 >>> prepared = result_of(preparing(plan.slides[0], None, []))
+>>> [stop.name for stop in prepared.stops]
+['start', '28.168ms', '40.952ms', '50ms']
 
-Slide
-    One item of a *class plan*, which is a Markdown list. A slide shows a title, a picture, a lesson, sliders
-    or a moment. ``Slide`` is its text in the plan. *Preparing* it gives a ``PreparedSlide``, which has a run.
-    Like ``preparing``, slow functions end in "-ing", and yield often so that the window keeps responding.
+Directive
+    A code block with a name in braces. Here ``{session}`` contains the run, and ``{moment}`` selects a part.
 Moment
-    On a slide, a stored run with the position at which the slide begins, and at most one question.
+    A slide's own run, with at most one question. Unlike a ``Moment`` in ``core``, it is not one instant.
 Stop
-    A position at which a slide waits for the teacher's next key press. Plans refer to a stop by its name,
-    to remove it or to give it the teacher's own *sentence*.
-
-    >>> [stop.name for stop in prepared.stops]
-    ['start', '28.168ms', '40.952ms', '50ms']
-
-Poll
-    The numbers of students who raise their hands for each answer. It is also called the *vote* of the class.
+    A position at which a slide waits for a key press. The teacher can remove it, or write its sentence.
+Vote
+    The hands that students raise for each answer, also called a poll. It is no vote of a server.
+    Servers can *follow* some wrong answers: a simulation shows what happens if they act on that answer.
+Story
+    A run that a teacher has played, and now edits. It becomes a lesson, or one slide for each question.
+Step
+    In a story, a stop, which is stored as a bookmark of the run. In a lesson, the section below a heading.
 Page
     What an export shows in place of playback: one picture with its texts. Not each stop gets a page.
-Story
-    A run that a teacher has played, and now edits before it becomes slides or a lesson. Its *steps* are the
-    stops of these slides. A story has one *part* for each question, and each part is a *draft* of one slide.
-Embedded file
-    A copy of a lesson or a picture inside a slide, so that the plan needs no other file.
 
 Read in this order:
 

@@ -1,7 +1,9 @@
 r"""Homework: assignments, the files that students hand in, and their grades.
 
-Grading needs no server: the teacher's computer replays each student's work. In the examples, Ada answers the
-only question of an assignment:
+A teacher sends out an *assignment*: a class plan in which slides have points, and which contains its lessons.
+Here Ada answers its only question, and her computer stores what she did. She hands this in as one file, her
+*submission*. The teacher's computer replays the file to compute her points, so grading needs no server.
+Grading then finds the student of each file, and builds a table. It also lists late or damaged files.
 
 >>> from raftviz.teaching.homework import assignment, hand_in, scoring
 >>> from raftviz.teaching.lessons.progress import student_progress, work_recorder
@@ -12,29 +14,24 @@ only question of an assignment:
 >>> store, run = student_progress.ProgressStore(), LessonRun(week.items[0].lesson_for("1815"))
 >>> _ = run.questions.answer(0)
 >>> work_recorder.record_work(store, run)
+>>> (score,) = scoring.score(week, hand_in.submission_of(store, week, "Ada", "1815")).items
+>>> score.correct_parts, score.parts, score.points
+(1, 1, 4.0)
 
-Assignment
-    A class plan in which slides have points. It is *packed*: it contains its lessons and its tests.
 Item
-    A slide with points, here "Majority". Its questions and tasks are its *parts*, which count equally.
-Submission
-    The file that a student hands in. It contains *evidence* (``lessons.progress``), from which a replay
-    computes the *score*.
-
-    >>> (score,) = scoring.score(week, hand_in.submission_of(store, week, "Ada", "1815")).items
-    >>> score.correct_parts, score.parts, score.points
-    (1, 1, 4.0)
-
+    A slide with points, here "Majority". It can also be a lesson, a step, a test or a Python exercise.
+    Its questions and tasks count equally. For a question, only the student's first answer counts.
+Work
+    A student's answers and actions, as ``lessons.progress`` stores them. The code also calls it evidence.
 Version
-    The items as they were before or after a teacher's *correction*. A hash, the *fingerprint*, identifies it.
-Pool
-    The tests that an assignment stores for a *personal test*. The student's id selects one of them.
+    The items as they were before or after a teacher corrected the assignment. Work on a former version
+    is translated to the current one. The edition of a lesson, in contrast, identifies only that lesson's text.
+Personal test
+    An item in which students get different questions. The student's id selects one of the stored tests.
 Roster
     The list of a course's students, for example from Moodle or Canvas. It helps to find the owner of a file.
-Gradebook
-    A row of points for each student, and a column for each item. A ``PointChange`` overrides one cell.
-Problem
-    Something that the teacher should check, such as a damaged file, a late file or identical work.
+The file that counts
+    If a student hands in several files, the one that gives the points. By default, this is the best one.
 
 Read in this order:
 

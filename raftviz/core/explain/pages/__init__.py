@@ -1,6 +1,9 @@
 r"""The questions and answers of the page *Why?*. They are calculated from the history, without Qt.
 
-In the example, S1 wins an election in event 6, and commits its first entry in event 13.
+In the example, S1 wins an election. Four *topics* (elections, entries, clients and faults) each offer
+questions, such as "Why is S1 the leader?". The topic then searches the events up to the shown moment, finds
+what became of each vote, and fills templates. Its answer has at most three sentences, each with the events
+that it describes. As evidence, it adds a roll call, or numbered steps such as those of a client's request.
 
 >>> from raftviz.core.scenario.parser import parse_scenario
 >>> from raftviz.core.session.session import Session
@@ -16,22 +19,18 @@ Why is S1 the leader? S2 voted for S1, so with its own it had the 2 votes that i
 >>> [(line.server, line.fate.name, line.decides) for line in answer.roll_call.lines]
 [(1, 'COUNTED', False), (2, 'COUNTED', True), (3, 'ON_ITS_WAY', False)]
 
-Subject
-    What the user asks about: a listed question, or a selected thing such as an event, a server or an entry.
-Answer
-    The content of one *page*: at most three sentences, each of which *cites* the events that it describes.
-    Beside its diagram stands a roll call, or else a numbered list of *steps*, such as those of a request.
-Topic
-    A module that offers and answers the questions about elections, entries, clients or faults.
-    A *fault* is an action that disturbs the cluster, such as a crash, a partition or a dropped message.
-Past
-    A ``RunPast`` searches the events up to a moment. ``past.as_of(6)`` ends with the win. -1 means no event.
+Fault
+    An action that disturbs the cluster, such as a crash. It *stops* a message by losing or holding it.
 Exchange
     A request and its response. Its *fate* says how far it got: at the win, S3's vote was still on its way.
 Roll call
-    One *line* for each server, with the fate of its exchange. A line *decides* if it explains the result.
-Blame
-    The actions that *stopped* a message, which means that it was lost or held back. Here there are none.
+    One line for each server, with the fate of its exchange. S2's line decides: it explains the win.
+Attempt
+    One election or pre-vote of a candidate, or one sending of a client's request. A retry is a new attempt.
+Clause
+    A part of a sentence, with the events that it describes. Unlike in ``wordings``, it is already filled in.
+Changed rule
+    A rule of Raft that a bug or the user has replaced. Answers name it, unless a lesson keeps it secret.
 
 Read in this order:
 

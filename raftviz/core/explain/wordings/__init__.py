@@ -1,6 +1,9 @@
 r"""The words for changes, actions, messages and values. Captions, stories and *Why?* choose among them.
 
-In the example, S3 and S2 vote for S1 in events 2 and 3. In event 6, S2's vote arrives, and S1 wins.
+In the example, S3 and S2 vote for S1 in events 2 and 3. ``event_text`` describes a single event directly.
+To tell several events, a caller takes their changes, and ``ChangeText`` chooses a *wording* for each one:
+the templates for this kind of change. ``shared`` merges the two resulting clauses, because only their servers
+differ. Finally, a ``Voice`` writes the sentence, and calls the server that a student plays “you”.
 
 >>> from raftviz.core.scenario.parser import parse_scenario
 >>> from raftviz.core.session.session import Session
@@ -19,22 +22,18 @@ S1 received a vote from S2.
 You and S2 voted for S1 in term 1.
 
 Change
-    One thing that an event did, such as S3's vote. It comes from ``core.changes``. Its *reason*
-    (``because``) is the rule of Raft that the server recorded for this decision.
-Wording
-    The templates for one kind of change. ``{me}`` stands for the server, and other braces for values.
+    One thing that an event did, such as S3's vote. It comes from ``core.changes``.
+Reason
+    The rule by which a server decided, with the values that it compared. The server records it in the event.
 Clause
-    A template with its servers and values. Clauses that say the same about S2 and S3 merge into one.
-Voice
-    It turns clauses into sentences, and calls the server that a student plays “you”.
-Phrase
-    A finished text that knows which servers, entries and messages it names (``raft.sentences``).
+    A template with its servers (``{me}``) and values. It is not text yet, so it can still merge with others.
 Idea
     A concept that a lesson may not have introduced yet. Templates mark its words, as in ``<voted>``.
     A part in square brackets, such as ``[ in <term> {term}]``, is omitted until its idea is introduced.
 Secret
     A fact that would answer a lesson's open question. ``moment.secrecy`` says which facts to omit.
-    A fact is *unknown* if the recording of another program lacks it.
+Recording
+    A run that raftviz reads and does not simulate, often of another program. Values that it lacks are unknown.
 
 Read in this order:
 

@@ -1,6 +1,9 @@
 r"""Store what students have done, and the evidence from which homework is graded.
 
-One SQLite file contains the progress of all students of a computer. Without a path, it stays in memory.
+In the example, a student finishes a task by crashing S1. After each such change, ``record_work`` decides
+whether the result counts, and stores the moves that led to it. Grading trusts no stored result: it replays
+these moves in a new run of the lesson. The store also keeps the finished steps, which the home page and the
+class report sum up. One SQLite file serves all students of a computer. Without a path, it stays in memory.
 
 >>> from raftviz.core.sim.actions.servers import Crash
 >>> from raftviz.teaching.lessons.parsing import editions, parser
@@ -11,30 +14,25 @@ One SQLite file contains the progress of all students of a computer. Without a p
 >>> _ = run.session.dispatch(Crash(1)), run.observe()
 >>> store = student_progress.ProgressStore()
 >>> work_recorder.record_work(store, run)
+>>> (attempt,) = store.evidence.attempts(editions.work_keys(run.lesson))
+>>> [(move.kind, move.actions[0].text) for move in attempt.moves]
+[('observe', 'crash S1')]
 
-Work key
-    The name of a lesson, then ``@`` and its *edition*, which is a hash of the text that affects a replay.
-    Work is stored under this key, because it has a meaning only for the text on which the student did it.
 Move
-    One change of the progress, such as an answer or a finished task, with the *way* to it: the student's
-    actions and their times. It is not a move on the whiteboard.
+    One change of the progress, such as an answer or a finished task, with the student's actions before it.
+    It is not a move on the whiteboard.
 Evidence
-    The moves that lead to a student's first answers and finished tasks. One path of moves from the start of
-    the lesson is an *attempt*. Grading trusts no stored result, but *replays* the attempts.
-
-    >>> (attempt,) = store.evidence.attempts(editions.work_keys(run.lesson))
-    >>> [(move.kind, move.actions[0].text) for move in attempt.moves]
-    [('observe', 'crash S1')]
-
+    The moves from the start of the lesson to each first answer and finished task. One such path is an attempt.
 First try
     The only result that counts for a question or a task. Repeating the step and its crash changes nothing.
-Forfeit
-    A first try that earns nothing, because the student saw the solution first, for example with *Show me*.
+    If the student has seen the solution first, for example with *Show me*, the try earns nothing.
+Edition
+    A hash of the lesson's text, without its prose. Moves are stored under the lesson's name and edition,
+    because they have a meaning only for the text on which the student made them.
 Place
-    Where a student has left a lesson, as moves. *Resuming* replays them to continue there.
-    If the lesson has changed, the place is *carried* over to the changed text where possible.
-Review
-    An answer in *Practice*, or a wrong answer in a lesson, whose topic then returns in *Practice*.
+    Where a student has left a lesson, as moves. Replaying them lets the student continue there.
+Challenge
+    A lesson that limits and counts the student's actions. The store keeps the solution with the lowest count.
 
 Read in this order:
 

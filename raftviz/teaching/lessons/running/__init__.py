@@ -1,6 +1,9 @@
 r"""Run a lesson for a student: its steps, tasks, questions and solutions.
 
-This package has no Qt code, so the window, slides and grading all use it. The examples use this lesson:
+A ``LessonRun`` processes a step's *blocks* (prose, actions, tasks and questions) until one waits for the
+student. Here a task waits for a crash. The student crashes S1, ``observe`` finds the task's condition true,
+and the question opens. After an answer, the run simulates the future on a temporary branch to find the
+correct one. Similar simulations give hints for tasks. The window, slides and grading all use this package.
 
 >>> from raftviz.core.sim.actions.servers import Crash
 >>> from raftviz.teaching.lessons.parsing.parser import read_lesson
@@ -12,28 +15,22 @@ This package has no Qt code, so the window, slides and grading all use it. The e
 >>> len(run.current.done_tasks), run.current.question.question
 (1, 'Will a leader be elected?')
 
-Step
-    A section of the lesson, made of *blocks*: prose, actions, tasks and questions. ``run.current`` is the
-    progress in the current step. A *challenge* is a lesson with rules for the student's actions.
-Task
-    A block that stays *open* until its condition, the *goal*, is true. Here the goal is ``crashed(S1)``.
-Question
-    A block that waits for an answer. The correct answer comes from simulating the future: here, it is "Yes".
-    The lesson *reveals* it when playback reaches the *deciding event*, which first makes it visible.
+Solution
+    The author's statements that finish the tasks, here ``crash S1``. *Show me* plays them. The lesson's text
+    assumes the cluster that they produce. Crashing S2, too, would be a *departure* from this cluster.
+Position
+    A point in the session: a branch, a number of events and a time. The window can show an earlier position
+    than the lesson has reached, for example while the student watches an answer again.
+Move
+    An action with all its effects. On the whiteboard, no timer expires by itself, so the student makes each
+    move. Only ``move_log`` means something else: a stored change of the progress (``lessons.progress``).
 Passage
     The blocks up to the next work for the student. Here the first passage ends with the task, and the second
-    is the question. A passage *folds* into one line when its text no longer fits the picture.
-Solution
-    The author's statements that finish the tasks, here ``crash S1``. *Show me* plays them as a
-    *demonstration*. A *walk* performs the solutions and answers the questions, for slides and exports.
-Trial
-    A hidden simulation of a possible future. Trials give the *forecast*: whether waiting finishes the task,
-    which *way* (further actions) finishes it, or whether the student's *attempt* has reached a *dead end*.
-Departure
-    A difference from the run of the solutions, which the text assumes. Crashing S2, too, would be one.
-Move
-    An action with all its effects, as on the whiteboard. Only ``move_log`` means something else: a
-    ``LessonMove`` is a stored change of the progress, such as "the task was finished after ``crash S1``".
+    is the question. A passage folds into one line when its text no longer fits the picture.
+Deciding event
+    The event that first shows the correct answer, here a candidate's win. Playback stops there to explain it.
+Raft's run
+    The same actions, repeated with Raft's own rules in place of the bug that a lesson has enabled.
 
 Read in this order:
 

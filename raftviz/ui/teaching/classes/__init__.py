@@ -1,30 +1,28 @@
 """Class plans in the window: a teacher collects slides, and shows them on a projector with two keys.
 
-``teaching.classes`` introduces plans, slides, stops and polls. This package has their widgets and
-controllers, and the dialog that sets homework. The examples use ``lessons/class-of-45-minutes.plan.md``.
+``teaching.classes`` introduces plans, slides, stops and votes. This package has their widgets and controllers.
+When a teacher opens ``lessons/class-of-45-minutes.plan.md``, ``ClassPlans`` reads the file, and saves each
+later change at once. ``SlideCache`` simulates the slides in the background. ``SlideShow`` puts the first one
+into the window, and the forward key plays from its stop "three copies" to "first sale". After the last stop,
+the next slide opens. A separate dialog sets homework, which is a plan whose slides have points.
 
-Show
-    The teacher's way through the open plan, with the current slide, its stop and the clock. The forward key
-    plays to the next stop. The first slide has the stops "three copies", "first sale" and "second sale",
-    and the show reports "Slide 1 of 14". A *talk* is a show in presenter mode.
-Console
-    The teacher's screen while the main window is on the projector. It shows what the class must not see:
-    the slide's *note*, here "The class needs no knowledge of Raft. …", and the right answer to a question.
-Text slide
-    A slide without a run. It has only a text or a picture, and perhaps a question. A *deck* is a teacher's
-    PDF file, of which each page becomes such a slide.
-Outline
-    What the stage needs at all stops of a slide together. The stage is laid out once for the outline, so the
-    cards keep their places from "three copies" to "second sale", although the logs grow.
-Story of a wrong answer
-    A short run in which the servers follow a wrong answer. It plays between two stops, at the *slot*, while
-    the slide waits. Its *endings* compare the result with that of Raft.
+Class
+    The students who watch the projector. They must not see the teacher's notes, or an answer before their
+    vote. These appear on the *console*, a second window on the teacher's own screen.
+Talk
+    Showing the slides in presenter mode. A clock compares the time with the minutes in the plan.
+Story
+    A short run in which the servers follow a wrong answer: they act as if it were right. It plays between two
+    stops, while the slide waits. In the folder ``strip``, a story is instead a run that a teacher edits.
+Endings
+    The result of such a story, beside the result with Raft's own rules.
 Detour
     A copy of the shown position, in which the teacher tries what the class asks, such as a crash of S2. The
     slide keeps its own run. The window calls this *What if…*.
-Assignment
-    A plan whose slides are the *items* of homework, each with points. An item is a lesson, a step, an
-    exercise, the teacher's own question, or a *quiz*: a test or practice rounds on chosen topics.
+Outline
+    What the stage needs at all stops of a slide together. With it, the cards keep their places as logs grow.
+Item
+    A slide of homework: a lesson, a step, an exercise, a test, practice rounds or the teacher's own question.
 
 Read in this order:
 

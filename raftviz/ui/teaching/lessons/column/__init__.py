@@ -1,8 +1,10 @@
 """The column beside the stage, with the text of a step and the buttons below it.
 
 ``teaching.lessons.running`` introduces steps, blocks, tasks and passages, and ``teaching.classes`` slides and
-stops. These widgets show the open lesson, and pass the student's clicks to ``ui.teaching.lessons.control``.
-In the examples, a student has crashed S1 in the second step of ``lessons/01-why-agree.md``::
+stops. When the lesson advances, ``LessonPanel`` lets its page create new widgets for the blocks that the
+student may see. The page then sizes them for the room, which is the height left free. If it must still scroll,
+the open task stays in view. Clicks go to ``ui.teaching.lessons.control``, which changes the lesson again.
+In the example, a student has crashed S1 in the second step of ``lessons/01-why-agree.md``::
 
     The disk fails                                      the title of the step
     Earlier
@@ -12,18 +14,14 @@ In the examples, a student has crashed S1 in the second step of ``lessons/01-why
     Click S1. Then click “Wipe the disk” …              the open task
     Undo   Restart step   Hint   Show me   Back   Next  the buttons
 
-Panel
-    The whole column. It stays while the steps change.
 Page
-    The scrolling part of the panel, here from "Earlier" to the open task. Its widgets are created again
-    when the step changes or advances. To *fit* a widget is to size it for the *room*, the pixels left free.
+    The scrolling part of the column, here from "Earlier" to the open task. It is no web page or exported page.
 Card
     A box on the page for a task, a question, a hint or a result. On the stage, a card shows a server's log.
 Folded line
     An earlier text, shortened to one line. A click opens the text with the picture that it describes.
-Result line
-    The one place for raftviz's own sentences, as opposed to the author's. If the student crashes S1 in the
-    first step, it says "S1 crashed." A *notice*, such as the refusal of an action, replaces that sentence.
+Sliders
+    Controls with which the student changes the values of a prepared run. Its timeline covers the stage.
 Case
     A finished run with one illegal move, which the student must find. Its *harm* is the damage at the end.
 Sample

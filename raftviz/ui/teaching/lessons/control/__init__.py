@@ -1,31 +1,28 @@
 """Opens a lesson, performs the student's commands, and stores the progress.
 
-``teaching.lessons.running`` runs a lesson without Qt, and introduces steps, tasks, passages and forecasts.
-This package connects its ``LessonRun`` to playback, and ``ui.teaching.lessons.column`` shows the step.
-Other features ask the ``LessonController``, often named ``lessons``, which owns the objects of this package.
-The examples use ``lessons/01-why-agree.md``.
+``teaching.lessons.running`` runs a lesson without Qt, and introduces steps, tasks and passages. This package
+connects its ``LessonRun`` to the window. Other features ask the ``LessonController``, often named ``lessons``.
+In ``lessons/01-why-agree.md``, a student clicks *Next*, and ``lessons.steps.next()`` begins "The disk fails".
+The student then crashes S1. ``SessionFollower`` passes this event to ``lessons.run``, which opens the next
+task. After either change, ``lessons.active.update()`` stores the progress and updates the window, where
+``ui.teaching.lessons.column`` shows the step.
 
-Active lesson
-    The open lesson, whose session the window shows. ``lessons.run`` is its ``LessonRun``. After each event,
-    the run *observes* the session. In "The disk fails", it thus notices that S1 has crashed, and opens the
-    next task. ``lessons.active.update()`` then brings the window and the stored progress up to date.
-Command
-    What the student asks of the lesson, as opposed to an action on the cluster. *Next* calls
-    ``lessons.steps.next()``, which leads from "One server" to "The disk fails".
-Mark
-    An answer that the student has chosen, but not yet confirmed.
-Side trip
-    A *story*, which is a short run with sentences, takes the stage while the lesson waits. The story can show
-    what a wrong answer causes, such as "Only a side with S1 may sell". It can also show a stored solution,
-    or winning moves *against Raft*: repeated with Raft's rules. The *review* is the player of this story.
-Belief
-    The bug or the idea with which a wrong answer would be right. The answer above has ``only-with-s1``.
-Audience
-    Who follows the lesson: one student, or a class that reads a projector and answers in a poll.
+Item
+    A lesson or a step that gives points in homework. Only first tries count, and a shown solution earns
+    nothing. So a command such as *Show me* first asks the student to agree.
+Challenge
+    A lesson that limits and counts the student's actions. The student's best solution is stored.
+Attempt
+    The student's actions for an open task. raftviz simulates ahead to say whether they can still finish it.
+Decision
+    A question in which the student decides for a server, for example whether it grants a vote.
+Story
+    A short run with sentences, which takes the stage while the lesson waits. It shows what a wrong answer
+    causes, or a stored solution. It can also repeat a win with Raft's rules in place of the lesson's bug.
+Review
+    The object that plays such a story. In ``lessons.progress``, a review is instead an answer for practice.
 Series
     Generated lessons that follow each other, as in *Practice*. The series replaces the row of steps.
-Loss
-    What a command would cost, such as the points of homework for *Show me*. The student must agree first.
 
 Read in this order:
 
