@@ -1,35 +1,35 @@
 """The main window: its menus, commands, panels, layouts and dialogs.
 
+This package builds the window from a table of commands and a table of panels. Suppose that the user
+presses K. The window runs the command with this shortcut, which crashes a server. The session changes,
+and ``view_updater`` updates the visible widgets. The search finds the same command:
+
+>>> from raftviz.ui.shell.command_search import find_commands
+>>> from raftviz.ui.shell.command_table import COMMANDS
+>>> [(command.id, command.keys) for command in find_commands("crash", COMMANDS)][0]
+('crash', ('K',))
+
 This package knows all features, and no feature imports it. If one feature needs another, it emits a signal,
-and ``main_window`` connects that signal. ``ui.stage.model`` introduces the *stage*, the cluster's picture.
+and ``main_window`` connects that signal.
 
 Command
-    Something that the user can ask the window to do. Each feature lists its own. The command's menu entry,
-    a ``QAction``, is created from that description, and so are its shortcuts and its row in the search.
-
-    >>> from raftviz.ui.shell.command_search import find_commands
-    >>> from raftviz.ui.shell.command_table import COMMANDS
-    >>> [(command.id, command.keys) for command in find_commands("crash", COMMANDS)][0]
-    ('crash', ('K',))
-
-Offer
-    An action that is possible now for a *thing*: a server, message, client, entry or link. *Crash* is one.
+    Something that the user can ask the window to do, such as *Crash*. Each feature lists its own.
+Controller
+    An object that holds the state of a feature, and does the work of its commands. It is no widget.
 Panel
     A view with an id, such as *Timeline* or *Glossary*. Most panels are created when they are first shown.
 Place
-    A part of the window that shows one panel at a time, in a frame called its *card*. Each panel has a
-    fixed place. The *side column* is at the right, the *drawer* is below the stage, and a *page* is a wide
-    place such as *Help*. ``Arrangement`` (``ui.base.session.arrangement``) decides which panels are visible.
-
+    A part of the window that shows one panel at a time. ``ui.base.session.arrangement`` decides which one.
+Card
+    The frame of a place, with its title and tabs. In ``ui.stage``, a card shows a server instead.
+Drawer
+    The place below the *stage*, which is the picture of the cluster. For example, the timeline opens there:
     >>> from raftviz.ui.shell.panel_table import PANELS
     >>> [row.place.name for row in PANELS if row.id in ("glossary", "timeline")]
     ['HELP', 'DRAWER']
 
 Layout
-    What the window is arranged for: *Explore*, *Lesson* or *Presenter*. The *lesson view* shows only what the
-    current step uses, until the student asks for *all tools*.
-Figure
-    A slide's picture in the style of the Raft paper, with a row for each log. It covers the stage.
+    What the window is arranged for: *Explore*, *Lesson* or *Presenter*. It is not a layout of Qt.
 
 Read in this order:
 

@@ -1,7 +1,9 @@
 """Small Qt widgets that panels and dialogs share, such as buttons and labels.
 
-Prefer them to Qt's own classes. They follow the *theme* (the colors that the user chose), fit into narrow
-panels, and show texts from untrusted files safely. For example, this function prepares the text of a button:
+A feature builds its panel from these widgets, and the window passes the open session to the panel's
+``show_session`` whenever the run changes. Prefer these widgets to Qt's own classes. They fit into narrow
+panels, and show texts from untrusted files exactly as written. For example, a lesson may name a button
+"Q&A". Qt would take the "A" for a shortcut, so the button first escapes its text:
 
 >>> from raftviz.ui.base.widgets.plain_text import literal
 >>> literal("Q&A")
@@ -9,24 +11,22 @@ panels, and show texts from untrusted files safely. For example, this function p
 
 Panel
     A part of the window that shows the open run, such as *History*. Its base class is ``View``.
-    An *indexed* panel first collects data about all events of a branch.
 Card
-    The frame around a panel, with its title and tabs. It is unrelated to the card of a server on the stage.
+    The frame around a panel, with its title and tabs. In ``ui.stage``, a card shows a server instead.
 Page
-    Contents that can be higher than their panel, so that the user scrolls them. A ``PageArea`` holds a page
-    of widgets, and a ``PageBrowser`` shows a page of HTML.
+    Contents that the user scrolls if they are higher than their panel. They are widgets or HTML.
+Theme
+    The colors that the user has chosen. A widget that paints itself gets them through ``set_theme``.
 Task
-    A generator that runs in the window's own thread. Each ``yield`` ends a *step*, and the window responds
-    after each *slice* of time. ``ChunkedTask`` shows a progress dialog, and ``BackgroundTask`` does not.
+    Long work in the window's own thread, written as a generator. Each ``yield`` ends a step of this work,
+    and the window can respond between two steps. These steps are unrelated to those of a lesson.
 Job
-    A long computation in other processes, such as simulating many futures. A ``JobPanel`` starts it.
+    A long computation in other processes, such as simulating many runs. The window polls its reports.
 Mark
     The answer that a student has chosen in a form, but not confirmed yet. If the student marks S2 in a list,
-    the button below the list reads "Answer: S2".
-Tone
-    The name of a text color, as in ``text_label("Hint", tone="muted")``. Errors are ``"broken"``.
+    the button below the list reads "Answer: S2". In ``ui.stage``, marks are drawn symbols instead.
 Pointer
-    In Markdown, a link from words of a lesson to an object on the stage. Elsewhere, it is the mouse pointer.
+    In Markdown, a link from words of a lesson to an object in the picture. Elsewhere, the mouse pointer.
 
 Read in this order:
 

@@ -1,7 +1,8 @@
-r"""Arranges and draws the logs of all servers in a grid, with one row per server and one column per index.
+r"""Arranges and draws the logs of all servers, with one row per server and one column per index.
 
-``ui.stage.model.cards`` supplies the *table*, and introduces cards, heads, facts, notes and shelves.
-This package decides only where they stand and how they look. In the example, S1 has just been elected:
+``ui.stage.model.cards`` says what to show, as a table with a row for each server's card. ``grid_for`` fits
+this table into the room, and ``logs_pieces`` lists what the painter must draw. Clicks use the same grid.
+In the example, S1 has just been elected, and its first entry appears in all three logs:
 
 >>> from raftviz import Simulation
 >>> from raftviz.ui.stage.logs import grid, layout, scene
@@ -16,22 +17,21 @@ This package decides only where they stand and how they look. In the example, S1
 
 Room
     The available space. A ``LogsRoom`` has its size, here 600 by 300 pixels, and the options for using it.
-Grid
-    The positions of the rows and columns that fit into a room. Drawing and mouse input both look them up.
 Tile
-    One drawn entry. Here each card has a tile for S1's first entry. The *committed log* is an extra row above
-    the cards. Above it stand the *receipts*, which are the responses that clients have received.
+    One drawn log entry, in the color of its term. Here each card has one tile.
 Fold
     One narrow column with dots, which replaces several indexes if the logs are too long for the room.
-Look and piece
-    A look says how something is drawn, but not where. A piece is a look in a box. The three tiles are three
-    pieces, and the *scene* lists all pieces of the picture. A *glyph* function draws one kind of look.
-Mark
-    An emphasis on a tile or a card: a line around the subject, the selection or an answer, or red for a harm.
+Piece
+    One thing to draw, such as a tile. It has a box, and a ``look`` that says how to draw it in any box.
+Outline
+    A line around a card or a tile, such as the selected one. Only in the module ``outline``, it is instead
+    the room that a slide reserves, so that all its pictures share one grid.
+Committed log
+    An extra row above the cards, with a tile for each committed entry. It belongs to no server.
+Receipt
+    The response that a client has received. It stands above its entry, and is broken if this entry is lost.
 Key
     The line below the cards that explains the symbols, like the legend of a map.
-Outline of a slide
-    The rows, columns and lines that any stop of a slide needs, so that all its stops share one grid.
 
 Read in this order:
 

@@ -1,8 +1,9 @@
-r"""What the stage shows at a moment, without positions and without Qt. The ring and the logs both read it.
+r"""What the stage shows at a moment, without positions and without Qt.
 
-The *stage* is the picture of the cluster: a *ring* of servers with their messages, and a *card* for each log.
-This package decides what the audience sees, so hide a detail here, and not in the code that draws it.
-``core.session`` introduces moments and captions. In the example, S1 has just started an election:
+The *stage* is the picture of the cluster: a ring of servers with their messages, and a card for each log.
+``stage_state`` takes a moment (see ``core.session``), removes what must stay hidden, and describes the rest
+as plain values. The ring and the cards both draw this state, so hide a detail here, and not in their code.
+A frame adds the time, so that messages can move. Below, S1 is a candidate that needs one more vote:
 
 >>> from raftviz import Simulation
 >>> from raftviz.ui.stage.model.state import stage_state
@@ -12,26 +13,23 @@ This package decides what the audience sees, so hide a detail here, and not in t
 >>> [server.role for server in state.servers], state.tallies[0].rows
 (['candidate', 'follower', 'follower'], (TallyRow(label='votes', names=('S1',), empty=1),))
 
-State
-    All that the stage shows between two events. Its *backdrop* is the part that most events do not change,
-    such as the network. Its *harm* is what a violation makes red. A *quiet* state leaves words to a lesson.
-Frame
-    A state with a time, so that messages and timers can move. Here, both vote requests are under way at 5 ms.
 Subject
-    The servers, entries and messages that the caption (*the sentence*) is about. Here it is S1.
+    The servers, entries and messages that the sentence below the stage is about. The stage outlines them.
 Detail
-    Something that the *author* of a lesson or a slide can show or hide, such as ``"terms"``. A detail that no
-    longer matters, such as a served client, is omitted. It is *kept* if the author's text refers to it.
+    Something that the author of a lesson or a slide can show or hide, such as ``"terms"``. The stage omits
+    a detail that no longer matters, such as a served client, unless the author's text refers to it.
+Deciding server
+    A lesson can ask a student to decide in the place of a server, such as whether S2 grants its vote.
+    The stage then shows only what this server knows.
 Tally
-    The count beside a server that waits for a majority. S1 has filled one *slot*, and one is still empty.
+    The count beside a server that waits for a majority. S1 has filled one slot, and one is still empty.
 Side
     A group of servers in a partition. After ``partition S3``, the sides are S1 with S2, and S3 alone.
-    The ring is then *torn*: a gap, the *tear*, runs between the sides.
+Tear
+    The gap that is drawn between the sides. A ring with such a gap is torn.
 Burst
-    The events since the last time without traffic. The ring replays them to plan how the messages move.
-    A drawn message is a *token*, and the two vote requests belong to one burst.
-Outline of a slide
-    A slide halts at several *stops*. Its outline reserves a place for each server and client of any stop.
+    The events since the network was last quiet, here the election. The ring replays them to plan how the
+    messages move, so that the picture is the same however the user has reached the moment.
 
 Read in this order:
 

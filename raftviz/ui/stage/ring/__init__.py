@@ -1,7 +1,9 @@
 r"""The diagram of the cluster: servers on a ring, with their clients, links and messages.
 
-``ui.stage.model`` decides what is shown, and introduces frames, subjects, tallies, sides and tears.
-This package decides where these things stand and how they look. In the example, S1 asks for votes:
+``ui.stage.model`` decides what is shown, and introduces tallies, sides and tears. This package first places
+the servers, and then plans the way of each message. ``RingScene`` keeps these results between two events.
+For each frame, it returns a picture of plain values, which the painter draws. Below, S1 asks for votes,
+so the picture has a candidate, and two messages on their way to S2 and S3:
 
 >>> from raftviz import Simulation
 >>> from raftviz.ui.stage.model.frame import still_frame
@@ -13,25 +15,23 @@ This package decides where these things stand and how they look. In the example,
 ('candidate, term 1', [('vote S1?', 2), ('vote S1?', 3)])
 
 Layout
-    The positions of the servers (*discs*) and clients in a given size. Its variable is called ``plan``.
-Scene and picture
-    A scene has all that stays the same between two events. For each frame, it returns a picture: plain values
-    for all symbols at one time. A *still* picture does not move, so people have time to read more in it.
-Sign and face
-    A sign is a symbol at its position, such as the candidate S1. Its face is its appearance alone.
+    The positions of the servers and clients in a given size. Its variable is called ``plan``.
+Disc
+    The round area of a server. A leader has a crown above its disc, and a tally stands beside it.
 Token
-    A drawn message, such as "vote S1?". Its *nose* is a tip that points to the receiver. A heartbeat is only
-    a *dot*. A token's ``look`` combines its face with its lane.
+    A drawn message, such as "vote S1?". It has a pointed tip, and moves from its sender to its receiver.
+Dot
+    A heartbeat or its successful response. It is drawn as a small circle without words, instead of a token.
 Lane
-    The curve on which tokens travel in one direction of a link, such as from S1 to S2. The *stretch* is the
-    part of a lane on which a token covers no server.
-Trajectory
-    The position of a token on its lane as a function of the time. If the token must wait or hurry to avoid
-    another one, its trajectory has a planned *course*. Opposite tokens *swerve* to pass each other.
+    The curve on which messages travel in one direction, such as from S1 to S2. In the timeline and in
+    message diagrams, a lane is the line of a server instead.
+Course
+    The plan of where a token is on its lane at each time. It lets the token wait or hurry to avoid others.
+Deciding fields
+    The values in a message that matter for its receiver's decision, such as a candidate's last log entry.
+    In a picture that does not move, they stand in a box beside a selected or named message.
 Shape
-    A symbol with its size and the *glyph* function that draws it. The window paints each shape only once.
-Ground
-    All that lies below the servers and tokens: the tinted *floor*, the sides, the links and the lanes.
+    A symbol with its size and the function that draws it. The window paints each shape only once.
 
 Read in this order:
 

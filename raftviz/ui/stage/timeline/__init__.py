@@ -1,7 +1,8 @@
 r"""The panel *Timeline*: a space-time diagram of the messages and servers of one branch.
 
-Its horizontal axis is the simulated time, and each server has a horizontal line, its *lane*. Lane 0 is for
-the clients and the network. In the example, S1 times out in event 0, and wins the election in event 6.
+``TimelineIndex`` reads each event once, and stores messages, roles and actions in tables. ``scene`` converts
+the rows in the visible range of time to pixels, and the renderer paints them from left to right.
+Below, S1 times out in event 0 and wins in event 6. The tables have its request, its roles and the timeout:
 
 >>> from raftviz.core.scenario.parser import parse_scenario
 >>> from raftviz.core.session.session import Session
@@ -15,25 +16,24 @@ the clients and the network. In the example, S1 times out in event 0, and wins t
 >>> index.spans[1].column("event").tolist(), index.marks.column("event").tolist()
 ([-1, 0, 6], [0])
 
+Lane
+    The horizontal line of a server. Lane 0 is for the clients and the network.
 Leg
-    A message's way, as a row of ``index.legs``. The first leg is S1's vote request to S2, with times in µs.
-    If an action delays or holds a message, a new leg begins. A leg is drawn as an *arrow*.
-Stream
-    A shaded area that replaces arrows which are too dense to tell apart.
+    A message's way, which is drawn as an arrow. The first leg leads from S1 to S2, and its times are in µs.
+    Most messages have one leg. If an action delays or holds a message, a new leg begins.
 Span
-    A period in which a server keeps its term, role and status. S1 has three: as follower, candidate and
-    leader. A span is drawn as a *band*, and its *pill* is the small label with the term and the role.
+    A period in which a server keeps its term, role and status. It is drawn as a ``Band`` on the server's
+    lane. S1 has three spans: as follower from the start (-1), as candidate, and as leader.
 Mark
-    The symbol of an action, such as the timeout in event 0. Bookmarks have *flags* in the top row instead.
-Split
-    A period in which the network is partitioned. This run has none.
-Head
-    The time up to which the branch is simulated. The *cursor* is the displayed time, which can be earlier.
-    While a lesson asks a question, only the first ``known_count`` events may be revealed.
-Picture
-    The pixel positions of all these things, for one range of time (``TimelinePicture``).
+    The symbol of an action, such as this forced timeout. In message diagrams, other events have marks, too.
 Chart
-    The painted bands, splits and arrows. The chart is cached, and labels and the cursor are painted over it.
+    The painted spans, partitions and arrows. It is cached, and labels and bookmarks are painted over it.
+Cursor
+    The vertical line at the current time, which is the time that the window shows.
+Head
+    The time up to which the branch is simulated. After the user has gone back, it is later than the cursor.
+Hidden event
+    While a lesson asks a question, the timeline may reveal only the first ``known_count`` events.
 
 Read in this order:
 

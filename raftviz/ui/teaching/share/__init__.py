@@ -1,7 +1,9 @@
 r"""Shares a run with people who have no raftviz: as a page, an animation or a picture.
 
-``core.session`` introduces moments, milestones and waves, and ``ui.stage.model`` the stage and its subject.
-The examples use an election among three servers:
+An export writes its file in small steps, so that the window keeps responding. It paints pictures and
+animations with the window's code. A browser cannot run this code, so for a page, the export goes through
+the events in advance, and stores what changes after each one. The example observes the term of S2 during
+an election. This term is 0 after 0 events, and 1 after 4 events:
 
 >>> from raftviz import Simulation
 >>> from raftviz.core.session.stretch import Stretch
@@ -14,23 +16,21 @@ The examples use an election among three servers:
 >>> len(stretch), terms_of_s2
 (13, [0, 0, 4, 1])
 
-Export
-    An object that writes one file. It works in small steps, so that the window keeps responding.
 Page
     One HTML file that plays a run in a browser. It contains no Raft: its script, ``assets/page/page.js``,
-    only paints what raftviz has listed. In the modules that write PDF files, a page is a page of that file.
+    only paints what raftviz has listed. In the modules for pictures and PDF files, it is a painted page.
 Stretch
-    The shared part of a branch, here 13 events. A *count* is a position: the number of earlier events.
+    The part of a branch that is shared, here 13 events.
 Track
-    The changes of one value in a stretch, as counts and values in turn. Above, S2 has term 0 from count 0,
-    and term 1 from count 4. A class such as ``LogTracks`` *observes* each moment, and fills many tracks.
+    The changes of one value in a stretch. A class such as ``LogTracks`` fills many tracks like the one above.
 Symbol
-    A numbered drawing, which a page stores once however often it is shown. Here all three logs get the same
-    first entry, so they share its symbols. Most tracks contain the numbers of symbols, or of lists of them.
+    A numbered drawing, such as a log entry, which a page stores only once. Most tracks contain such numbers.
 Picture
-    One moment, painted as a whole. Homework and stories on a page consist of pictures instead of tracks.
-Sheet
-    A message diagram that has been laid out, and is ready to be painted.
+    One moment, painted as a whole. The page of an assignment consists of pictures instead of tracks.
+Sentence
+    The caption below the cluster. A resting caption is the one shown where playback stops by itself.
+Story
+    A prepared run that shows what goes wrong if the servers follow a student's wrong answer instead of Raft.
 
 Read in this order:
 

@@ -1,7 +1,9 @@
-r"""What happened in a part of a run, as marks and arrows without sizes. This is the first stage of a diagram.
+r"""Decide what a message diagram shows of a run. The result has no sizes: ``layout`` adds them.
 
-``ui.stage.diagram`` has a picture, and explains lanes, broadcasts, combs and results.
-In the example, S1 times out in event 0, S2 votes in event 3, and S1 wins with this vote in event 6.
+``ui.stage.diagram`` has a picture, and explains lanes and broadcasts. The caller chooses the events, and
+``DiagramDraft`` reads them once. It turns what a server did into a mark, and a message into an arrow.
+It skips the heartbeats that change nothing. Below, S1 times out in event 0, S2 votes in event 3, and S1
+wins in event 6. So an arrow leads from event 0 on lane 1 to event 3 on lane 2, and the win gets a mark:
 
 >>> from raftviz.core.scenario.parser import parse_scenario
 >>> from raftviz.core.session.session import Session
@@ -16,23 +18,21 @@ In the example, S1 times out in event 0, S2 votes in event 3, and S1 wins with t
 ('vote? term 1', (0, 1), (3, 2))
 
 Scope
-    Which events to draw, and for which audience. Its *focus* is the event that matters most, if any.
-    The scope of a *Why?* answer has the events that the answer *cites*. A *gap* stands for omitted events.
-Draft
-    It reads the records of a scope once. It then makes a ``Diagram``, which can also begin at a later event.
-Spot
-    An event and a lane. ``(6, 1)`` is event 6 on the lane of S1. An *arrow* is a message between two spots.
+    The input: which events to draw, and what to hide from a student. Here it is the whole run.
 Mark
-    All that is drawn at one spot. A mark is a *result* if it follows from counted responses, as the win does.
-    A *shortfall* is a mark which says that too few responses have come.
+    All that is drawn for one event on one lane, such as the win. Its ``spot`` is this pair of numbers.
 Sign
-    A part of a mark that stands on the lane: a symbol, a “yes” or “no”, or a *tile*, which is a log entry.
+    A part of a mark that stands on the lane, such as the symbol of the win, or a voter's “yes”.
+Tile
+    A sign for a log entry. The win has one, because the new leader appends an entry.
 Note
-    A text beside the lane, such as “wins term 1: S1, S2”. The text on an arrow is its *token*.
-Harm
-    What a violation has damaged. It is red. A *ticket* is a client's confirmed booking, *torn* if it is void.
-Twins
-    Two marks or arrows that are equal in two compared branches, which share the events up to the *fork*.
+    A text of a mark that stands beside the lane, such as “wins term 1: S1, S2”. It is also called a label.
+Result
+    A change that follows from counting responses, such as this win. For a client, it is a response instead.
+Answer
+    Either a server's “yes” or “no”, or the explanation in the panel *Why?*, which cites earlier events.
+Gap
+    A band across all lanes that stands for omitted events, such as those between two cited events.
 
 Read in this order:
 

@@ -1,7 +1,9 @@
-r"""Decide which form each broadcast of a diagram gets, and where each thing stands.
+r"""Fit a message diagram into a width, and decide where each thing stands.
 
-``ui.stage.diagram`` explains broadcasts and combs, and ``events`` explains spots, marks, signs and notes.
-In the example, S1 asks for votes in event 0. S3 and S2 vote in events 2 and 3, and S1 wins in event 6.
+``ui.stage.diagram`` explains broadcasts and combs, and ``events`` supplies the marks and arrows.
+``lay_out`` divides them into columns, and places these from left to right. If they are too wide, it uses
+a narrower form. Finally, it routes the arrows. Below, S1 asks for votes in event 0. S3 and S2 vote in
+events 2 and 3. These events take three columns if the broadcast is open, and one if it is folded:
 
 >>> from raftviz.core.scenario.parser import parse_scenario
 >>> from raftviz.core.session.session import Session
@@ -17,22 +19,20 @@ In the example, S1 asks for votes in event 0. S3 and S2 vote in events 2 and 3, 
 [[(0, 1), (2, 3), (3, 2)]]
 
 Station
-    The mark at one spot, with the arrows that begin or end there. ``(2, 3)`` is the station of S3's vote.
+    A mark with the arrows that begin or end there. ``(2, 3)`` is the station of event 2 on the lane of S3.
 Column
-    The stations that are placed together. The open election above has three columns. Folded, it is one comb:
-    a vertical *trunk* from S1, with a *branch* to each voter.
+    The stations that are placed together: a single one, or all those of a folded broadcast.
 Form
-    How much room a diagram takes. From wide to narrow, it is *open*, *folded*, *tight* (with shorter notes)
-    or *crowded* (with fewer signs). If no form fits, the diagram is *cut*: it begins later.
+    How much detail a diagram keeps. From wide to narrow, its broadcasts are open, then they are folded,
+    then its notes are shorter (``TIGHT``), and then it also has fewer signs (``CROWDED``).
 Track
-    The columns of one diagram that are already placed, from left to right. *Pitch* is the distance of lanes.
-Placement
-    The finished track, with the path of each arrow and the final place of each note.
-Frame
-    The areas that do not depend on the form: the title bar, the *ruler* above the lanes, and the lanes' ends.
+    The columns of one diagram that are already placed. Each further column moves right until it has room.
+Token
+    The label of an arrow, such as “vote? term 1”. On the ring, a token is the whole drawn message instead.
+Sentence
+    A diagram can illustrate a story that is told in numbered sentences. Each gets a part of the width.
 Sheet
-    The result of ``lay_out``. It has one *panel* for each diagram, so two if runs are compared.
-    The diagram of a story has a *section* for each of the story's sentences.
+    The output, which is ready to be drawn. It has one diagram, or two if runs are compared.
 Page
     A range of events that fills one sheet. A long run has many pages.
 

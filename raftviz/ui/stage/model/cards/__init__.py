@@ -1,6 +1,8 @@
 r"""What the cards show, as plain values without positions. ``ui.stage.logs`` arranges and draws them.
 
-``ui.stage.model`` introduces the state and the subject. In the example, S1 has just started an election:
+``logs_table`` takes the state from ``ui.stage.model``, and returns a table with a row for each server.
+Other modules each supply one part of a row, and leave out what a lesson hides. Below, S1 has just started
+an election. So the head of its row has its role and its vote, and its note says what it waits for:
 
 >>> from raftviz import Simulation
 >>> from raftviz.ui.stage.model.cards.table import logs_table
@@ -12,25 +14,23 @@ r"""What the cards show, as plain values without positions. ``ui.stage.logs`` ar
 ('candidate', 'voted S1', ('has its own vote · needs 1 more',))
 
 Card
-    The box with the log and the state machine of one server. Its values are one *row* of the *table*.
-    If a student answers in the place of a server, the table has only what this *deciding server* knows.
-Head and body
-    The head of a row has the name, role, term and vote. The body is the log, with a *tile* for each entry.
+    The box with one server's role, term, vote, log and state machine. A row has the values of one card.
+Tile
+    One drawn log entry. S1 has none yet.
 Facts
     The first line below the log. It has what stays true for a while, such as the members of the cluster.
 Note
-    The second line, about the present. It tells the server's part in a violation, or else its *news* (it has
-    just voted, or checked or deleted entries), or else what it waits for. Here S1 waits for a vote.
+    The second line, about the present. It tells the server's part in a harm, or else what the server has
+    just done, or else what it waits for. In a message diagram, a note is a text beside a lane instead.
 Wordings
     Several versions of one text, the longest first, such as "waits for S3 to catch up" and "waits for S3".
     The model does not know the width of a card, so the drawing code takes the first version that fits.
-Focus
-    The servers and entries that the caption is about, and the entries that its events have deleted.
-Shelf
-    If a card shows memory and disk separately, each is a shelf with its own term, vote and log.
+Harm
+    What a violated property has damaged, such as a committed entry that is lost. The cards show it in red.
+Move
+    One action with all its effects on the whiteboard, the mode without timers. Copying an entry is a move.
 Offer
-    Something that the user can click on a card: a button, a *move* (an action of the whiteboard with all
-    its effects), or an edit of a *position* (the terms and logs from which the moves begin).
+    Something that the user can click on a card, such as the button for a move.
 
 Read in this order:
 
