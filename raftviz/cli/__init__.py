@@ -1,40 +1,40 @@
 """The commands that users type in a terminal. They read arguments and print; other packages do the work.
 
-Each *command* is a function with the decorators of the library click, and its docstring is its ``--help``.
-``main`` is the group of all commands. If its first word is a file instead of a command, it opens the window.
+Each command is a function with the decorators of the library click, and its docstring is its ``--help``.
+For ``raftviz run split-vote``, click finds the command ``run`` in the group ``main``. The command looks up
+what kind of file the argument names, lets ``raftviz.core`` simulate it, and prints the result.
+If the first word is a file instead of a command, ``main`` opens the window.
 
 >>> from click.testing import CliRunner
 >>> from raftviz.cli import commands, run_source
 >>> result = CliRunner().invoke(commands.main, ["run", "split-vote"])
-
-A *run* is the events of one cluster. Many commands take a run from a *source*, which is one of these:
-
-- A *scenario* is a script of actions in a ``.raft`` file. A saved *session* is a scenario that raftviz wrote.
-- A *recording* has each event as JSON data, and *logs* are the text files of the servers of a real cluster.
-- A *page* is a run that was exported as HTML.
-- A *lesson* has a run for each of its steps, and a *class plan* has one for each of its slides.
-
-Scenarios and lessons that come with raftviz need only their name.
-
 >>> run_source.RunSource.of(["split-vote"]).kind.name
 'SCENARIO'
-
-A *variant* is Raft with a built-in bug. A *violation* means that a run breaks a property of Raft.
-The *exit code* is 1 only if a command has found a mistake, such as a violation. It is 2 for invalid input.
-
 >>> result.exit_code, CliRunner().invoke(commands.main, ["run", "no-such-file.raft"]).exit_code
 (0, 2)
 
-The *result* of a command goes to the standard output, and with ``--json`` it is meant for other programs.
-Warnings and errors go to the standard error. An *output file* knows its kind and the inputs of the command,
-so that the command can refuse to overwrite a user's work.
+Run
+    The events of one cluster. They can come from the files below, or from the text logs of real servers.
+Scenario
+    A script of actions in a ``.raft`` file. If it comes with raftviz, like ``split-vote``, its name is enough.
+Session
+    A run that a user has saved in the window. The file is a scenario that raftviz has written.
+Recording
+    A file with each event of a run as JSON data. raftviz shows it without simulating it.
+Page
+    An HTML file that raftviz has exported, and that plays a run in a browser.
+Lesson
+    A series of steps that a student works through alone. Each step has a run.
+Class plan
+    The slides that a teacher shows to students. A slide can have a run. Here, "class" means the students.
 
-Read in this order:
+Results go to the standard output, and with ``--json`` they are meant for other programs. Warnings and errors
+go to the standard error. A command checks its output file, so that it can refuse to overwrite a user's work.
+The exit code is 1 only if a command has found a mistake, such as a violated property. It is 2 for invalid input.
 
-1. ``entry_point`` starts raftviz, and ``commands`` has ``main``.
-2. ``runs`` has ``raftviz run``, which is a typical command.
-3. All commands share ``option_types``, ``file_arguments``, ``run_source``, ``output`` and ``exit_codes``.
-4. Most other modules have the name of their command, such as ``search`` for ``raftviz search``.
+Read ``entry_point`` and ``commands`` first, and then ``runs``, which has a typical command. All commands share
+``option_types``, ``file_arguments``, ``run_source``, ``output`` and ``exit_codes``. Most other modules have
+the name of their command, such as ``search`` for ``raftviz search``.
 """
 
 CLUSTER_COMMANDS = frozenset(("put", "get", "delete", "status", "members", "replace", "live"))

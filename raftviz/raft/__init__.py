@@ -1,7 +1,9 @@
 """The Raft algorithm: a function that returns the next state of a server after an input.
 
-This package uses no clock, random numbers, network or files. So the simulator, the property checks, the
-lessons, the exhaustive search and real clusters can all use it. Here, S1 of three servers times out:
+``algorithm.step`` gets a server and one input: a message, an expired timer, a finished disk write or a request
+of the user. Below, S1 times out. The result has S1 as a candidate, its vote requests, and why it sends them.
+The caller must send the messages, set the timer, and write ``persist`` to disk. This package uses no clock,
+random numbers, network or files. So the simulator, the exhaustive search and real clusters can all use it.
 
 >>> from raftviz.raft import algorithm, cluster, inputs, quorum, server
 >>> three = cluster.Cluster(quorum.Configuration((1, 2, 3)))
@@ -13,32 +15,30 @@ lessons, the exhaustive search and real clusters can all use it. Here, S1 of thr
 >>> transition.because
 (Explanation(election_started, {'me': 1, 'term': 1}),)
 
-Input
-    Something that happens to one server: a message, an expired timer, a disk write or a request of the user.
 Transition
-    The reaction to an input. The caller must send its messages, set its timer, and write ``persist`` to disk.
+    The result of ``step``: the new state of the server, and everything that the caller must do.
 Cluster
-    Only settings, and no servers: the first members (a ``Configuration``), the options and the rules.
+    Only settings, and no servers: the first members, the options such as PreVote, and the rules.
 Address
-    The number of a server or client. S2 is 2, and the client C1 is -1. A ``Naming`` turns it into a name.
+    The number of a server or client. S2 is 2, and the client C1 is -1.
 Rule
     One decision that is easy to get wrong, as a small function, such as ``rules.may_vote``.
-    A *variant* replaces one rule on purpose, and the window calls it a *bug*. See ``variants``.
+Variant
+    Raft with one rule replaced on purpose. The window calls it a bug. The docstring of the replacement says
+    what Raft does ("Correct"), what this code does instead ("Mistake"), and what follows ("Effect").
 Reason
     Why a server did something, such as ``election_started``. An ``Explanation`` adds the values of the event.
-Replica
-    A server's state machine, with a *session* for each client, by which it recognizes repeated commands (§8).
+Session
+    What a state machine remembers about one client, so that it recognizes repeated commands (§8).
+    In ``raftviz.core``, a session is a run that is open in the window.
 Phrase
-    A text that knows which servers and entries it names. ``say`` makes it from a template.
+    A text for users that knows which servers and entries it names. ``say`` makes it from a template.
 
-Read in this order:
+Begin with ``server``, ``election``, ``follower``, ``leader`` and ``algorithm``. The functions for requests
+follow Figure 2 of the paper step by step, and their conditions are in ``rules``. Read ``log``,
+``state_machine``, ``snapshots``, ``extensions`` and ``variants`` as needed. Only explanations need ``reasons``,
+``narration``, which collects their values, and ``sentences``.
 
-1. The algorithm: ``server``, ``election``, ``follower``, ``leader``, ``algorithm``. The functions for
-   requests have the same steps in the same order as Figure 2 of the paper. Their conditions are in ``rules``.
-2. As needed: ``log``, ``state_machine``, ``snapshots``, and ``extensions`` such as PreVote.
-3. Only for explanations: ``reasons``, ``narration``, which collects their values, and ``sentences``.
-
-In this project, "the paper" is Ongaro and Ousterhout, *In Search of an Understandable Consensus
-Algorithm* (extended version, 2014). "The dissertation" is Ongaro, *Consensus: Bridging Theory and
-Practice* (2014).
+In this project, "the paper" is Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*
+(extended version, 2014). "The dissertation" is Ongaro, *Consensus: Bridging Theory and Practice* (2014).
 """

@@ -1,6 +1,9 @@
 """Check Raft's safety and liveness properties, including the five from Figure 3 of the paper.
 
-The example has four servers, and a bug with which half of the votes win an election:
+A ``Checker`` sees each event once. It finds what the event has changed, and runs only the checks for these
+changes. Below, a bug lets two of four votes win an election. In event 10, the checker notes that S1 leads
+term 1. In event 16, S3 wins the same term, so the checker reports a violation. Liveness cannot be seen in one
+event. To check it, raftviz ends the faults, and simulates on until the cluster commits.
 
 >>> from raftviz.core.properties.checker import Checker
 >>> from raftviz.core.sim import settings, world
@@ -13,31 +16,28 @@ The example has four servers, and a bug with which half of the votes win an elec
 >>> [(found.property.name, found.event, found.earlier, found.bugs) for found in checker.violations]
 [('election_safety', 16, 10, ('half_of_votes_wins',))]
 
-Property
-    Something that Raft guarantees, such as Election Safety. The docstring of its check defines it.
 Check
-    A function that tests one event for one property, and returns a ``CheckFailure`` or None. It runs only
-    after certain *changes*: ``election_safety`` runs after ``ELECTED``, so in the events 10 and 16.
+    A function that tests one event for one property, and returns a ``CheckFailure`` or None.
+    Its docstring states what must hold, such as "In each term, at most one server is elected leader."
+Change
+    A kind of thing that an event has done, such as ``ELECTED``. It decides which checks run.
 Fact
-    What a check remembers from an earlier event. Functions named ``note_…`` store facts for the checks.
-    The fact "S1 leads term 1" is from event 10, and contradicts the election of S3 in event 16.
+    What the checks remember from an earlier event, such as "S1 leads term 1". Functions named ``note_…`` store it.
+Branch
+    One timeline of numbered events, as in ``core.sim``. Each branch has its own facts and violations.
 Violation
-    A failed check, with its property and its event. If changed rules are proven safe for the run, it can be
-    only a *difference* from Raft. All other violations are *harmful*.
+    A failed check, with its property and its event. It counts as harmful, unless a user has changed the rules
+    of the algorithm, the new rules are proven safe for the run, and the check only shows that they differ.
 Suspect
-    A possible cause of a violation: a bug, a user's decision, or a broken *assumption* of Raft, such as
-    stable storage. A *rerun* simulates the run without the suspect. Here, the bug gets the *blame*.
+    A possible cause of a violation: a bug, a user's decision, or a fault that Raft assumes never happens, such
+    as a disk that loses data. To test a suspect, raftviz simulates the run again without it.
 Operation
-    A client's request (its *call*) and the response (its *return*). Linearizability orders the operations.
+    A client's request with its response. Linearizability needs an order of operations that explains all results.
 Ticket
-    The response that confirms a passenger's *booking*, such as ``book Ann``. A bug can lose this booking.
-Healing
-    Ending all faults. Liveness is checked by healing the cluster, and then simulating on until it commits.
+    In some runs, clients book seats with commands such as ``book Ann``. A ticket is the confirming response.
 
-Read in this order:
-
-1. ``properties``, ``checker``, ``check_table``, ``branch_facts``, and then the checks in ``log_safety``.
-2. More checks: ``leader_completeness`` with ``commit_terms``, ``monotonicity``, ``durability``, ``clients``.
-3. Linearizability: ``client_operations``, ``linearizability``, ``log_order``, ``order_search``.
-4. As needed: ``healing`` and ``liveness``; ``assumptions``, ``suspects`` and ``rerun``; ``lost_tickets``.
+Begin with ``properties``, ``checker``, ``check_table``, ``branch_facts`` and the checks in ``log_safety``.
+More checks are in ``leader_completeness``, ``commit_terms``, ``monotonicity``, ``durability`` and ``clients``.
+For linearizability, read ``client_operations``, ``linearizability``, ``log_order`` and ``order_search``.
+Read ``healing``, ``liveness``, ``assumptions``, ``suspects``, ``rerun`` and ``lost_tickets`` as needed.
 """

@@ -1,6 +1,9 @@
 """The simulation of a cluster: network, disks, clients, faults and the history of events.
 
-Equal settings and actions give equal events. Simulated time is an integer number of microseconds (``_us``).
+The simulator is a ``World``. It has a queue of pending events: arriving messages, timers and disk writes. It
+passes the earliest one to the algorithm in ``raftviz.raft``, queues what follows, and stores the result. Below,
+a user's action makes S1 time out, and S2's vote elects it. Users can also enable bugs, or replace rules of the
+algorithm. Equal settings and actions give equal events. Time is an integer number of microseconds (``_us``).
 
 >>> from raftviz.core.sim import settings, world
 >>> from raftviz.core.sim.actions import apply, types
@@ -11,26 +14,23 @@ Equal settings and actions give equal events. Simulated time is an integer numbe
 >>> win.time_us, type(win.event).__name__, win.part, win.cause, win.because[0].reason.id
 (28168, 'Delivered', 1, 5, 'election_won')
 
-World
-    The simulator. It executes the next *pending event*: an arriving message, a timer or a disk write.
 Host
     The machine of a server: Raft's state (``host.server``), the disk, the timer, and whether it has crashed.
-Flight
-    A message in the network, with its sender, its receiver and its times. Event 1 sends two vote requests.
+Part
+    A piece of the cluster, by its address: a host (above 0), a client (below 0) or the network (0).
 Record
-    One event, with the one *part* that it changed: a host (above 0), a client (below 0) or the network (0).
-    ``win.before`` is S1 as a candidate, and ``win.after`` is S1 as the leader.
+    One stored event, with the one part that it changed. S1 is a candidate in ``win.before``, and then the leader.
 Branch
     One timeline of records. An action in the past opens a new branch. All branches form the ``History``.
-    A *recording* is a history from a file or a real cluster, and can have ``unknown`` fields.
 Moment
-    A position in a branch: a *count* of events, and a time. The count 7 means "after event 6". Its
-    ``secrecy`` says what to hide from a student, and its ``staging`` says who watches and what they may do.
+    A position in a branch: a ``count`` of events, and a time. The count 7 means "after event 6".
+    A moment also says who watches, and what a lesson hides from them.
+Recording
+    A history from a file or a real cluster. It can lack fields, whose names are then in ``unknown``.
 Whiteboard
-    The mode without timers. A *move* is an action with all its effects. Between moves, the cluster *rests*.
-Changed rules
-    Built-in bugs, conditions that users write, or their Python functions (*own rules*). If raftviz knows
-    why such rules are safe in a run, the run has a *proof*.
+    The mode without timers, in which messages wait until the user lets them through.
+Move
+    An action on the whiteboard, with all events that follow from it. Between moves, nothing happens.
 
 Read in this order:
 

@@ -1,6 +1,9 @@
 """The actions that a user, a lesson or a script can perform on the simulated cluster.
 
-``core.sim`` introduces the world, its records and the whiteboard. Here, S1 is elected and then crashes:
+Below, S1 is elected and then crashes. ``apply.perform`` finds the server that "leader" means, and calls the
+action's ``perform``, which changes the cluster and adds a record to the history. A second crash would change
+nothing, so the action raises ``NoEffect``. The history then still gets a record, with a note that says why.
+``check`` and ``why_not`` tell this in advance. A server that does not exist raises ``ActionError`` instead.
 
 >>> from raftviz.core.sim import settings, world
 >>> from raftviz.core.sim.actions import apply, targets, types as acts
@@ -17,20 +20,15 @@ Action
     An immutable value, such as ``Crash(1)``. Its ``word`` ("crash") begins its line in a scenario, and its
     docstring is its help for users. Variables often shorten the name to ``act``.
 Target
-    How an action names a server: by a number, or by a role such as ``"leader"``. To *resolve* is to find it.
-Selector
-    How an action names a message in flight, such as "the second heartbeat from S1 to S2".
-Obstacle
-    Why an action would have no effect now, such as the last text above. ``check`` raises it as ``NoEffect``.
-    The history still gets a record, with this text as its ``note``. A server that does not exist is an error.
-Context
-    The hosts, clients, network and messages that ``check`` reads. Above, the simulator is the context.
+    How an action names a server: by a number, or by a role such as ``"leader"``.
+Link
+    One direction between two servers. Actions can cut it, or make it delay, lose or duplicate messages.
+Whiteboard
+    The mode without timers. It holds each message in flight until a move lets the message through.
 Move
     An action on the whiteboard, with all events that follow from it. ``Elect`` includes the vote of S2.
 Reach
     The requests that a move lets through. Above, the vote request reaches S2, but not S3.
-Mishap
-    What goes wrong in a move on purpose, such as "lose response" or "hold write".
 
 Read in this order:
 
