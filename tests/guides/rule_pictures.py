@@ -146,6 +146,7 @@ class RuleDraft(DiagramDraft):
             first=first,
             past=first,
             end=end,
+            is_staged=True,  # The guide's sentence names the actions.
             story=attrs.evolve(whole.story, stops=()),
             violations=tuple(violation for violation in found if violation.property in harms),
             filter=DiagramFilter(

@@ -64,6 +64,45 @@ request book Ann to S1
 copy S1 -> S2 S3
 """
 
+FIGURE_8 = """raft 1
+cluster 5 seed=1 machine=seats no_op=off answer_only_asked=on
+whiteboard on
+elect S1 with S2 S3 S4 S5
+request book Ann to S1
+copy S1 -> S2 S3 S4 S5
+crash S1
+restart S1
+elect S1 with S2 S3 S4 S5
+bookmark "start"
+request book Bob to S1
+copy S1 -> S2
+crash S1
+elect S5 with S2 S3 S4
+request book Dan to S5
+crash S5
+restart S1
+elect S1
+elect S1 with S2 S3 S4
+copy S1 -> S3
+copy S1 -> S2
+request book Eve to S1
+crash S1
+restart S5
+elect S5
+elect S5 with S2 S3 S4
+restart S1
+copy S5 -> S1 S2 S3 S4
+"""
+"""The moves that *The whiteboard* lists for parts (a) to (d) of Figure 8."""
+
+FIRST_BOOKING = """raft 1
+cluster 3 seed=1 latency=10..15ms machine=seats no_op=off
+until leader within 2s
+run 40ms
+request "book Ann" to leader
+run 130ms
+"""
+
 ELECTION = """crash leader
 until candidates == 1 within 1s
 run 9ms
@@ -156,6 +195,7 @@ def numbered_window(window: MainWindow) -> QWidget:
 
 
 def lesson(window: MainWindow) -> QWidget:
+    window.resize(*animation.SIZE)
     window.lessons.open("who-may-lead")
     window.lessons.steps.go(2)
     return window
@@ -180,6 +220,7 @@ def case(window: MainWindow) -> QWidget:
 
 
 def whiteboard(window: MainWindow) -> QWidget:
+    window.resize(*animation.SIZE)
     Path("moves.raft").write_text(FIRST_MOVES, encoding="utf-8")
     open_run(window, "moves.raft")
     window.controller.end()
@@ -187,7 +228,7 @@ def whiteboard(window: MainWindow) -> QWidget:
 
 
 def branches(window: MainWindow) -> QWidget:
-    window.resize(*animation.SIZE)
+    window.resize(1120, 760)  # Both diagrams fit without scrolling.
     session = Session.of_scenario(parse_scenario(f"{animation.START}run 300ms"))
     window.controller.open(session)
     window.controller.end()
@@ -226,6 +267,7 @@ def counterexample(window: MainWindow) -> QWidget:
 
 
 def own_rule(window: MainWindow) -> QWidget:
+    window.resize(1200, 680)
     path = Path("my_raft.py").resolve()
     before, name, after = starting_file(path.name).partition("def may_vote")
     wrong = after.replace("raise NotImplementedError", "return True", 1)
@@ -355,18 +397,27 @@ def two_endings(window: MainWindow) -> QWidget:
     return endings
 
 
-def figure_8(window: MainWindow) -> QWidget:
-    """Show parts (a) to (d) of Figure 8 as one diagram."""
-    open_run(window, "figure-8-moves")
+def whole_diagram(window: MainWindow, text: str, size: tuple[int, int]) -> QWidget:
+    """Show a scenario as one diagram, from its first bookmark if it has one."""
+    session = Session.of_scenario(parse_scenario(text))
+    window.controller.open(session)
     window.controller.end()
     frame, view = QWidget(), DiagramView(window.looks.theme)
     view.setParent(frame)
-    view.resize(1900, 470)
-    view.show_scopes([DiagramScope(window.controller.session.moment)])
+    view.resize(*size)
+    first = session.bookmarks[0].count if session.bookmarks else 0
+    view.show_scopes([DiagramScope(session.moment, first=first, past=first)])
     assert view.sheet.is_whole
-    assert view.sheet.log_columns
     frame.resize(view.width(), round(view.sheet.height) + 6)
     return frame
+
+
+def diagram(window: MainWindow) -> QWidget:
+    return whole_diagram(window, FIRST_BOOKING, (1000, 340))
+
+
+def figure_8(window: MainWindow) -> QWidget:
+    return whole_diagram(window, FIGURE_8, (1900, 470))
 
 
 SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
@@ -374,7 +425,7 @@ SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, why_not, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
         python_run, real_cluster, terminal,
-        finding, recording, log_report, challenge, case, two_endings, figure_8,
+        finding, recording, log_report, challenge, case, two_endings, diagram, figure_8,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
