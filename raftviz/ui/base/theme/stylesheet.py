@@ -79,7 +79,8 @@ QFrame#switch { background: $tint; border: 1px solid $rim; border-radius: 9px; }
 #play-bar QToolButton[primary="true"]:focus { border-color: $text; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
 QFrame[card="true"][frameless="true"] { background: transparent; border-color: transparent; }
-QSplitter#side-column[beside="true"] { border: none; border-left: 1px solid $edge; }
+QSplitter#side-column { border: none; border-left: 1px solid transparent; }
+QSplitter#side-column[beside="true"] { border-left-color: $edge; }
 QFrame[card="true"][ruled="true"] { border-color: transparent; border-left-color: $edge; border-radius: 0; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
 QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; padding: 1px 8px;
