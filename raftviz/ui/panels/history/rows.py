@@ -13,11 +13,13 @@ from raftviz.core.explain.history.branch_titles import action_words, branch_titl
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings.action_text import act_sentence
+from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
+from raftviz.raft.sentences import as_phrase
 
 
 class HistoryRowKind(Enum):
@@ -168,7 +170,9 @@ def with_omitted(rows: list[Row], number: int, sentences: list[str]) -> list[Row
     if not sentences or (at := line_of(rows, number, None)) < 0:
         return rows
     row = rows[at]
-    note = " ".join((row.note, *(text for text in sentences if text not in row.text + row.note)))
+    if not (added := [text for text in sentences if text not in row.text + row.note]):
+        return rows
+    note = " ".join((str(as_sentence(as_phrase(row.note))), *added))
     return [*rows[:at], attrs.evolve(row, note=note.strip()), *rows[at + 1 :]]
 
 

@@ -13,7 +13,7 @@ from raftviz.core.sim.actions.types import Copy, Crash, SetLatency
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.panels.history.rows import HistoryRowKind, mark_rows, move_rows
+from raftviz.ui.panels.history.rows import HistoryRowKind, Row, mark_rows, move_rows, with_omitted
 from tests.core.session.sample_runs import ELECTED, played, shipped
 from tests.ui.panels.history.listed import click_row, focus, history, row_with, rows
 from tests.ui.panels.why.opened import is_why_open, why_page
@@ -231,3 +231,18 @@ def test_a_running_move_does_not_tell_its_later_result(shared_window):
     session.seek_event(present(person).number)
     history(person).show_session(session)
     assert (present(person).text, present(person).note) == ("S1 copies x=1 to S2.", "")
+
+
+@pytest.mark.parametrize(
+    ("note", "start"),
+    [
+        ("after 253 ms without a working leader", "After 253 ms without a working leader. "),
+        ("3 times", "3 times. "),
+        ("S1 won term 2.", "S1 won term 2. "),
+        ("", ""),
+    ],
+)
+def test_a_note_ends_before_the_rest_of_the_caption_begins(note, start):
+    row = Row(HistoryRowKind.EVENT, "S1 is the leader.", 7, note=note)
+    (shown,) = with_omitted([row], 7, ["S1 appended the no-op."])
+    assert shown.note == f"{start}S1 appended the no-op."
