@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
@@ -75,6 +76,8 @@ def _name(scope: DiagramScope, number: int, event: ActionPerformed, mark: EventM
         return RULES_CHANGE * (Kind.DECISION in shown_kinds(end))
     if end.secrecy.hides_conclusions:
         return ""
+    if isinstance(act, acts.Wake) and act.target is not None:
+        return str(move_title(act, end.history.state_at(end.branch, number), end.naming))
     message = "message"
     for flight in record.flights[:1] if isinstance(act, acts.MessageAction) else ():
         message += f" {end.naming.name(flight.source)} → {end.naming.name(flight.target)}"
