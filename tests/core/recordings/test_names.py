@@ -77,7 +77,7 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             str(event_sentence(record, moment.naming)),
             headline(record, moment.naming),
             str(summary(moment)),
-            [(picture.servers, [sign.way.look.words for sign in picture.messages])],
+            [(picture.servers, [sign.trajectory.look.words for sign in picture.messages])],
             all_words(moment),
             as_text(ask_why(causality, moment, selection.PickedEvent(number), [])),
         ]
