@@ -230,8 +230,8 @@ def test_the_logs_panel_ignores_the_left_and_right_keys(view: LogsView) -> None:
 
 
 @pytest.mark.slow
-def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
-    log = Log.of_terms(*([1] * 10_000))
+def view_of_long_logs(qtbot: QtBot, length: int) -> LogsView:
+    log = Log.of_terms(*([1] * length))
     start = {server: Persistent(1, 0, log) for server in range(1, 6)}
     world = World.at(new_history(Settings(start=start)))
     world.run_until(ms(500))
@@ -241,6 +241,14 @@ def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
     with qtbot.waitExposed(view):
         view.show()
     view.show_frame(now(world))
+    return view
+
+
+def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
+    # Another view fills the shared caches of texts and shapes, so earlier tests do not matter.
+    other = view_of_long_logs(qtbot, 1_000)
+    other.viewport().grab()
+    view = view_of_long_logs(qtbot, 10_000)
     calls = itertools.count()
     sys.setprofile(lambda *_: next(calls))
     view.viewport().grab()
