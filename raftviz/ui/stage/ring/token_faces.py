@@ -150,16 +150,17 @@ def message_look(
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)
+    small = token_face(shape, term, words, font, is_small=True)
+    small = with_badges(small, tag and short_terms(f"t{term}"), is_held=is_held)
+    # A tag decides what the receiver does, so a token gives up its words before its tag is covered.
+    keeps_words = not face.tag or _has_room(plan, lane, face, tallies or ())
     barred = tuple([plan.crown_room(end) for end in link if min(link) < 0 < end])
     if area and shape not in _ELECTIONS:
         # Between a tear and a leader, a token gives up its words before it covers the crown or the tally.
         barred = (plan.crown_room(link[0] if shape in REQUESTS else link[1]),)
         taken = [*barred, *filter(None, _expected_tallies(plan, link, shape))]
-        boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in lane.points(32))
-        free = (box for box in boxes if plan.is_free(box) and area.surrounds(box))
-        if all(any(map(box.touches, taken)) for box in free):
-            face = token_face(shape, term, words, font, is_small=True)
-            face = with_badges(face, tag and short_terms(f"t{term}"), is_held=is_held)
+        keeps_words &= _has_room(plan, lane, face, taken, area)
+    face = face if keeps_words else small
     near = lane.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
     within = 0.0, 1.0
@@ -178,10 +179,21 @@ def message_look(
             least = _LEAST_TRAVEL[tokens_have_words(plan)][at > 0] * font if tallies is None else 0
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
-    small = token_face(shape, term, words, font, is_small=True)
-    small = with_badges(small, tag and short_terms(f"t{term}"), is_held=is_held)
     smaller = small if small.half_w < face.half_w else None
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch, smaller, barred)
+
+
+def _has_room(
+    plan: RingLayout,
+    lane: Lane,
+    face: MessageFace,
+    taken: Sequence[Box],
+    area: SideArea | None = None,
+) -> bool:
+    """Return whether a lane has a free place for a token, outside the ``taken`` boxes and inside the ``area``."""
+    boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in lane.points(32))
+    free = (box for box in boxes if plan.is_free(box) and (area is None or area.surrounds(box)))
+    return any(not any(map(box.touches, taken)) for box in free)
 
 
 def _fitting_face(
@@ -196,8 +208,7 @@ def _fitting_face(
     is_narrow = area is not None and len(area.servers) == 1
     if words.long_label and has_long_labels(plan) and not is_narrow:
         face = token_face(shape, term, replace(words, label=words.long_label), token_font(plan))
-        boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in lane.points(32))
-        if area is None or any(area.surrounds(box) and plan.is_free(box) for box in boxes):
+        if area is None or _has_room(plan, lane, face, (), area):
             return face
     is_small = not tokens_have_words(plan) or (is_narrow and shape == "pre_vote")
     return token_face(shape, term, words, token_font(plan), is_small=is_small)

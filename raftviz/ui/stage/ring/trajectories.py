@@ -73,7 +73,9 @@ def _resting_trajectories(
     plan: RingLayout, traffic: RestingTraffic, search: CourseSearch
 ) -> tuple[Trajectory, ...]:
     signs = tally_signs(plan, traffic.tallies, traffic.servers, traffic.clients)
-    tallies = tuple([sign.box for sign in signs])
+    # If a tally leaves a token no room on its lane, the token still keeps clear of its contents.
+    contents = [sign.box.grown(-sign.form.padding, -sign.form.padding) for sign in signs]
+    tallies = (*(sign.box for sign in signs), *contents)
     trajectories = [trajectory_of(plan, message, tallies) for message in traffic.messages]
     resting = tuple(
         [
