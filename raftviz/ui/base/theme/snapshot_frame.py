@@ -12,8 +12,11 @@ from raftviz.ui.base.theme.theme import Theme
 
 _TITLES = "snapshot", "snap."
 
-_LINE, _LEAST_LINE, _PADDING = 1.3, 1.15, 0.35
+_LINE, _LEAST_LINE, _PADDING = 1.3, 1.1, 0.35
 """In text sizes: the usual and the least height of a line, and the room beside a text."""
+
+_FRAME_PER_LINE = 1.15
+"""The height that a frame needs for each line, in text sizes. It includes a share of the outline."""
 
 
 class SnapshotPart(NamedTuple):
@@ -38,7 +41,7 @@ def snapshot_frame(box: Box, look: SnapshotLook, theme: Theme, typeface: Typefac
     outline = Stroke(theme.muted, 1.5 * theme.stroke)
     yield Figure(rounded(box.grown(-1, -1), 3), outline, theme.surface)
     room = box.grown(-pad, -2)
-    most_lines = max(1, int(box.h / (_LEAST_LINE * size)))
+    most_lines = max(1, int(box.h / (_FRAME_PER_LINE * size)))
     last = f"#{look.index}" + f", {short_terms(f't{look.term}')}" * bool(look.term)
     tags = {text: typeface.width(text, size) + 2 * pad for text in (f"to {last}", last)}
     words = {word: typeface.width(word, size) + pad for word in _TITLES}
@@ -66,8 +69,8 @@ def snapshot_frame(box: Box, look: SnapshotLook, theme: Theme, typeface: Typefac
 
 
 def _lines(room: Box, count: int, size: float) -> list[Box]:
-    """Return the places of lines in the middle of a room."""
-    high = min(_LINE * size, room.h / count)
+    """Return the places of lines in the middle of a room. They exceed a low room, so that no letters overlap."""
+    high = min(_LINE * size, max(_LEAST_LINE * size, room.h / count))
     top = room.y + (room.h - count * high) / 2
     return [room._replace(y=top + at * high, h=high) for at in range(count)]
 
