@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, LaneNote
@@ -45,7 +46,10 @@ def drop_repeats(scopes: Sequence[DiagramScope], columns: Sequence[Sequence[Colu
                 above.remove(key)
             is_explained = mark and notes and previous.get(mark.kind) == notes
             has_symbol = mark and any(sign.kind in _WITH_OWN_SYMBOL for sign in mark.signs)
-            if mark and notes and (has_symbol or notes[0].form == "hint"):
+            # In a crowded diagram, a hint can be all that remains of a commit tick.
+            is_hint = notes and notes[0].form == "hint"
+            names_sign = is_hint and Kind.KNOWN_COMMIT not in kinds_of(scope.end.branch[number])
+            if mark and notes and (has_symbol or names_sign):
                 previous[mark.kind] = notes
             if _keeps_labels(station, scope):
                 continue
