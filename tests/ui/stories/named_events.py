@@ -4,6 +4,7 @@ import re
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import NETWORK
+from tests.ui.stage.diagram.picture import notes_of
 
 _SERVERS = r"S\d+(?:(?:, | and )S\d+)*"
 
@@ -23,7 +24,7 @@ _FORMS = {
     r"gives? .* tickets?|answers?": {"ticket"},
     r"decides that the cluster": {"tile", "unsaved"},
     r"forgets? \w+ term|changes? to term": {"term"},
-    r"accepts?|confirms?": {"yes", "tile", "unsaved"},
+    r"accepts?|skips? .* without a check": {"yes", "tile", "unsaved"},
 }
 _WORDS = {
     r"forgets? \w+ vote": "vote",
@@ -67,11 +68,28 @@ class SentenceColumn:
 
     def _parts(self, lane):
         return [
-            part for it in self._marks if it.mark.lane == lane for part, _ in (*it.signs, *it.notes)
+            part
+            for it in self._marks
+            if it.mark.lane == lane
+            for part in (*(sign for sign, _ in it.signs), *notes_of(self._places, it))
         ]
 
     def _has(self, lane, forms):
         return any(part.form in forms for part in self._parts(lane))
+
+    def _has_explained_tick(self, lane):
+        """A dense story labels only the first of several equal commit ticks."""
+        ticks = [
+            it
+            for it in self._places.marks
+            if any(sign.kind is Kind.KNOWN_COMMIT for sign, _ in it.signs)
+        ]
+        labeled = [it for it in ticks if any("commit" in note.text for note, _ in it.notes)]
+        return any(
+            it.mark.lane == lane and it in self._marks and first.mark.number < it.mark.number
+            for it in ticks
+            for first in labeled
+        )
 
     def _deeds(self, lane, sentence):
         def named(table):
@@ -87,7 +105,8 @@ class SentenceColumn:
         for verb, forms in named(_FORMS):
             yield verb, self._has(lane, forms)
         for verb, words in named(_WORDS):
-            yield verb, any(words in part.text for part in parts)
+            has_tick = words == "commit" and self._has_explained_tick(lane)
+            yield verb, has_tick or any(words in part.text for part in parts)
         for sent in re.finditer(rf"(?:(cop(?:y|ies)|sends?) .*? to|asks?) ({_SERVERS})", sentence):
             for other in _lanes(sent[2]):
                 has_arrow = any(arrow.lanes == (lane, other) for arrow in self._arrows)
@@ -132,4 +151,6 @@ class SentenceColumn:
                 it.mark.kind is Kind.LOST_MESSAGE for it in self._marks
             )
         elif "booking again" in sentence:
-            yield any("again" in note.text for it in self._marks for note, _ in it.notes)
+            yield any(
+                "again" in note.text for it in self._marks for note in notes_of(self._places, it)
+            )

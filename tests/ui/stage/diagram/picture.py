@@ -1,5 +1,7 @@
 """What the eye sees of a diagram: signs, notes, lines and positions. It has no records, messages or event numbers."""
 
+from bisect import bisect
+
 import attrs
 
 from raftviz.core.explain.harms.harm import NO_HARM
@@ -91,6 +93,46 @@ def outlines(drawing):
     return (it.contour for it in drawing if isinstance(it, Figure))
 
 
+def notes_of(places, placed):
+    """Return the notes at a mark, and the words on a client's bar that an arrow joins to the mark."""
+    joined = (it.note for bar in places.bars for it in bar.xs if it.spot == placed.mark.spot)
+    forms = {note.form for note in placed.mark.notes}
+    return (*(note for note, _ in placed.notes), *(it for it in joined if it.form in forms))
+
+
+def _words_above(sheet, side, placed):
+    """Return the label of the same mark in the upper run, which a dense story does not repeat below."""
+
+    def look(it):
+        signs = [(sign.form, sign.kind, sign.term) for sign, _ in it.signs]
+        return it.mark.lane, bisect(sheet.borders, it.box.x), signs
+
+    above, own = (
+        [it for it in sheet.panels[at].places.marks if look(it) == look(placed)] for at in (0, side)
+    )
+    twins = (upper for upper, lower in zip(above, own, strict=False) if lower is placed)
+    return tuple(note for twin in twins for note, _ in twin.notes if note.form == "words")
+
+
+def _token_of(places, placed):
+    siblings = (other for other in places.arrows if other.path[0] == placed.path[0])
+    return next((note.text for other in (placed, *siblings) for note, _ in other.notes), "")
+
+
+def _token_above(sheet, side, placed):
+    """Return the token of the same arrow in the upper run."""
+
+    def look(it):
+        return it.arrow.lanes, it.arrow.term, bisect(sheet.borders, it.path[0][0])
+
+    above, own = (
+        [it for it in sheet.panels[at].places.arrows if look(it) == look(placed)]
+        for at in (0, side)
+    )
+    twins = (upper for upper, lower in zip(above, own, strict=False) if lower is placed)
+    return next((_token_of(sheet.panels[0].places, twin) for twin in twins), "")
+
+
 def picture_of(sheet, side=0):
     places, columns = sheet.panels[side].places, sheet.log_columns
     drawn, font = {*outlines(sheet_drawing(sheet, LIGHT))}, sheet.sizes.font
@@ -99,18 +141,15 @@ def picture_of(sheet, side=0):
         return min(places.ys, key=lambda lane: abs(places.ys[lane] - y))
 
     def seen_mark(placed):
-        signs, notes = (tuple(part for part, _ in parts) for parts in (placed.signs, placed.notes))
-        # An arrow joins a mark to the words on the bar of a client.
-        joined = (it.note for bar in places.bars for it in bar.xs if it.spot == placed.mark.spot)
-        notes += tuple(it for it in joined if it.form in [own.form for own in placed.mark.notes])
+        signs, notes = tuple(sign for sign, _ in placed.signs), notes_of(places, placed)
+        if side and all(note.form != "words" for note in notes):
+            notes += _words_above(sheet, side, placed)
         return SeenMark(
             lane_at(placed.box.at(0, 0.5)[1]), placed.box, signs, notes, placed.box.x < places.edge
         )
 
     def seen_line(placed):
         (left, top), *_, (right, bottom) = placed.path
-        siblings = (other for other in places.arrows if other.path[0] == placed.path[0])
-        tokens = (note.text for other in (placed, *siblings) for note, _ in other.notes)
         has_head = placed.arrow.fate == "arrived"
         return SeenLine(
             lane_at(top),
@@ -120,7 +159,7 @@ def picture_of(sheet, side=0):
             has_head,
             left <= places.edge,
             placed.arrow.term,
-            next(tokens, ""),
+            _token_of(places, placed) or _token_above(sheet, side, placed),
             is_thick(placed.path),
             (right, bottom),
         )
