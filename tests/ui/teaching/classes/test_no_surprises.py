@@ -121,10 +121,10 @@ class TestBeginning:
         show = present_slide(person, "Reserve: A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
-        assert "slide 13" in button.text()
+        assert "slide 25" in button.text()
         button.click()
         assert person.window.presenter.showing
-        assert (show.number, show.stop) == (12, show.shown.stops[1])
+        assert (show.number, show.stop) == (24, show.shown.stops[1])
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")
