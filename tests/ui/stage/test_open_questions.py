@@ -96,6 +96,7 @@ HIDDEN_KEY = {
     "commits are hidden",
     "known commits are hidden",
     "committed log is hidden",
+    "this row is hidden",
 }
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 

@@ -99,7 +99,7 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
 
 def _hidden_row(grid: LogGrid, line: Box) -> Iterator[Piece]:
     size, box = grid.shape.small, line._replace(x=2, w=grid.shape.left - 2)
-    if words := fitting(("committed log is hidden", ""), size, box.w - 2):
+    if words := fitting(("committed log is hidden", "this row is hidden", ""), size, box.w - 2):
         yield Piece(TextLook(words, size, align=-1), box)
 
 
