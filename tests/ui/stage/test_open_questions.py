@@ -92,12 +92,7 @@ where: value(it, "x") == "1"
 ```
 """
 
-HIDDEN_KEY = {
-    "commits are hidden",
-    "known commits are hidden",
-    "committed log is hidden",
-    "this row is hidden",
-}
+HIDDEN_KEY = {"commits are hidden", "known commits are hidden"}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(

@@ -17,6 +17,7 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.tile_marks import TileMarks
+from raftviz.ui.stage.model.cards.heads import HIDDEN_COMMITS
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 _TOLD = "clients were told", "client got"
@@ -99,7 +100,7 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
 
 def _hidden_row(grid: LogGrid, line: Box) -> Iterator[Piece]:
     size, box = grid.shape.small, line._replace(x=2, w=grid.shape.left - 2)
-    if words := fitting(("committed log is hidden", "this row is hidden", ""), size, box.w - 2):
+    if words := fitting((HIDDEN_COMMITS, ""), size, box.w - 2):
         yield Piece(TextLook(words, size, align=-1), box)
 
 
