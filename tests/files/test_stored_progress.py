@@ -31,6 +31,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 REBUILT_STEPS = {"the-cut-heals"}
 """These steps begin with other actions today, so a stored place begins its step again."""
 
+ADDED_STEPS = {"the-next-commit"}
+"""No stored edition has these steps. They count as finished if a student's place lies after them."""
+
 _DELETED = "click-every-entry-that-will-be-deleted-if-any"
 
 ANSWERED_BY_LESSON = {
@@ -102,7 +105,7 @@ def test_mistakes_still_return_in_practice(edition, work, student):
 @with_places
 def test_the_same_steps_are_finished(edition, work, student, lesson):
     ids = installed(lesson).parse().ids
-    finished = progress(work, student).progress_in(ids).steps
+    finished = progress(work, student).progress_in(ids).steps - ADDED_STEPS
     expected = stored(edition, "progress")[student]["steps"][lesson]
     assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
 
