@@ -63,7 +63,7 @@ def test_the_home_page_can_be_read():
         reader.expect("S1, ")
         names = reader.walk()
         assert has_server(names)
-        assert "Learn Raft" in names
+        assert any(name.startswith("Learn Raft · ") for name in names)
 
 
 def test_the_window_behind_the_home_page_is_built_silently():
