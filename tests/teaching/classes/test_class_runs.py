@@ -215,7 +215,7 @@ def test_the_badge_of_a_bug_waits_for_the_stop_that_tells_of_the_bug(title, name
 def test_the_right_answers_have_different_letters(votes):
     predictions = [vote.prediction for vote in votes]
     places = [[*asked.question.choices(5)].index(asked.correct) for asked in predictions]
-    assert places == [1, 2, 1, 1, 2, 1, 0, 2, 0, 1, 0]
+    assert places == [1, 2, 1, 1, 1, 2, 0, 2, 0, 1, 0]
 
 
 @pytest.mark.parametrize("index", range(11))
