@@ -238,6 +238,8 @@ def _names_action(words, record):
     }
     if event.act.word in names:
         return words == names[event.act.word]
+    if event.act.word == "wake" and isinstance(event.act.target, int):
+        return words.endswith(f" asks again at S{event.act.target}")
     if event.act.word in ("crash", "restart", "pause", "resume"):
         return False
     verb = (event.act.phrase or event.act.word).split()[0]
