@@ -236,10 +236,10 @@ def _names_action(words, record):
         "variant-on": "rules change",
         "variant-off": "rules change",
     }
+    if event.act.word == "wake" and isinstance(event.act.target, int):
+        names["wake"] = f"{words.partition(' asks')[0]} asks again at S{event.act.target}"
     if event.act.word in names:
         return words == names[event.act.word]
-    if event.act.word == "wake" and isinstance(event.act.target, int):
-        return words.endswith(f" asks again at S{event.act.target}")
     if event.act.word in ("crash", "restart", "pause", "resume"):
         return False
     verb = (event.act.phrase or event.act.word).split()[0]
