@@ -10,10 +10,8 @@ import click
 
 from raftviz.cli.exit_codes import exit_on_any_error
 from raftviz.cli.file_arguments import with_files_expanded
-from raftviz.cli.output import print_warning
 from raftviz.core.scenario import typed_text
 from raftviz.core.sim.units import in_ms
-from raftviz.system.file_warnings import showing_file_warnings
 from raftviz.system.plain_text import DASHES, plain
 from raftviz.system.platforms.installation import usable_cpus
 
@@ -106,8 +104,6 @@ class TypedGroup(click.Group):
     @exit_on_any_error(click.UsageError, click.exceptions.Exit)
     def invoke(self, ctx: click.Context) -> Any:
         """Run the chosen command."""
-        if ctx.parent is None:
-            ctx.with_resource(showing_file_warnings(print_warning))
         return super().invoke(ctx)
 
     @exit_on_any_error(click.UsageError, click.exceptions.Exit)

@@ -11,7 +11,7 @@ from raftviz.core.scenario.typed_text import list_item
 from raftviz.system.input_copy import InputName
 from raftviz.system.packed_files import packing_of
 from raftviz.system.plain_text import plain
-from raftviz.system.text_file import RTF, encoding_of, read_start
+from raftviz.system.text_file import RTF, read_start, searchable_text
 
 _HEAD = 1 << 16
 """The number of bytes at the beginning of a file that show what the file is."""
@@ -100,7 +100,7 @@ def is_assignment_page(name: InputName | Path) -> bool:
 
 def begins_assignment_page(head: bytes) -> bool:
     """Return whether a file with this beginning is the page that students get."""
-    return _contains_assignment(head.decode(encoding_of(head), "replace").strip())
+    return _contains_assignment(searchable_text(head).strip())
 
 
 def _contains_assignment(text: str) -> bool:
@@ -158,7 +158,7 @@ def is_pasted_log(text: str) -> bool:
 
 
 def _is_text(head: bytes) -> bool:
-    text = head.decode(encoding_of(head), "replace")
+    text = searchable_text(head)
     return bool(text.strip()) and "\0" not in text
 
 
@@ -168,7 +168,7 @@ def kind_of_head(head: bytes) -> DocumentKind | None:
         return DocumentKind.PROGRESS
     if packing_of(head):
         return DocumentKind.LOG
-    text = head.decode(encoding_of(head), "replace").strip()
+    text = searchable_text(head).strip()
     if _JSON.match(text) and not head.startswith(RTF):
         is_log = _SCHEMA not in text[:_FIRST_RECORD] and _JSON_LOG.search(text, 0, _FIRST_RECORD)
         kind = DocumentKind.LOG if is_log else DocumentKind.RECORDING

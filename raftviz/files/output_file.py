@@ -22,7 +22,7 @@ from raftviz.core.recordings.schema import SCHEMA
 from raftviz.extras_table.logs import is_unknown_log
 from raftviz.files.document_kind import ASSIGNMENT_ELEMENT, EXAM_START, DocumentKind, kind_of_file
 from raftviz.system.atomic_write import check_replaceable
-from raftviz.system.text_file import MAX_SIZE, encoding_of
+from raftviz.system.text_file import MAX_SIZE, searchable_text
 
 _STANDARD_OUTPUTS = (1, 2)
 
@@ -145,7 +145,7 @@ class OutputFile:
             data = file.read(_size_to_read(kind))
         if not data:  # A script has reserved the name, or a server has not written to its log yet.
             return kind is OutputKind.EVENT_LIST or kind_of_file(self.path) is not DocumentKind.LOG
-        if re.match(kind.start, data.decode(encoding_of(data[: 1 << 16]), "replace")):
+        if re.match(kind.start, searchable_text(data)):
             return True
         return kind is OutputKind.EVENT_LIST and _is_plain_text(self.path)
 

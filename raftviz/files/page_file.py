@@ -33,7 +33,7 @@ from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import MAX_SIZE, encoding_of, read_start
+from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
 
 VERSION = 1
 """The version of the format in which a page contains its runs or its assignment."""
@@ -84,7 +84,7 @@ def assignment_in(path: Path, max_size: int) -> bytes:
     JSON and Base64 make a text longer, so this reads and unpacks a small multiple of ``max_size``.
     """
     data = read_start(path, 3 * max_size)
-    found = re.search(f"{ASSIGNMENT_ELEMENT}([^<]*)", data.decode(encoding_of(data), "replace"))
+    found = re.search(f"{ASSIGNMENT_ELEMENT}([^<]*)", searchable_text(data))
     with suppress(ValueError):
         match found and unpacked(found[1], 2 * max_size):
             case {"version": int(version)} if version > VERSION:
@@ -225,7 +225,7 @@ class PageOpening(RunsOpening):
         except OSError as error:
             reason = error.strerror or error
             raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
-        html = data.decode(encoding_of(data[: 1 << 16]), "replace")
+        html = searchable_text(data)
         found = _RUNS.search(html)
         if found is None and re.match(OutputKind.HOMEWORK_PAGE.start, html):
             raise UnreadableError(

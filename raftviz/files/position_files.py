@@ -14,7 +14,7 @@ from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
 def given_position(source: str | Path, down: Iterable[str]) -> Position:
     """Return the position in a text or a file, in which more servers are down. Raises ScriptError or OSError."""
     text = (
-        decode_text(read_start(source, MAX_SIZE + 1), kind="position", path=source)
+        decode_text(read_start(source, MAX_SIZE + 1), kind="position")
         if isinstance(source, Path)
         else source
     )

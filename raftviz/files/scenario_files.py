@@ -94,7 +94,7 @@ def read_text(name: str) -> str:
         hint = f". To use this file, run: {terminal_command(*kind.command, name)}"
         raise UnreadableError(f"{name} contains {kind.about}, not a scenario{hint}")
     try:
-        return decode_text(data, path=path)
+        return decode_text(data)
     except ScriptError as error:
         raise UnreadableError(f"{name}: {error}") from error
 

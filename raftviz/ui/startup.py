@@ -17,7 +17,6 @@ from raftviz.files.document_kind import (
     several_files_fault,
 )
 from raftviz.files.scenario_files import UnreadableError, is_bundled, path_of, with_pipes_copied
-from raftviz.system.file_warnings import showing_file_warnings
 from raftviz.system.input_copy import InputName
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import without_control_characters
@@ -56,8 +55,6 @@ def progress_path() -> Path:
     return data_folder() / "progress.sqlite"
 
 
-# The window later shows the warnings about the files that were read before it existed.
-@showing_file_warnings(lambda _: None)
 def show(scenario: str | None, *others: str, in_window: bool = False) -> int:
     """Open the window, wait until it is closed, and return the exit status.
 
@@ -212,12 +209,11 @@ def show_lesson(name: str) -> int:
 
 def _run(window: MainWindow) -> int:
     """Process events until the window is closed. Return the exit status."""
-    from raftviz.ui.shell.file_warning_bar import FileWarningBar
     from raftviz.ui.shell.panel_preparation import PanelPreparation
     from raftviz.ui.shell.termination_signals import TerminationSignals
 
     PanelPreparation(window.controller, lambda: window.home.is_playing)
-    with TerminationSignals(window), showing_file_warnings(FileWarningBar(window).warned.emit):
+    with TerminationSignals(window):
         return QApplication.exec()
 
 

@@ -13,14 +13,12 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.scenario_files import UnreadableError, shipped_scenarios
-from raftviz.system.text_file import GUESSED_ENCODING
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import read_bytes
 from raftviz.ui import screenshot as still
 from raftviz.ui import startup as app
 from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
-from raftviz.ui.shell.file_warning_bar import FileWarningBar
 from raftviz.ui.shell.main_window import MainWindow
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.files.session_files import abandon
@@ -57,22 +55,6 @@ def started(
         assert app.show(name, *others) == 0
 
     return start
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("opens_later", [False, True])
-def test_the_window_names_a_guessed_encoding(started, qtbot, tmp_path, opens_later) -> None:
-    path = tmp_path / "mine.raft"
-    path.write_bytes("raft 1\ncluster 3\n# 王\n".encode("gbk"))
-
-    def see(window: MainWindow) -> None:
-        if opens_later:
-            window.opener.open_path(str(path))
-        bar = window.findChild(FileWarningBar)
-        qtbot.waitUntil(bar.isVisible)
-        assert bar.label.text() == GUESSED_ENCODING.format(name=path.name, word="Íõ", line=3)
-
-    started(FILE if opens_later else str(path), see)
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ from typing import NamedTuple, NoReturn
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.json_validation import InvalidValue, Json, mapping
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import decode_ansi
+from raftviz.system.text_file import NOT_UTF_8
 
 _LONG = 1 << 16
 
@@ -76,10 +76,8 @@ def _decoded(raw: bytes, number: int) -> str:
     try:
         return raw.decode()
     except UnicodeDecodeError as error:
-        if raw.startswith(b"{") and (text := decode_ansi(raw)):
-            return text
         column = len(raw[: error.start].decode(errors="replace")) + 1
-        raise ScriptError("the line is not valid UTF-8 text", number, column) from None
+        raise ScriptError(NOT_UTF_8, number, column) from None
 
 
 def _parsed(text: str, number: int, *, whole: bool) -> dict[str, Json]:

@@ -13,7 +13,7 @@ def stored_mapping(path: Path | None) -> str:
         return ""
     try:
         with path.open("rb") as file:
-            return decode_text(file.read(MAX_SIZE + 1), kind="mapping file", path=path)
+            return decode_text(file.read(MAX_SIZE + 1), kind="mapping file")
     except (OSError, ScriptError) as error:
         reason = getattr(error, "strerror", None) or error
         raise ProgramError(Trouble.INPUT, f"{path} cannot be read: {reason}") from error

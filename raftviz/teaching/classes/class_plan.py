@@ -31,7 +31,7 @@ from raftviz.files.document_kind import (
 )
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
-from raftviz.system.text_file import decode_text, warn_if_guessed
+from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.slide_titles import intended_title
 from raftviz.teaching.classes.stop_choices import STOPS
 from raftviz.teaching.lessons.markup.escapes import escaped, escaped_line, one_line, unescaped
@@ -374,9 +374,7 @@ def read_plan_bytes(path: Path) -> bytes:
     if path.is_file() and kind_of_file(path) is DocumentKind.PAGE:
         raise OSError(f"this page contains no assignment; choose the file that ends in {ENDING}")
     with path.open("rb") as file:
-        data = file.read(MAX_SIZE + 1)
-    warn_if_guessed(data, path)
-    return data
+        return file.read(MAX_SIZE + 1)
 
 
 def editable_bytes(path: Path) -> bytes:

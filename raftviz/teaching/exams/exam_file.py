@@ -52,7 +52,7 @@ def exam_data(exam: Exam) -> bytes:
 def read_exam(path: Path) -> Exam:
     """Return the exam in a file. Raises ScriptError."""
     try:
-        return _parse(decode_text(read_start(path, MAX_SIZE + 1), kind="saved exam", path=path))
+        return _parse(decode_text(read_start(path, MAX_SIZE + 1), kind="saved exam"))
     except (OSError, ValueError) as error:
         cause = getattr(error, "strerror", None) or getattr(error, "cause", error)
         raise ScriptError(f"{path} cannot be opened: {cause}") from error

@@ -39,7 +39,7 @@ def changes_path(assignment: Path) -> Path:
 def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:
     """Return the changes. If the file does not exist, there are none. Raises ScriptError."""
     try:
-        content = _parse(read_start(path, MAX_SIZE + 1), path)
+        content = _parse(read_start(path, MAX_SIZE + 1))
     except FileNotFoundError:
         return ()
     except OSError as error:
@@ -108,8 +108,8 @@ def _is_in_cell(change: PointChange, row: GradeRow, item_id: str) -> bool:
     return (id_key(change.student_id), change.item_id) in keys
 
 
-def _parse(data: bytes, path: Path) -> _Content:
-    values = json.loads(decode_text(data, kind="list of changed points", path=path))
+def _parse(data: bytes) -> _Content:
+    values = json.loads(decode_text(data, kind="list of changed points"))
     if not isinstance(values, dict) or values.get("format") != _FORMAT:
         raise ValueError("raftviz has not written this file")
     if isinstance(version := values.get("version"), int) and version > _VERSION:

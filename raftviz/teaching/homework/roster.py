@@ -16,7 +16,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import MAX_SIZE, decode_text, encoding_of, read_start
+from raftviz.system.text_file import MAX_SIZE, decode_text, read_start, searchable_text
 from raftviz.system.text_rules import for_display, normal_id, words_in
 from raftviz.teaching.homework.moodle_words import COLUMNS, LANGUAGES, PARTICIPANTS
 
@@ -118,7 +118,7 @@ def is_roster(path: Path) -> bool:
         head = _start_of(path, _HEAD)
     except ScriptError:
         return False
-    return _header(head.decode(encoding_of(head), "replace")) is not None
+    return _header(searchable_text(head)) is not None
 
 
 def read_roster(path: Path) -> Roster:
@@ -129,7 +129,7 @@ def read_roster(path: Path) -> Roster:
             "raftviz reads a roster only as CSV. Export it from your course as CSV or plain text, "
             "or save it in your spreadsheet as “CSV UTF-8”"
         )
-    text = decode_text(data, kind="roster", path=path)
+    text = decode_text(data, kind="roster")
     if (header := _header(text)) is None:
         raise ScriptError(
             "no row has the titles of the columns. Call the column with the ids “ID number”, and the "

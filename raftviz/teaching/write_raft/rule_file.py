@@ -122,7 +122,7 @@ def read_rules(path: Path) -> str:
         reason = getattr(error, "strerror", None) or error
         raise RuleFileError(f"{path} cannot be read: {reason}") from error
     try:
-        return decode_text(data, MAX_SIZE, "file with rules", path=path)
+        return decode_text(data, MAX_SIZE, "file with rules")
     except ScriptError as error:
         raise RuleFileError(f"{path}: {error}") from error
 

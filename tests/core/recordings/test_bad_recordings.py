@@ -64,7 +64,7 @@ def test_json_files_that_are_not_recordings_are_rejected(data: bytes) -> None:
         (b"raft 1\ncluster 5\n", "the line is not valid JSON"),
         (b"[1, 2]\n", "expected an object"),
         (b'"text"\n', "expected an object"),
-        (b"\x89PNG\r\n\x1a\n", "not valid UTF-8 text"),
+        (b"\x89PNG\r\n\x1a\n", "isn't valid UTF-8"),
         (b"\x00" * 500, "the line is not valid JSON"),
     ],
 )

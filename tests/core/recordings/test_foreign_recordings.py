@@ -373,11 +373,6 @@ def test_words_of_other_programs_can_have_capital_letters() -> None:
     assert isinstance(found.server.role, Leader)
 
 
-def test_a_recording_can_be_in_windows_1252() -> None:
-    data = '{"schema":"raftviz-trace","version":1,"servers":2,"title":"Überblick"}\n'
-    assert read_bytes(data.encode("cp1252")).title == "Überblick"
-
-
 def test_empty_lines_and_a_byte_order_mark_are_ignored() -> None:
     data = b'\xef\xbb\xbf{"schema":"raftviz-trace","version":1,"servers":2}\r\n\r\n  \n'
 

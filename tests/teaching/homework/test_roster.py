@@ -57,7 +57,7 @@ def test_an_export_gives_its_students_and_no_other_rows(roster, text, platform):
 @pytest.mark.parametrize(
     "content",
     [
-        PARTICIPANTS.replace(",", ";").encode("cp1252"),
+        PARTICIPANTS.replace(",", ";").encode("utf-8-sig"),
         PARTICIPANTS.replace(",", "\t").encode("utf-16"),
         f"Students, winter term\n\n{PARTICIPANTS}".replace("\n", "\r"),
         PARTICIPANTS.replace("007", "'007").replace("120", "120.0"),
@@ -66,6 +66,11 @@ def test_an_export_gives_its_students_and_no_other_rows(roster, text, platform):
 )
 def test_another_form_gives_the_same_roster(roster, content):
     assert roster(content) == roster(PARTICIPANTS)
+
+
+def test_a_roster_in_a_code_page_is_refused(roster):
+    with pytest.raises(ScriptError, match=r"line 2.*CSV UTF-8"):
+        roster("ID number,Full name\n2001,Aslı Yıldız\n".encode("cp1254"))
 
 
 @pytest.mark.parametrize(

@@ -81,7 +81,7 @@ def test_a_file_can_begin_with_a_byte_order_mark(tmp_path: Path) -> None:
     assert read_rules(path) == "# é\n"
 
 
-@pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-8-sig"])
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-8-sig"])
 def test_a_file_can_have_the_encodings_of_windows(tmp_path: Path, encoding: str) -> None:
     path = tmp_path / FILE
     path.write_bytes("# é\n".encode(encoding))

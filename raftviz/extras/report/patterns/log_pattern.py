@@ -502,4 +502,4 @@ def pattern_in(path: Path) -> LogPattern:
 def pattern_text(path: Path) -> str:
     """Return the text of a pattern file. Raises ScriptError, or OSError if the file cannot be read."""
     with path.open("rb") as file:
-        return decode_text(file.read(MAX_SIZE + 1), kind="pattern file", path=path)
+        return decode_text(file.read(MAX_SIZE + 1), kind="pattern file")

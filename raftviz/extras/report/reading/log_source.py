@@ -8,6 +8,7 @@ import bz2
 import codecs
 import gzip
 import io
+import json
 import lzma
 import re
 from collections.abc import Callable, Generator, Iterable, Iterator
@@ -29,7 +30,6 @@ from raftviz.system.packed_files import (
     check_size,
     packing_of,
 )
-from raftviz.system.text_file import encoding_of
 
 MAX_COMPRESSIONS = 2
 """How often a file can be compressed. Some web servers compress a .gz file again."""
@@ -88,7 +88,11 @@ class LogSource:
         """Open the text. This function and reading raise OSError, or ScriptError if it is not a text."""
         with self.path.open("rb") as file:
             head = file.read(_SAMPLE)
-        if not packing_of(head) and _encoding(head) == "utf-8" and not head.startswith(b"\0"):
+        if (
+            not packing_of(head)
+            and json.detect_encoding(head) == "utf-8"
+            and not head.startswith(b"\0")
+        ):
             _check_text(self.name, head)
             return self.path.open("rb")
         log = io.BufferedReader(ChunkStream(self._text), CHUNK)
@@ -170,7 +174,7 @@ def as_text(name: str, chunks: Iterator[bytes]) -> Iterator[bytes]:
         head = head or b"\0"
     if packing := packing_of(head):
         raise ScriptError(OTHER_FORMAT.format(name, packing))
-    if (encoding := _encoding(head)) != "utf-8":
+    if (encoding := json.detect_encoding(head)) != "utf-8":
         decode = codecs.getincrementaldecoder(encoding)("replace").decode
         chunks = (decode(chunk).encode() for chunk in chunks)
         head = head.decode(encoding, "replace").encode()
@@ -203,13 +207,6 @@ def _whole_lines(name: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
     if not has_text and not rest:
         raise ScriptError(EMPTY_FILE.format(name))
     yield rest
-
-
-def _encoding(head: bytes) -> str:
-    if head.startswith((codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE)):
-        return "utf-32"
-    encoding = encoding_of(head)
-    return "utf-8" if encoding == "utf-8-sig" and not head.startswith(codecs.BOM_UTF8) else encoding
 
 
 def _check_text(name: str, head: bytes) -> None:

@@ -9,7 +9,6 @@ from pathlib import Path
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import warn_if_guessed
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.final_test_numbers import name_of_test, number_of_test
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead
@@ -93,10 +92,7 @@ def read_bytes(source: LessonSource, max_size: int = MAX_SIZE) -> bytes:
         # Read only regular files, because reading from a named pipe could take forever.
         if source.is_file():
             with source.open("rb") as file:
-                data = file.read(max_size + 1)
-            if len(data) <= max_size:  # Otherwise, the data can end inside a character.
-                warn_if_guessed(data, source)
-            return data
+                return file.read(max_size + 1)
     except (OSError, ValueError) as error:
         reason = error.strerror if isinstance(error, OSError) and error.strerror else error
         raise UnreadableLessonError(source, reason) from error

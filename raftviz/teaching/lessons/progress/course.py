@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
+from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
 from raftviz.teaching.lessons.model.final_test_numbers import (
     MINUTES,
     ids_of_test,
@@ -295,7 +296,7 @@ def _own_lesson(path: Path) -> LessonSummary | None:
 
     try:
         if path.is_file() and kind_of_file(path) is DocumentKind.LESSON:
-            return lesson_summary(path, path.read_text(encoding="utf-8-sig"))
+            return lesson_summary(path, decode_text(read_start(path, MAX_SIZE + 1)))
     except (OSError, ValueError, ScriptError):
         pass  # The file stays among the recent files. Opening it reports the error.
     return None

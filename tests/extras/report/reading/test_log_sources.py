@@ -237,6 +237,13 @@ def test_other_encodings_are_converted_piece_by_piece(tmp_path, encoding):
     assert peak < len(text)
 
 
+def test_a_stray_byte_does_not_stop_the_report(tmp_path):
+    line = b"raft2024/05/01 10:00:01 INFO: a1 became leader at term 2\n"
+    (path,) = write(tmp_path, {"n1.log": b"started by J\xf6rg\n" + line})
+    result = CliRunner().invoke(main, ["report", str(path)])
+    assert (result.exit_code, "a1" in result.stdout) == (0, True)
+
+
 def test_no_break_spaces_count_as_spaces(tmp_path):
     paths = write(tmp_path, {name: text.replace(b" ", b"\xc2\xa0") for name, text in LOGS.items()})
     assert leaders_in(opened(*paths).report.as_json()) == LEADERS

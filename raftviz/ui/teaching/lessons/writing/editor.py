@@ -193,7 +193,7 @@ class LessonEditor(Dialog):
         """Replace the text by the text of a file. If this fails, say why and return False."""
         try:
             data = _read(path)
-            text = decode_text(data, kind="lesson", path=path)
+            text = decode_text(data, kind="lesson")
         except (OSError, ScriptError) as error:
             reason = error.message if isinstance(error, ScriptError) else error.strerror or error
             say = self.say if self.isVisible() else self._context.controller.show_open_failure
