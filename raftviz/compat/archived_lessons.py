@@ -15,7 +15,16 @@ from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 ARCHIVED = ("first", "second", "third", "fourth", "fifth")
 """The editions that stored files name, the oldest first."""
 
-UNNAMED_EDITIONS = ("thirteenth", "twelfth", "eleventh", "tenth", "ninth", "eighth", "sixth")
+UNNAMED_EDITIONS = (
+    "fourteenth",
+    "thirteenth",
+    "twelfth",
+    "eleventh",
+    "tenth",
+    "ninth",
+    "eighth",
+    "sixth",
+)
 """The archives for ``{stops} current`` and for places without the text of their lesson, the latest first."""
 
 
@@ -79,7 +88,7 @@ def archived_step_ids(name: str) -> tuple[tuple[str, ...], ...]:
 
 def texts_with_own_clients() -> list[str]:
     """Return the archived lessons whose stored copies give each passenger a client of its own."""
-    editions = "tenth", "eleventh", "twelfth", "thirteenth"
+    editions = "tenth", "eleventh", "twelfth", "thirteenth", "fourteenth"
     return [text for edition in editions for text in _files("lessons", edition).values()]
 
 

@@ -38,7 +38,7 @@ def text_of_replaced_step(link: str, installed: LessonIds) -> str:
     name, _, step = link.partition("#")
     if not step or step in installed.steps:
         return ""
-    for edition in ("thirteenth", "twelfth"):
+    for edition in ("fourteenth", "thirteenth", "twelfth"):
         _, text = linked_lesson(edition, name, step) or ("", "")
         former = lesson_summary(Path(name), text).ids if text else LessonIds(name)
         at = former.step_index(step)
