@@ -64,6 +64,8 @@ class _MainGroup(option_types.TypedGroup):
     def resolve_command(
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
+        if args and not path_exists(args[0]) and keyword(args[0]) in self.list_commands(ctx):
+            args = [keyword(args[0]), *args[1:]]
         if args and args[0] not in self.list_commands(ctx):
             first = expand_file_name(args[0])[0]
             shipped = first.removesuffix(".raft") in shipped_scenarios()

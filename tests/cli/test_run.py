@@ -406,3 +406,7 @@ def test_the_path_of_a_lesson_opens_the_window(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(cli, "open_window", lambda name, **_: opened.append(name))
     CliRunner().invoke(cli.main, ["my-lesson.md"])
     assert opened == ["my-lesson.md"]
+
+
+def test_the_name_of_a_command_can_be_in_capitals():
+    assert raftviz("RUN", "--help").output == raftviz("run", "--help").output
