@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from difflib import get_close_matches
 from functools import cache
-from itertools import chain
+from itertools import chain, groupby
 
 from raftviz.system.sqlite_connection import connect
 from raftviz.teaching.lookup.articles import GROUPS, Article
@@ -136,6 +136,20 @@ class ArticleIndex:
         """Return the articles whose whole title was typed. The names of a guide count as its titles."""
         key, tables = title_key(typed), self._searched.values()
         return [table.articles[at] for table in tables for at in table.titled.get(key, ())]
+
+    def guides_named(self, typed: str) -> list[Article]:
+        """Return the guides whose title was typed, whole or in part, as in “ten pictures”."""
+        key = title_key(typed)
+        is_telling = len(without_fillers(key.split())) > 1
+        guides = self._searched["Guide"].articles if "Guide" in self._searched else []
+        # A guide's first article has its title.
+        starts = (next(parts) for _, parts in groupby(guides, lambda part: part.target))
+        return [
+            start
+            for start in starts
+            if (title := title_key(start.title)) == key
+            or (is_telling and f" {key} " in f" {title} ")
+        ]
 
     def _named(self, name: str) -> list[Article]:
         tables = self._searched.values()

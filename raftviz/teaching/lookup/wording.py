@@ -68,7 +68,7 @@ _PHRASES = {
     r"(cut off|network (cut|split)s?|net ?split)": "partition",
     r"roll(s|ed|ing)? ?back": "undo",
     r"time[sd]? out": "timeout",
-    r"at (the same time|once)": "simultaneously",
+    r"at (once|(the same|any( one| given)?|a( given)?|one) (time|moment))": "simultaneously",
     r"slow(s|ed|ing)? down": "delay",
     r"(leaders? (is |are )?select(ed|ion)|select(s|ing)? (a |the )?(new )?leader)": "elect leader",
     r"figur(es?|ed|ing) out": "find",

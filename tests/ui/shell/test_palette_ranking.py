@@ -95,3 +95,23 @@ def test_the_usual_names_of_a_diagram_find_its_exports(index: ArticleIndex, type
 
 def test_both_outcomes_finds_the_comparison_first(index: ArticleIndex) -> None:
     assert results("both outcomes", index)[0].target == "compare"
+
+
+@pytest.mark.parametrize("typed", ["ten pictures", "Raft in ten pictures"])
+def test_words_from_the_title_of_a_guide_find_it_first(index, typed):
+    assert results(typed, index)[0].target == SUMMARY_GUIDE
+
+
+def test_a_guide_with_a_short_title_is_found_first():
+    with closing(ArticleIndex()) as texts:
+        texts.add([*articles.question_articles(), *articles.guide_articles("getting-started")])
+        assert results("getting started", texts)[0].target == "getting-started"
+
+
+@pytest.mark.parametrize("when", ["at any time", "at a time", "at any given moment"])
+def test_asking_for_a_single_leader_finds_the_answer_about_two(index, when):
+    assert "two leaders" in results(f"only one leader {when}", index)[0].title
+
+
+def test_using_only_the_election_has_an_answer(index):
+    assert "election alone" in results("use only the election for a cron job", index)[0].title

@@ -77,6 +77,8 @@ def ranked_results(
     first = [article for article in titled if article.kind == "Lesson"]
     first += (article for article in titled if article.kind == "Guide" and article.names)
     first += map(command_article, named[:_FIRST_COMMANDS])
+    if index and typed.split()[1:]:
+        first += index.guides_named(typed)
     if index and asks_for_action(typed) and not is_question:
         first += (hit for hit in commands if is_weak or index.has_same_verb(typed, hit.title))
     if len(typed.split()) >= _SHORTEST_TITLE:
