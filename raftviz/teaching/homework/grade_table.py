@@ -1,7 +1,7 @@
 """Write a gradebook as CSV, for a spreadsheet or for the grade import of Moodle or Canvas.
 
-In Moodle's import, an empty cell deletes the existing grade or feedback, and a shorter row is an error. So a
-table for Moodle has no empty cell of these kinds: it omits the student, or the column.
+Both platforms import an empty cell over the existing grade, and Moodle does the same with feedback. So their
+tables leave out the student or the column instead.
 """
 
 import csv
@@ -119,7 +119,7 @@ def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, Rost
         elif form in _FOR_MOODLE and getattr(student, field) in ("", "0"):
             # Moodle would give these points to the student in the previous row.
             reason = f"the student has no “{title}”"
-        elif form in _FOR_MOODLE and row.final_total is None:
+        elif form is not TableForm.SPREADSHEET and row.final_total is None:
             reason = empty_total_reason(row)
         elif form is TableForm.CANVAS and "Points Possible" in row.name:
             reason = "Canvas would read this row as the possible points"

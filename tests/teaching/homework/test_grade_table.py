@@ -38,9 +38,8 @@ def test_a_spreadsheet_gets_the_points_of_each_item():
     ]
 
 
-@pytest.mark.parametrize(("form", "column"), [(TableForm.SPREADSHEET, -2), (TableForm.CANVAS, -1)])
-def test_a_total_with_unchecked_code_is_empty(form, column):
-    assert cells(as_csv(book(code=None), form))[-1][column] == ""
+def test_a_total_with_unchecked_code_is_empty():
+    assert cells(as_csv(book(code=None)))[-1][-2] == ""
 
 
 @pytest.mark.parametrize("name", ["Łukasz", "李明", 'O"Neil, Jr.', "Anne-Marie"])
@@ -69,9 +68,10 @@ def test_moodle_gets_the_id_number_and_the_total():
     ]
 
 
-def test_moodle_gets_no_empty_total_that_would_delete_a_grade():
-    assert cells(as_csv(book(code=None), TableForm.MOODLE))[1:] == []
-    assert left_out(book(code=None), TableForm.MOODLE) == [("Ada", "an item has no points yet")]
+@pytest.mark.parametrize("form", [TableForm.MOODLE, TableForm.CANVAS])
+def test_a_platform_gets_no_empty_total_that_would_delete_a_grade(form):
+    assert b"Ada" not in as_csv(book(code=None), form)
+    assert left_out(book(code=None), form) == [("Ada", "an item has no points yet")]
 
 
 def test_moodle_gets_no_empty_feedback_that_would_delete_feedback():
