@@ -103,6 +103,13 @@ _PARTICIPANT = re.compile(rf"(?:{'|'.join(PARTICIPANTS)}) ?(\d+)")
 
 _ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d+", re.IGNORECASE)
 
+_TOTALS = re.compile(
+    r"(?:(?:grand|class|overall) )?(?:(?:sub)?totals?|sum|count|average|mean|median|summe|gesamt(?:summe|ergebnis)?"
+    r"|ergebnis|anzahl|durchschnitt|mittelwert|somme|moyenne|totale|totaal|suma|promedio|toplam|итого|всего"
+    r"|合计|总计|合計|平均)(?: (?:of )?(?:students|participants|general|général|geral))?(?: \d+)?"
+)
+"""The label of a row that sums up the others, in lower case and without punctuation."""
+
 _WORKBOOKS = (".xlsx", ".xls", ".ods", ".numbers")
 
 _MOST_TITLE_ROWS = 20
@@ -220,10 +227,16 @@ def _cell(row: Sequence[str], at: int) -> str:
 
 
 def _is_no_student(cells: Mapping[str, str]) -> bool:
-    """Return whether a row is empty, or is the possible points or the test student of Canvas."""
+    """Return whether a row is empty, has totals, or is the possible points or the test student of Canvas."""
     name = _name(cells).casefold()
     is_test = name in ("student, test", "test student") and not cells.get("number")
-    return is_test or name == "points possible" or not any(cells.values())
+    return is_test or name == "points possible" or not any(cells.values()) or _is_totals(cells)
+
+
+def _is_totals(cells: Mapping[str, str]) -> bool:
+    """Return whether a row's only text is a label like “Total”. So a student named Sum Lee stays."""
+    texts = (cell for cell in cells.values() if any(map(str.isalpha, cell)))
+    return _TOTALS.fullmatch(" ".join(words_in(" ".join(texts))).casefold()) is not None
 
 
 def _name(cells: Mapping[str, str]) -> str:

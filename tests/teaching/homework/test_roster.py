@@ -88,6 +88,19 @@ def test_an_unusable_roster_is_refused_with_the_cause(roster, content, cause):
         roster(content)
 
 
+@pytest.mark.parametrize(
+    "row",
+    ["Total,,127,", ",TOTAL:,2,", "Grand total,,,", "2,,Summe,", "Average,,63.5,", "Total,2,2,2"],
+)
+def test_a_row_of_totals_is_no_student(roster, row):
+    assert roster(PARTICIPANTS + row) == roster(PARTICIPANTS)
+
+
+@pytest.mark.parametrize("row", ["Sum,Lee,9,", "Sum,,9,sum@example.org"])
+def test_a_student_can_be_named_like_a_total(roster, row):
+    assert roster(PARTICIPANTS + row).students[-1].id == "9"
+
+
 @pytest.mark.parametrize(("text", "expected"), [(CANVAS, True), ("time,name,message\n", False)])
 def test_a_roster_is_recognized_by_its_titles(tmp_path, text, expected):
     (tmp_path / "file").write_bytes(text.encode())
@@ -146,14 +159,11 @@ def test_lost_zeros_are_listed_and_restored_if_a_student_has_typed_them(roster, 
 def test_a_table_for_canvas_has_the_ids_of_the_roster_and_no_unknown_id(roster):
     files = graded("Ada", student_id="ADA"), graded("Eve", student_id="9")
     book = gradebook_of(*files, roster=roster(CANVAS))
-    assert lines(book, TableForm.CANVAS)[2:] == [
-        '"Bär, Jörg",52,120,jb,B,',
-        '"Lovelace, Ada",51,007,ada,A,0',
-    ]
+    assert lines(book, TableForm.CANVAS)[2:] == ['"Lovelace, Ada",51,007,ada,A,0']
     assert [[name for name, _ in left_out(book, form)] for form in TableForm] == [
         [],
         ["Bär, Jörg", "Eve"],
-        ["Eve"],
+        ["Bär, Jörg", "Eve"],
         [],
     ]
 
