@@ -366,7 +366,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
             source = catalog.find_lesson(lesson)
             run = RunSource.of_lesson(source)
             if run.kind is DocumentKind.CLASS_PLAN:
-                plan, prepared = run.prepared_plan()
+                plan, prepared = run.prepared_plan(answers=answers)
                 parts = list(map(HandoutPart.of_slide, plan.slides, prepared))
                 write = partial(
                     write_class_handout, plan.title, parts, is_brief=not plan.has_points

@@ -14,7 +14,7 @@ from raftviz.cli.run_source import NoClusterError, RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
-from raftviz.files.document_kind import LESSONS, DocumentKind, is_assignment_page
+from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_errors import ScriptError, did_you_mean
@@ -150,7 +150,7 @@ def screenshot(
         try:
             shown, lesson = attrs.evolve(source, step=step).session(), None
         except NoClusterError:
-            if at_ms is not None or is_assignment_page(source.file):
+            if at_ms is not None:
                 raise
             shown, lesson, plan, layout = None, None, source.file, layout or PRESENTER
     still = ScreenshotOptions(

@@ -13,7 +13,13 @@ from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.extras_table.logs import log_opening
-from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
+from raftviz.files.document_kind import (
+    LESSONS,
+    DocumentKind,
+    is_assignment_page,
+    kind_of_file,
+    several_files_fault,
+)
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import (
     UnreadableError,
@@ -29,7 +35,7 @@ from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.classes import slide_pictures
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.teaching.classes.class_plan import ENDING, ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.classes.example_tests import with_example_test
 from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
 from raftviz.teaching.classes.slide_runs import picture_of
@@ -128,11 +134,10 @@ class RunSource:
         found = [*(path_of(os.fspath(name)) for name in self.names), *filter(None, [self.pattern])]
         lessons = found[:1] if self.kind is DocumentKind.LESSON else []
         if self.kind is DocumentKind.CLASS_PLAN:
-            links = {
-                slide.lesson.partition("#") for slide in self._plan().slides if not slide.directives
-            }
+            slides = self._plan(accepts_page=True).slides
+            links = {slide.lesson.partition("#") for slide in slides if not slide.directives}
             folder = found[0].parent
-            found += slide_pictures.picture_files(self._plan().slides, folder)
+            found += slide_pictures.picture_files(slides, folder)
             sources = (lesson_named(name, folder, step=step) for name, _, step in links if name)
             lessons = [source for source in sources if isinstance(source, Path)]
         for path in lessons:
@@ -197,16 +202,18 @@ class RunSource:
 
     def page_assignment(self) -> "Assignment | None":
         """Return the assignment if students can do it on a web page, or else None."""
-        if self.kind is not DocumentKind.CLASS_PLAN or not self._plan().is_page:
+        if self.kind is not DocumentKind.CLASS_PLAN or not self._plan(accepts_page=True).is_page:
             return None
         from raftviz.teaching.homework.assignment import read_assignment  # noqa: PLC0415 - rarely needed
 
         with _as_unreadable(Path(self.file)):
             return read_assignment(read_plan_bytes(Path(self.file)))
 
-    def prepared_plan(self) -> tuple[ClassPlan, list[slide_pictures.ExportedSlide]]:
-        """Return a class plan, and the run of each slide."""
-        plan = self._plan()
+    def prepared_plan(
+        self, *, answers: bool = True
+    ) -> tuple[ClassPlan, list[slide_pictures.ExportedSlide]]:
+        """Return a class plan, and the run of each slide for a handout with or without ``answers``."""
+        plan = self._plan(accepts_page=not answers)
         with _as_unreadable(Path(self.file)):
             return plan, [self._prepared(slide) for slide in plan.slides]
 
@@ -247,7 +254,13 @@ class RunSource:
             )
         return range(number - 1, number)
 
-    def _plan(self) -> ClassPlan:
+    def _plan(self, *, accepts_page: bool = False) -> ClassPlan:
+        """Return the class plan. Its slides solve themselves, so by default the students' page is refused."""
+        if is_assignment_page(self.file) and not accepts_page:
+            raise UnreadableError(
+                f"{self.name} is the page for students, so raftviz won't show its answers or solutions. "
+                f"Use the teacher's file, which ends in {ENDING}"
+            )
         with _as_unreadable(Path(self.file)):
             plan = read_plan(read_plan_bytes(Path(self.file)))
             return attrs.evolve(plan, slides=tuple(map(with_example_test, plan.slides)))

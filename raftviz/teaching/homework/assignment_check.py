@@ -5,8 +5,9 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.files.document_kind import is_assignment_page
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import lesson_directive, read_plan, read_plan_bytes
+from raftviz.teaching.classes.class_plan import ENDING, lesson_directive, read_plan, read_plan_bytes
 from raftviz.teaching.classes.embedded_files import embedded_lesson
 from raftviz.teaching.classes.plan_check import check_lesson_or_plan
 from raftviz.teaching.classes.slides import stop_faults
@@ -24,6 +25,15 @@ def check_with_homework(
     source: LessonSource, lessons: set[str], runs: int = 0
 ) -> list[LessonFault]:
     """Return the errors of ``check_lesson_or_plan``. In a class plan, also check the stops and the homework."""
+    faults = _all_faults(source, lessons, runs)
+    # An error in a line of the assignment can name the correct answer.
+    if any(fault.line for fault in faults) and is_assignment_page(str(source)):
+        advice = f"check the teacher's file, which ends in {ENDING}"
+        return [LessonFault(0, f"this page for students has errors. To see them, {advice}")]
+    return faults
+
+
+def _all_faults(source: LessonSource, lessons: set[str], runs: int) -> list[LessonFault]:
     faults = check_lesson_or_plan(source, lessons, runs)
     if faults or not (isinstance(source, Path) and catalog.is_plan(source)):
         return faults

@@ -58,6 +58,14 @@ class ItemWork:
     note: str = ""
     """Why the item has no points, if it has changed or cannot be replayed."""
 
+    def without_key(self) -> "ItemWork":
+        """Return the work without the correct answers."""
+        parts = (
+            attrs.evolve(part, right="") if isinstance(part, AnsweredQuestion) else part
+            for part in self.parts
+        )
+        return attrs.evolve(self, parts=tuple(parts))
+
 
 def work_on(assignment: Assignment, file: GradedFile, item_id: str) -> ItemWork:
     """Return the work in a graded file. Raises LessonNotFoundError."""

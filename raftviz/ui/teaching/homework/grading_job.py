@@ -6,7 +6,7 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
@@ -46,6 +46,8 @@ class GradingJob:
     def __init__(self, preferences: Preferences, path: Path) -> None:
         self._preferences, self.path = preferences, path.absolute()
         self.assignment: Assignment = read_assignment(read_plan_bytes(path))
+        self.shows_key = not is_assignment_page(path)
+        """False for the students' page, or they could grade an empty file to read the answers."""
         self.results = ClassResults(self.assignment)
         self.runs_code = False
         self.progress = 0.0

@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QPushButton, QWidget
 
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.classes.class_plan import ENDING
 from raftviz.teaching.homework.assignment import AssignmentItem
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.student_work import AnsweredQuestion, ItemWork, TaskRun, work_on
@@ -23,6 +24,8 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.homework.grade_tables import points_note
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
+
+_NO_KEY = f"To see the correct answers, grade with the teacher's file, which ends in {ENDING}."
 
 _MARKS = {
     True: ("✓", "good", "correct"),
@@ -175,9 +178,8 @@ class WorkPage(QWidget):
 
         def steps() -> Generator[None, None, None]:
             for assignment_item, file in zip(job.assignment.items, files, strict=True):
-                works.append(
-                    work_on(job.assignment, file, assignment_item.id) if file else ItemWork()
-                )
+                work = work_on(job.assignment, file, assignment_item.id) if file else ItemWork()
+                works.append(work if job.shows_key else work.without_key())
                 yield
 
         def done() -> None:
@@ -208,7 +210,8 @@ class WorkPage(QWidget):
         for card in self.cards:
             card.play_wanted.connect(lambda run: self.play_wanted.emit(self._row.name, run))
         page, self.facts = QWidget(), _selectable(text_label(tone="muted"))
-        column_layout(page, self.facts, *self.cards, None, margins=0, spacing=8)
+        notes = [] if job.shows_key else [text_label(_NO_KEY, tone="muted")]
+        column_layout(page, self.facts, *notes, *self.cards, None, margins=0, spacing=8)
         self._area.show_page(page)
 
     def _scroll_to(self, card: ItemCard) -> None:

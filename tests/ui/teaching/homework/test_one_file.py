@@ -2,11 +2,13 @@
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QDialog, QPushButton
+from PySide6.QtWidgets import QDialog, QLabel, QPushButton
 
+import raftviz as api
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files import page_file
@@ -16,8 +18,12 @@ from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import changes_path
+from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.hand_in import submission_of
+from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.homework import grading_job
+from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
@@ -39,6 +45,7 @@ QUESTION = """- 2 points: **Majorität** Last year, half of them chose five.
   ```
 """
 PLAN = f"{HEAD}- 5 min: Tell them about the exam.\n{QUESTION}"
+LESSON = f"{HEAD}- 6 points: [Crash](lesson:a-leader-falls)\n"
 
 
 def write_page(folder: Path, text: str = PLAN) -> Path:
@@ -177,11 +184,53 @@ def test_unpacking_stops_at_a_limit(tmp_path, monkeypatch) -> None:
 
 
 def test_the_commands_take_the_page_as_the_assignment(tmp_path) -> None:
-    lesson = f"{HEAD}- 6 points: [Crash](lesson:a-leader-falls)\n"
-    page, file = write_page(tmp_path, lesson), hand_in(tmp_path, submission())
+    page, file = write_page(tmp_path, LESSON), hand_in(tmp_path, submission())
     assert raftviz("lessons", "grades", str(page), str(file)).exit_code == 0
     assert raftviz("lessons", "check", str(write_page(tmp_path))).exit_code == 0
     assert raftviz("lessons", "handout", str(page), str(tmp_path / "out.html")).exit_code == 0
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "lessons handout week.html out.html --answers",
+        "lessons handout week.html out.pdf --answers",
+        "export week.html out.html",
+        "export week.html out.html --step 1",
+        "export week.html out.pdf --stops",
+        "export week.html out.png",
+        "screenshot out.png --lesson week.html",
+        "run week.html",
+    ],
+)
+def test_no_command_solves_the_page(tmp_path, monkeypatch, command: str) -> None:
+    monkeypatch.chdir(tmp_path)
+    write_page(tmp_path, LESSON)
+    result = raftviz(*command.split())
+    assert (result.exit_code, [*tmp_path.glob("out.*")]) == (2, [])
+    assert class_plan.ENDING in result.stderr
+
+
+def test_python_does_not_solve_the_page(tmp_path) -> None:
+    with pytest.raises(api.Error, match=class_plan.ENDING):
+        api.open(write_page(tmp_path, LESSON))
+
+
+def test_checking_the_page_does_not_quote_its_errors(tmp_path) -> None:
+    broken = page_file.packed({"text": PLAN.replace("because: Any", "secret: Any")})
+    result = raftviz("lessons", "check", str(with_content(write_page(tmp_path), broken)))
+    assert (result.exit_code, class_plan.ENDING in result.stdout) == (1, True)
+
+
+@pytest.mark.long
+def test_grading_with_the_page_shows_no_correct_answer(person, tmp_path, monkeypatch) -> None:
+    monkeypatch.setattr(grading_job, "grade_files", partial(grade_files, jobs=0))
+    person.window.homework.grade([str(hand_in(tmp_path, submission("7", "Ada", Evidence(), PLAN)))])
+    shown(person, GradingDialog).choose(write_page(tmp_path))
+    shown(person, GradingDialog).start.click()
+    (grades := shown(person, GradesDialog)).show_student("7")
+    texts = " ".join(label.text() for label in grades.work.findChildren(QLabel))
+    assert ("five servers" in texts, "Three" in texts) == (True, False)
 
 
 def test_a_page_without_an_assignment_names_the_right_file(tmp_path) -> None:
