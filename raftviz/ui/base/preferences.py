@@ -35,7 +35,7 @@ class _Setting(Generic[Value]):
     """A setting, which is saved under a key.
 
     ``read`` converts the saved value. If this is not possible, the setting has its default value.
-    ``write`` returns the value to save.
+    ``write`` returns the value to save. If other processes add to the value, it ``is_shared``.
     """
 
     def __init__(
@@ -44,10 +44,15 @@ class _Setting(Generic[Value]):
         default: Value,
         read: Callable[[Any], Value],
         write: Callable[[Value], object] = str,
+        *,
+        is_shared: bool = False,
     ) -> None:
         self._key, self._default, self._read, self._write = key, default, read, write
+        self._is_shared = is_shared
 
     def __get__(self, preferences: "Preferences", _: type) -> Value:
+        if self._is_shared:
+            preferences.sync()
         kept = preferences.value(self._key)
         try:
             return self._default if kept is None else self._read(kept)
@@ -56,6 +61,8 @@ class _Setting(Generic[Value]):
 
     def __set__(self, preferences: "Preferences", value: Value) -> None:
         preferences.keep(self._key, self._write(value))
+        if self._is_shared:
+            preferences.sync()
 
 
 def _switch(key: str, *, default: bool) -> _Setting[bool]:
@@ -111,7 +118,7 @@ class Preferences(QObject):
     homework = _Setting("files/homework", "", str)
     """The file of the open assignment, or an empty text. The window offers it again after a restart."""
     solved_rules = _Setting[tuple[str, ...]](
-        "rules/solved", (), lambda kept: tuple(str(kept).splitlines()), "\n".join
+        "rules/solved", (), lambda kept: tuple(str(kept).splitlines()), "\n".join, is_shared=True
     )
     """The changed rules with which the user has done harm in *Break it yourself*."""
     window_area = _Setting[QRect | None]("layout/window", None, QRect, lambda area: area)
@@ -155,12 +162,19 @@ class Preferences(QObject):
         else:
             self._kept.setValue(key, value)
 
+    def sync(self) -> None:
+        """Write this process's changes and read those of others, which Qt would otherwise overwrite."""
+        if self._kept is not None:
+            self._kept.sync()
+
     def _put_first(self, key: str, item: str) -> None:
         """Put an item at the top of a saved list, such as the list of recent files."""
         others = [other for other in self._items(key) if other != item]
         self.keep(key, [item, *others][:MOST_RECENT])
+        self.sync()
 
     def _items(self, key: str) -> list[str]:
+        self.sync()
         kept = self.value(key)
         items = kept if isinstance(kept, list) else [kept]
         return [item for item in items if isinstance(item, str) and item][:MOST_RECENT]
