@@ -140,8 +140,13 @@ def page_titles(path: Path) -> Iterator[str]:
 
 def _outline(document: Any) -> dict[int, str]:
     """Return the titles in the outline by the indexes of their pages, without a beginning like “Slide 3:”."""
+    from pypdfium2.raw import PDFACTION_GOTO, FPDFAction_GetType, FPDFBookmark_GetAction
+
     titles = {}
     for bookmark in islice(document.get_toc(), 10 * MAX_SLIDES):
+        action = FPDFBookmark_GetAction(bookmark)
+        if action and FPDFAction_GetType(action) != PDFACTION_GOTO:
+            continue  # PDFium would mistake a page of another file for a page of this one.
         if (target := bookmark.get_dest()) and (at := target.get_index()) is not None:
             titles[at] = re.sub(rf"^\w+ {at + 1}(:|$)", "", bookmark.get_title()).strip()
     return titles

@@ -19,11 +19,12 @@ def write_deck(
     *,
     size: tuple[int, int] = (960, 540),
     outline: str = "",
+    target: str = "/Dest [6 0 R /Fit]",
     trailer: str = "",
     rotation: int = 0,
     before: str = "",
 ) -> Path:
-    """Write a page for each heading, below a smaller header. ``outline`` is the bookmark of the first page.
+    """Write a page for each heading, below a smaller header. ``outline`` is a bookmark for ``target``.
 
     ``before`` has the operators that precede the text. The font reads “~” as a letter of a formula.
     """
@@ -33,7 +34,7 @@ def write_deck(
         f"<< /Type /Pages /Kids [{kids}] /Count {len(headings)} /Rotate {rotation} >>",
         f"<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /ToUnicode {6 + 2 * len(headings)} 0 R >>",
         "<< /Type /Outlines /First 5 0 R /Last 5 0 R /Count 1 >>",
-        f"<< /Title ({outline}) /Parent 4 0 R /Dest [6 0 R /Fit] >>",
+        f"<< /Title ({outline}) /Parent 4 0 R {target} >>",
     ]
     for at, heading in enumerate(headings):
         color = " ".join(str(part // 255) for part in COLORS[at % 3])

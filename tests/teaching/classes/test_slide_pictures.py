@@ -189,6 +189,20 @@ class TestPages:
         deck = write_deck(tmp_path / "a.pdf", outline="Slide 1: Welcome")
         assert [*page_titles(deck)] == ["Welcome", "Logs", "Safety"]
 
+    @pytest.mark.parametrize(
+        ("action", "title"),
+        [
+            ("/GoTo /D [6 0 R /Fit]", "Appendix"),
+            ("/GoToR /F (other.pdf) /D [0 /Fit]", "Elections"),
+            ("/GoToE /T << /R /C /N (other.pdf) >> /D [0 /Fit]", "Elections"),
+        ],
+    )
+    def test_a_bookmark_into_another_file_gives_no_title(
+        self, tmp_path: Path, action: str, title: str
+    ) -> None:
+        deck = write_deck(tmp_path / "a.pdf", outline="Appendix", target=f"/A << /S {action} >>")
+        assert next(page_titles(deck)) == title
+
     def test_the_file_is_closed_between_pages(self, tmp_path: Path) -> None:
         titles = page_titles(write_deck(tmp_path / "a.pdf"))
         next(titles)
