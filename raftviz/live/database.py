@@ -10,7 +10,7 @@ its other values.
 import shutil
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 from zlib import crc32
@@ -25,7 +25,7 @@ from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import Replica
 from raftviz.system.platforms.files import replace, sync_folder
 from raftviz.system.platforms.python_command import python_program
-from raftviz.system.sqlite_connection import connect, connect_read_only
+from raftviz.system.sqlite_connection import connect, reading_database
 
 VERSION = 1
 """The version of the tables. A server refuses a database with another version."""
@@ -57,6 +57,8 @@ _TIMEOUT_S = 5.0
 _RESERVED_BYTES = 4 << 20
 """The space that a server reserves on the disk. SQLite overwrites its write-ahead log when it has this size."""
 
+
+_IN_USE = "{} is in use by another process"
 
 _OLDEST_SQLITE = 3, 37
 """The first version of SQLite that has STRICT tables."""
@@ -210,14 +212,17 @@ class Database:
 
 
 def read_database(path: Path, blank: Replica) -> Persistent:
-    """Return the state in the database of a server that does not run, without changing the database.
+    """Return the state in the database of a server that does not run, without writing to its folder.
 
     Raises DatabaseInUseError if the server runs, and DataLostError if its data is missing or damaged.
     """
     with _explained(path):
         _check_file(path)
-        with closing(connect_read_only(path)) as connection:
-            return _load(connection, path, blank)
+        try:
+            with reading_database(path) as connection:
+                return _load(connection, path, blank)
+        except BlockingIOError:
+            raise DatabaseInUseError(_IN_USE.format(path)) from None
 
 
 def replace_database(path: Path, state: Persistent, blank: Replica) -> None:
@@ -321,7 +326,7 @@ def _database_error(path: Path, error: sqlite3.Error) -> DatabaseError:
     code = getattr(error, "sqlite_errorcode", 0) & 0xFF
     text = " ".join(str(error).split())
     if code in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
-        return DatabaseInUseError(f"{path} is in use by another process")
+        return DatabaseInUseError(_IN_USE.format(path))
     if code == sqlite3.SQLITE_FULL:
         return DatabaseError(f"cannot write to {path}: the disk is full")
     if code in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB) or text.startswith("no such table"):

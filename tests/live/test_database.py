@@ -1,6 +1,8 @@
 """Test the database of a server."""
 
 import sqlite3
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -10,6 +12,7 @@ from raftviz.live import database as databases
 from raftviz.live.database import (
     Database,
     DatabaseError,
+    DatabaseInUseError,
     DataLostError,
     read_database,
     replace_database,
@@ -18,6 +21,22 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent, Snapshot
 from raftviz.raft.state_machine import Replica
+from raftviz.system.sqlite_connection import is_locked
+
+SERVER = """
+import sys
+from pathlib import Path
+from raftviz.live.database import Database
+from raftviz.raft.server import Persistent
+from raftviz.raft.state_machine import Replica
+
+database = Database(Path(sys.argv[1]), Replica(), creates=True)
+database.save(Persistent(7))
+print(flush=True)
+input()
+database.close()
+"""
+"""A program that saves term 7, and keeps its database open until it reads a line."""
 
 
 @pytest.fixture
@@ -289,3 +308,38 @@ def test_the_term_of_a_stopped_server_can_be_read(path: Path) -> None:
     saved(path, Persistent(7, 0, Log()))
 
     assert read_database(path, Replica()).current_term == 7
+
+
+def start_server(path: Path) -> subprocess.Popen[bytes]:
+    pipe = subprocess.PIPE
+    server = subprocess.Popen([sys.executable, "-c", SERVER, path], stdin=pipe, stdout=pipe)
+    server.stdout.readline()
+    return server
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_killed", [False, True])
+def test_reading_a_stopped_server_writes_nothing_to_its_folder(
+    path: Path, *, is_killed: bool
+) -> None:
+    with start_server(path) as server:
+        if is_killed:
+            server.kill()
+        server.communicate(b"\n")
+    files = {file.name: file.read_bytes() for file in path.parent.iterdir()}
+    changed_ns = path.parent.stat().st_mtime_ns
+    assert (f"{path.name}-wal" in files) == is_killed
+
+    assert not is_locked(path)
+    assert read_database(path, Replica()).current_term == 7
+
+    assert {file.name: file.read_bytes() for file in path.parent.iterdir()} == files
+    assert path.parent.stat().st_mtime_ns == changed_ns
+
+
+@pytest.mark.slow
+def test_the_database_of_a_running_server_is_not_read(path: Path) -> None:
+    with start_server(path) as server:
+        with pytest.raises(DatabaseInUseError):
+            read_database(path, Replica())
+        server.communicate(b"\n")

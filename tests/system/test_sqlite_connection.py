@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.system.platforms.files import sqlite_address
-from raftviz.system.sqlite_connection import connect, connect_read_only
+from raftviz.system.sqlite_connection import connect, reading_database
 
 
 def test_only_begin_starts_a_transaction() -> None:
@@ -39,7 +39,7 @@ def test_a_database_can_have_any_name(
     with closing(connect(Path(name), timeout_s=0)) as database:
         database.execute("PRAGMA user_version = 7")
 
-    with closing(connect_read_only(Path(name))) as database:
+    with reading_database(Path(name)) as database:
         assert database.execute("PRAGMA user_version").fetchone() == (7,)
     assert (tmp_path / name).exists()
 
@@ -53,6 +53,14 @@ def test_a_database_can_have_any_name(
 )
 def test_the_address_of_a_windows_path_has_no_host(path: str, address: str) -> None:
     assert sqlite_address(PureWindowsPath(path)) == address
+
+
+def test_a_database_that_changes_during_a_read_counts_as_in_use(tmp_path: Path) -> None:
+    path = tmp_path / "changing.sqlite"
+    with closing(connect(path, timeout_s=0)) as writer:
+        writer.execute("PRAGMA user_version = 7")
+        with pytest.raises(BlockingIOError), reading_database(path):
+            writer.execute("CREATE TABLE numbers (number)")
 
 
 def test_no_other_module_opens_a_connection(clone: Path) -> None:
