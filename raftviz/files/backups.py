@@ -2,15 +2,17 @@
 
 Each open session has a folder with a copy and a locked file. The operating system releases the lock
 when raftviz ends, even after a crash. So a copy without a lock belongs to a session that is not open
-in any window. The Recent menu lists these copies. The folder can also contain a *draft*: the unsaved
-edits of a story. If no file can store the session, the draft is alone.
+in any window. These copies stay until the user saves or discards them. The folder can also contain a
+*draft*: the unsaved edits of a story. If no file can store the session, the draft is alone.
 """
 
 import contextlib
 import json
+import math
 import os
 import re
 import uuid
+from collections.abc import Iterator
 from io import BufferedWriter
 from pathlib import Path
 
@@ -21,9 +23,6 @@ from raftviz.system.platforms.files import lock
 from raftviz.system.plurals import counted
 
 FILE_IS_GONE = "The file {} no longer exists, or raftviz cannot read it."
-
-MOST_KEPT = 10
-"""The maximum number of backups for sessions that are not open."""
 
 _COPY, _LOCK, _CLOSED, _DRAFT = "session.raft", "lock", "closed", "draft.json"
 
@@ -91,19 +90,13 @@ class SessionBackup:
             self._lock = None
 
     def close(self) -> "UnsavedSession | None":
-        """Keep the backup when the session is closed, and return it.
-
-        If there are too many backups, delete the oldest ones.
-        """
+        """Keep the backup when the session is closed, and return it."""
         if self._lock is None:
             return None
         with contextlib.suppress(OSError):
             (self._folder / _CLOSED).touch()
         self.release()
-        backups = unsaved_sessions(self._parent)
-        for old in backups[MOST_KEPT:]:
-            old.delete()
-        return next((backup for backup in backups if backup.folder == self._folder), None)
+        return unsaved_session(self._folder)
 
     def drop(self) -> None:
         """Delete the backup, because the session has no unsaved changes."""
@@ -190,20 +183,35 @@ class UnsavedSession:
             self.take().drop()
 
 
-def unsaved_sessions(folder: Path) -> list[UnsavedSession]:
-    """Return the backups of sessions that are not open in any window, newest first."""
-    found = []
-    for place in folder.glob("*"):
-        own = SessionBackup(folder)
-        # Skip folders that another window uses and folders that cannot be read.
+def unsaved_sessions(folder: Path, *, only_crashed: bool = False) -> Iterator[UnsavedSession]:
+    """Yield the backups of sessions that aren't open in any window, newest first.
+
+    There can be thousands, so a backup is only opened when the caller asks for it.
+    """
+    places = folder.glob("*")
+    if only_crashed:
+        places = (place for place in places if not os.access(place / _CLOSED, os.F_OK))
+    return filter(None, map(unsaved_session, sorted(places, key=_changed_s, reverse=True)))
+
+
+def unsaved_session(folder: Path) -> UnsavedSession | None:
+    """Return the backup in this folder, or None if it's missing, unreadable, or open in a window."""
+    own = SessionBackup(folder.parent)
+    with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
+        stack.callback(own.release)
+        own.lock_folder(folder)
+        if (folder / _COPY).is_file() or (folder / _DRAFT).is_file():
+            return _read_copy(folder)
+        own.drop()  # raftviz ended before it wrote a backup to this folder
+    return None
+
+
+def _changed_s(folder: Path) -> float:
+    """Return when a backup was written. An empty folder counts as the newest, so it's deleted first."""
+    for name in (_COPY, _DRAFT):
         with contextlib.suppress(OSError):
-            own.lock_folder(place)
-            if (place / _COPY).is_file() or (place / _DRAFT).is_file():
-                found.append(_read_copy(place))
-            else:
-                own.drop()  # raftviz ended before it wrote a backup to this folder
-        own.release()
-    return sorted(found, key=lambda session: session.changed_s, reverse=True)
+            return (folder / name).stat().st_mtime
+    return math.inf
 
 
 def _read_copy(folder: Path) -> UnsavedSession:

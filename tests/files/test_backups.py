@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.files import backups
 from raftviz.files.backups import (
     FILE_IS_GONE,
-    MOST_KEPT,
     SessionBackup,
     UnsavedSession,
     unsaved_sessions,
@@ -120,7 +120,7 @@ def test_the_copy_of_an_open_session_is_not_listed(tmp_path: Path) -> None:
     backup, other = SessionBackup(tmp_path), SessionBackup(tmp_path)
     backup.keep(TEXT, None)
     other.keep(TEXT, None)
-    assert unsaved_sessions(tmp_path) == []
+    assert [*unsaved_sessions(tmp_path)] == []
     backup.drop()
     other.drop()
 
@@ -180,8 +180,8 @@ def test_only_one_window_can_open_a_copy(tmp_path: Path) -> None:
     opened.drop()
 
 
-def test_only_the_newest_copies_are_kept_and_the_newest_is_listed_first(tmp_path: Path) -> None:
-    for number in range(MOST_KEPT + 2):
+def test_all_copies_are_kept_and_the_newest_is_listed_first(tmp_path: Path) -> None:
+    for number in range(12):
         abandon(tmp_path, f"raft 1\n{number}\n")
     for path in tmp_path.glob("*/session.raft"):
         number = int(path.read_text(encoding="utf-8").split()[2])
@@ -190,19 +190,37 @@ def test_only_the_newest_copies_are_kept_and_the_newest_is_listed_first(tmp_path
     last.keep("raft 1\nlast\n", None)
     last.close()
     numbers = [text.split()[2] for text in copies_in(tmp_path)]
-    assert numbers == ["last", *(str(n) for n in range(MOST_KEPT + 1, 2, -1))]
+    assert numbers == ["last", *(str(n) for n in range(11, -1, -1))]
+
+
+def test_a_start_opens_only_the_newest_copy_and_those_of_a_crash(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for _ in range(12):
+        backup = SessionBackup(tmp_path)
+        backup.keep(TEXT, None)
+        backup.close()
+    abandon(tmp_path, TEXT)
+    opened = []
+    monkeypatch.setattr(backups, "lock", opened.append)
+
+    next(unsaved_sessions(tmp_path))
+    (crashed,) = unsaved_sessions(tmp_path, only_crashed=True)
+
+    assert not crashed.was_closed
+    assert len(opened) == 2
 
 
 @pytest.mark.parametrize("there", ["none", "file"])
 def test_a_missing_or_unreadable_folder_contains_no_copies(tmp_path: Path, there: str) -> None:
     if there == "file":
         (tmp_path / there).touch()
-    assert unsaved_sessions(tmp_path / there) == []
+    assert [*unsaved_sessions(tmp_path / there)] == []
 
 
 def test_unknown_files_in_the_folder_are_ignored(tmp_path: Path) -> None:
     (tmp_path / "a file").write_text("mine")
-    assert unsaved_sessions(tmp_path) == []
+    assert [*unsaved_sessions(tmp_path)] == []
     assert (tmp_path / "a file").exists()
 
 

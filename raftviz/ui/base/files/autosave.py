@@ -4,6 +4,7 @@ import contextlib
 import time
 from collections.abc import Callable, Iterator
 from functools import cached_property, partial
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
@@ -11,7 +12,7 @@ from weakref import WeakKeyDictionary
 from PySide6.QtCore import QObject, QTimer
 
 from raftviz.core.session.session import Session
-from raftviz.files.backups import SessionBackup, UnsavedSession, unsaved_sessions
+from raftviz.files.backups import SessionBackup, UnsavedSession, unsaved_session, unsaved_sessions
 from raftviz.files.scenario_files import UnreadableError, read_text
 from raftviz.ui.base.files.controller import DocumentController, SessionCopies
 from raftviz.ui.base.files.recent_menu import session_label
@@ -221,7 +222,7 @@ class AutosaveController(QObject, SessionCopies):
     def reopen_copy(self) -> None:
         """If the session was open before, continue its copy, unless the user has changed this copy."""
         closed = self._closed.pop(self._filing.session, None)
-        if closed is not None and closed in self.unsaved_sessions():
+        if closed is not None and closed == unsaved_session(closed.folder):
             with contextlib.suppress(OSError):  # Another window has just restored it.
                 self._copy = closed.take()
 
@@ -233,9 +234,9 @@ class AutosaveController(QObject, SessionCopies):
 
     # Restore and delete copies of closed sessions
 
-    def unsaved_sessions(self) -> list[UnsavedSession]:
-        """Return the copies of sessions that are not open in any window, newest first."""
-        return unsaved_sessions(self._folder)
+    def unsaved_sessions(self, most: int | None = None) -> list[UnsavedSession]:
+        """Return the newest copies of sessions that are not open in any window, or all of them."""
+        return list(islice(unsaved_sessions(self._folder), most))
 
     def restore(self, unsaved: UnsavedSession) -> None:
         """Open the session in an automatic copy. Later changes are saved to the same copy.
@@ -286,7 +287,7 @@ class AutosaveController(QObject, SessionCopies):
 
     def offer(self) -> None:
         """Offer to restore each session that was open when raftviz crashed."""
-        self._crashed = iter([found for found in self.unsaved_sessions() if not found.was_closed])
+        self._crashed = iter([*unsaved_sessions(self._folder, only_crashed=True)])
         self._offer_next()
 
     def _offer_next(self) -> None:

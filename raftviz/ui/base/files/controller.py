@@ -63,8 +63,8 @@ class SessionCopies:
     def reopen_copy(self) -> None:
         """If the session was open before, continue its copy instead of making a second one."""
 
-    def unsaved_sessions(self) -> "list[UnsavedSession]":
-        """Return the copies of sessions that are not open in any window, newest first."""
+    def unsaved_sessions(self, most: int | None = None) -> "list[UnsavedSession]":  # noqa: ARG002 - for subclasses
+        """Return the newest copies of sessions that are not open in any window, or all of them."""
         return []
 
     def restore(self, unsaved: "UnsavedSession") -> None:

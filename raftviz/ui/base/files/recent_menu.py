@@ -1,18 +1,25 @@
-"""The menu of recent files and unsaved sessions."""
+"""The menu of recent files and unsaved sessions, and the dialog that lists all unsaved sessions."""
 
 import time
 from pathlib import Path
 
-from PySide6.QtCore import QDate, QDateTime, QLocale
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtCore import QDate, QDateTime, QLocale, Qt
+from PySide6.QtWidgets import QListWidget, QMenu, QWidget
 
 from raftviz.files.backups import UnsavedSession
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.plurals import counted
-from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.preferences import Preferences
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
+
+UNSAVED_IN_MENU = 5
+"""How many unsaved sessions the menu lists. ``UnsavedRunsDialog`` lists all of them."""
 
 
 def session_label(session: UnsavedSession) -> str:
@@ -55,9 +62,9 @@ class RecentMenu(QMenu):
         self.popup(self._menu_bar.mapToGlobal(self._menu_bar.rect().bottomLeft()))
 
     def fill(self) -> None:
-        """List the unsaved sessions, then the recent files, newest first."""
+        """List the latest unsaved sessions, then the recent files, newest first."""
         self.clear()
-        for session in self._filing.autosave.unsaved_sessions():
+        for session in self._filing.autosave.unsaved_sessions(UNSAVED_IN_MENU):
             action = self.addAction(literal(session_label(session)))
             action.setObjectName("unsaved-session")
             action.setToolTip(
@@ -65,6 +72,13 @@ class RecentMenu(QMenu):
                 + session.age_text(time.time())
             )
             action.triggered.connect(lambda _=False, session=session: self._filing.restore(session))
+        if not self.isEmpty():
+            action = self.addAction("All unsaved runs…")
+            action.setObjectName("all-unsaved")
+            action.setToolTip("List all runs you haven't saved. You can restore or discard them.")
+            action.triggered.connect(
+                lambda: UnsavedRunsDialog(self._filing, self._menu_bar.window()).open()
+            )
         files = self._preferences.recent
         if files and not self.isEmpty():
             self.addSeparator()
@@ -82,3 +96,69 @@ class RecentMenu(QMenu):
             self.addAction("Clear recent files").triggered.connect(self._preferences.forget_recent)
         if self.isEmpty():
             self.addAction("No recent files").setEnabled(False)
+
+
+class UnsavedRunsDialog(Dialog):
+    """Lists all unsaved sessions. The user can restore one, or discard several."""
+
+    def __init__(self, filing: DocumentController, parent: QWidget) -> None:
+        super().__init__("Unsaved runs", parent, width=560, height=420)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self._filing = filing
+        self._sessions: list[UnsavedSession] = []
+        self.runs = QListWidget()
+        self.runs.setSelectionMode(QListWidget.SelectionMode.ExtendedSelection)
+        self.runs.setAccessibleName("Unsaved runs")
+        self.runs.setUniformItemSizes(True)
+        self.discard = push_button("Discard…", self._ask_to_discard)
+        self.restore = push_button("Restore", self._restore)
+        self.restore.setProperty("primary", "true")
+        column_layout(
+            self,
+            text_label("raftviz keeps these runs until you save or discard them."),
+            (self.runs, 1),
+            row_layout(None, self.discard, None, push_button("Close", self.reject), self.restore),
+            margins=(20, 18, 20, 18),
+            spacing=10,
+        )
+        self.restore.setDefault(True)
+        self.runs.itemDoubleClicked.connect(self.restore.click)
+        self.runs.itemSelectionChanged.connect(self._enable_buttons)
+        self._fill()
+
+    @property
+    def _selected(self) -> list[UnsavedSession]:
+        return [self._sessions[index.row()] for index in self.runs.selectedIndexes()]
+
+    def _fill(self) -> None:
+        self.runs.clear()
+        self._sessions = self._filing.autosave.unsaved_sessions()
+        self.runs.addItems([session_label(session) for session in self._sessions])
+        self.runs.setCurrentRow(0)
+        self.runs.setFocus()
+        self._enable_buttons()
+
+    def _enable_buttons(self) -> None:
+        count = len(self.runs.selectedIndexes())
+        self.discard.setEnabled(count > 0)
+        self.restore.setEnabled(count == 1)
+
+    def _restore(self) -> None:
+        (session,) = self._selected
+        self.accept()
+        self._filing.restore(session)
+
+    def _ask_to_discard(self) -> None:
+        sessions = self._selected
+
+        def discard() -> None:
+            for session in sessions:
+                session.delete()
+            self._fill()
+
+        ConfirmDialog(
+            f"Discard {counted(len(sessions), 'unsaved run')}?",
+            "You can't undo this.",
+            (("discard", "Discard", discard), ("cancel", "Cancel", nothing)),
+            self,
+        ).open()

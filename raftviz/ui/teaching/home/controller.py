@@ -249,7 +249,7 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.overview import Overview
 
         if self.page is not None and isinstance(sheet := self.page.sheet, Overview):
-            for unsaved in self._filing.autosave.unsaved_sessions()[:1]:
+            for unsaved in self._filing.autosave.unsaved_sessions(1):
                 sheet.offer_unsaved(session_label(unsaved), partial(self._filing.restore, unsaved))
 
     def _refresh(self) -> None:
