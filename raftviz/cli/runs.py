@@ -26,7 +26,7 @@ from raftviz.raft.variants import typed_variant, with_variant
 from raftviz.system.atomic_write import atomic_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import progress_bar
+from raftviz.system.progress_bar import progress_bar, run_with_progress
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters
 
@@ -220,7 +220,7 @@ def play_scenario(
     player = ScenarioRunner(read)
     checker = Checker(player.history)
     player.watch(checker)
-    player.play()
+    run_with_progress("Running", player)
     if is_changed:
         player.captions.clear()
     return player, checker

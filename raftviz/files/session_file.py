@@ -56,10 +56,8 @@ class SessionLoader:
         player = ScenarioRunner(reader.scenario)
         checker = Checker(player.history)
         player.watch(checker)
-        promised, statements = reader.scenario.events, len(reader.scenario.statements)
         for _ in player.playing():
-            part = player.events / promised if promised else player.played / max(1, statements)
-            self.progress = _READ + (_PLAYED - _READ) * min(1.0, part)
+            self.progress = _READ + (_PLAYED - _READ) * player.progress
             yield
         self.progress = _PLAYED
         problems = [failure.sentence for failure in player.failures]
@@ -72,7 +70,7 @@ class SessionLoader:
         self.notice = f"The file was opened, but {problems[0].rstrip('.')}." if problems else ""
         if not self.has_cursor:
             self.notice = self.notice or next((warning.sentence for warning in player.warnings), "")
-        if not promised:  # The actions of a saved run are those of its user.
+        if not reader.scenario.events:  # The actions of a saved run are those of its user.
             for branch in player.history.branches:
                 branch.scripted_count = len(branch)
         self.session = Session.of_player(player, checker)

@@ -20,7 +20,7 @@ from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.fingerprint import Fingerprint
 from raftviz.core.scenario.parser import VERSION, parse_scenario
-from raftviz.core.scenario.runner import MAX_EVENTS
+from raftviz.core.scenario.runner import MAX_SAVED_EVENTS
 from raftviz.core.scenario.statement_grammar import FIRST_BRANCH, MAX_BRANCHES
 from raftviz.core.scenario.tokens import MAX_LINE
 from raftviz.core.scenario.variant_codes import with_codes
@@ -173,7 +173,8 @@ class SessionWriter:
         """Write the session into ``text`` in small steps. Raises UnwritableError."""
         _check_limit(len(outline.lines), MAX_BRANCHES, "branch")
         _check_limit(sum(len(line.marks) for line in outline.lines), MAX_BRANCHES, "bookmark")
-        _check_limit(sum(line.length - line.start for line in outline.lines), MAX_EVENTS, "event")
+        events = sum(line.length - line.start for line in outline.lines)
+        _check_limit(events, MAX_SAVED_EVENTS, "event")
         text = list(self._heading(outline))
         # The line that begins with “look” stores the position that the window shows. A file with
         # this line must end with the line “end”. If “end” is missing, the file is incomplete.

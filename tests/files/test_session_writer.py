@@ -330,7 +330,7 @@ class TestNotes:
 
 
 class TestUnwritableSessions:
-    @pytest.mark.parametrize("limit", ["MAX_BRANCHES", "MAX_EVENTS", "MAX_SIZE"])
+    @pytest.mark.parametrize("limit", ["MAX_BRANCHES", "MAX_SAVED_EVENTS", "MAX_SIZE"])
     def test_a_session_that_could_not_be_opened_again_cannot_be_saved(
         self, monkeypatch: pytest.MonkeyPatch, session: Session, limit: str
     ) -> None:

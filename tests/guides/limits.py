@@ -26,6 +26,11 @@ LIMITS = {
         ),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
         "maximum number of events in all branches": ("core.scenario.runner.MAX_EVENTS", ""),
+        "number of servers above which half as many events fit": (
+            "core.scenario.runner.LARGE_CLUSTER",
+            "",
+        ),
+        "maximum number of events in a saved run": ("core.scenario.runner.MAX_SAVED_EVENTS", ""),
         "longest duration, such as in `run 200ms`": (
             "core.scenario.tokens.MAX_DURATION_US",
             "hours",

@@ -1,6 +1,6 @@
 """Run the statements of a parsed scenario on a simulated cluster."""
 
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from typing import assert_never
 
 import attrs
@@ -22,11 +22,17 @@ from raftviz.system.plurals import counted
 
 REPLAYS_DIFFERENTLY = "this run replays differently than when it was saved"
 
-MAX_EVENTS = 2_000_000
+MAX_EVENTS = 1_000_000
 """The maximum number of events in all branches of a scenario.
 
-This many events need about 2 GB of memory.
+An event needs about 1 kB with five servers, so this many fit in 2 GB.
 """
+
+LARGE_CLUSTER = 25
+"""With more servers than this, an event needs up to 2 kB, so a scenario can have only half as many."""
+
+MAX_SAVED_EVENTS = 2_000_000
+"""The maximum number of events in a saved run, which has already fit in its user's memory once."""
 
 MAX_MESSAGES = 100_000
 """The maximum number of messages that are in flight or wait to be sent.
@@ -69,7 +75,7 @@ class ScenarioRunner:
     - ``world``: the existing cluster. If it is None, the runner creates a new cluster.
     - ``names`` and ``bookmarks``: the names that earlier statements gave to servers, and the
       existing bookmarks.
-    - ``most``: the maximum number of events. The default is ``MAX_EVENTS``.
+    - ``most``: the maximum number of events. The default comes from ``MAX_EVENTS``.
     """
 
     def __init__(
@@ -116,7 +122,9 @@ class ScenarioRunner:
         self.played = 0.0
         """How many statements have run, such as 2.5 if the third statement is half finished."""
         self._events_before = 0  # the number of events in all branches before the current one
-        self._most = most or MAX_EVENTS
+        self._promised_events = scenario.events
+        self._most = most or _event_limit(scenario)
+        self._is_new_cluster = world is None
         self._events_at_start = self.events
         self._branches = {FIRST_BRANCH: self.world.branch}
         self._names: dict[str, int] = {} if names is None else names
@@ -132,11 +140,13 @@ class ScenarioRunner:
         for _ in self.playing():
             pass
 
-    def playing(self) -> Iterator[None]:
+    def playing(self) -> Generator[None, None, None]:
         """Run all statements, and yield regularly, so that the window stays responsive.
 
         Raises ScriptError with the line of a statement that cannot run.
         """
+        if self._is_new_cluster:
+            _check_durations(self.scenario, self._most)
         told = 0
         for number, placed in enumerate(self.scenario.statements):
             self.played = number
@@ -158,6 +168,9 @@ class ScenarioRunner:
             self.compared = self._branches[look.compared] if look.compared else None
             self.is_right = look.is_right
 
+    working = playing
+    """With ``progress``, this makes the runner a task for ``run_with_progress``."""
+
     def _ends_move(self, number: int) -> bool:
         """Return whether a move on the whiteboard is played to its end after this statement.
 
@@ -175,6 +188,14 @@ class ScenarioRunner:
     def events(self) -> int:
         """The number of events in all branches so far."""
         return self._events_before + len(self.branch) - self.branch.fork
+
+    @property
+    def progress(self) -> float:
+        """How close the runner is to the end of the scenario or to the limit of events, from 0 to 1."""
+        if self._promised_events:
+            return min(1.0, self.events / self._promised_events)
+        played = self.played / max(1, len(self.scenario.statements))
+        return min(1.0, max(played, self.events / self._most))
 
     @property
     def branch(self) -> Branch:
@@ -304,7 +325,7 @@ class ScenarioRunner:
 
     def _limit(self) -> None:
         if self.events - self._events_at_start > self._most:
-            raise ScriptError(f"the scenario has more than {counted(self._most, 'event')}")
+            raise ScriptError(_too_long(self._most))
         waiting = sum(
             len(write.messages) for host in self.world.hosts.values() for write in host.disk.writes
         )
@@ -378,6 +399,47 @@ class ScenarioRunner:
 
     def _fail(self, placed: syntax_tree.NumberedStatement, sentence: str) -> None:
         self.failures.append(Failure(placed.line, self.world.time_us, sentence))
+
+
+def _event_limit(scenario: syntax_tree.Scenario) -> int:
+    if scenario.look is not None or scenario.events:
+        return MAX_SAVED_EVENTS
+    new_servers = sum(
+        placed.statement.act.creates_server
+        for placed in scenario.statements
+        if isinstance(placed.statement, syntax_tree.ActionStatement)
+    )
+    is_large = scenario.settings.servers + new_servers > LARGE_CLUSTER
+    return MAX_EVENTS // 2 if is_large else MAX_EVENTS
+
+
+def _too_long(most: int) -> str:
+    return f"the scenario has more than {counted(most, 'event')}; let it run for a shorter time"
+
+
+def _check_durations(scenario: syntax_tree.Scenario, most: int) -> None:
+    """Raise ScriptError if a scenario's durations prove that it has more than ``most`` events.
+
+    A running server's timer either expires or is reset, so each member has at least one event per
+    timeout. The proof ends where a bug or an action could stop a server.
+    """
+    settings = scenario.settings
+    if settings.variants or settings.start:
+        return
+    timeout_us = max(settings.election_timeout_us[1], settings.heartbeat_us) * (1 + settings.drift)
+    members, time_us = len(settings.configuration.voters), 0
+    for placed in scenario.statements:
+        match placed.statement:
+            case syntax_tree.RunFor(duration_us):
+                time_us += duration_us
+            case syntax_tree.RunUntilTime(until_us):
+                time_us = until_us
+            case syntax_tree.ActionStatement(act) if not isinstance(act, acts.Request):
+                return
+            case syntax_tree.OpenBranch(start=start) if start is not None:
+                return
+        if members * (time_us // (timeout_us + 1)) > most:
+            raise ScriptError(_too_long(most), placed.line, 1)
 
 
 def _history_of(scenario: syntax_tree.Scenario) -> History:
