@@ -30,7 +30,7 @@ from raftviz.files.document_kind import ASSIGNMENT_ELEMENT
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
-from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.files.session_writer import Outline, SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
@@ -95,20 +95,30 @@ def assignment_in(path: Path, max_size: int) -> bytes:
 
 
 def whole_runs(stretches: Sequence[Stretch]) -> Generator[None, None, list[Run]]:
-    """Return the sessions of the stretches with all their branches. Raises OSError or UnwritableError."""
+    """Return the sessions of the stretches with all their branches, but without private notes.
+
+    Raises OSError or UnwritableError.
+    """
     runs: list[Run] = []
     for session in (stretch.cursor for stretch in stretches if isinstance(stretch.cursor, Session)):
         history = session.history
         if history.is_repeatable:
             writer = SessionWriter(history)
-            yield from writer.writing(outline_of(session))
+            yield from writer.writing(_without_private_notes(outline_of(session)))
             runs.append({"text": writer.text})
         else:
             numbers = {branch.branch: branch.number for branch in recorded_branches(history)}
             shown = [numbers[stretch.branch] for stretch in stretches if stretch.history is history]
-            text = yield from _joined(recording_lines(history, session.title))
+            text = yield from _joined(recording_lines(history, session.title, is_shared=True))
             runs.append({"text": text, "shown": shown})
     return runs
+
+
+def _without_private_notes(outline: Outline) -> Outline:
+    for line in outline.lines:
+        line.label = attrs.evolve(line.label, note=line.label.public_note)
+        line.marks = [attrs.evolve(mark, note=mark.public_note) for mark in line.marks]
+    return outline
 
 
 def excerpts(stretches: Iterable[Stretch], title: str) -> Generator[None, None, list[Run]]:

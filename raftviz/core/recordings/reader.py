@@ -230,7 +230,8 @@ class RecordingReader:
         label = branch.label
         name = get(data, "name", valid.name, label.name)
         note = get(data, "note", valid.text, "")
-        branch.label = BranchLabel(name, note, get(data, "colour", valid.integer, label.color))
+        color = get(data, "colour", valid.integer, label.color)
+        branch.label = BranchLabel(name, note, color, is_note_private=True)
         branch.hidden = get(data, "hidden", valid.truth, default=False)
 
     def _root(self, data: JsonObject) -> Branch:

@@ -21,6 +21,13 @@ class Bookmark:
     time_us: int
     name: str
     note: str = ""
+    is_note_private: bool = attrs.field(default=False, eq=False)
+    """Whether the note was typed in the app. Slides and shared pages leave it out."""
+
+    @property
+    def public_note(self) -> str:
+        """The note, or an empty text if it's private."""
+        return "" if self.is_note_private else self.note
 
     def is_on(self, branch: Branch) -> bool:
         """Return whether the bookmark's position is on ``branch``.

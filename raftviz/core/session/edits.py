@@ -46,6 +46,11 @@ def dispatch_together(session: Session, actions: tuple[Action, ...]) -> Record |
             on_edit(Edit(edits[-1].title, undo, redo, edits[0].acted_at))
 
 
+def _is_private(note: str, before: Bookmark | BranchLabel) -> bool:
+    """Return whether a note from a dialog is private. An author's note stays public until it's changed."""
+    return note != before.public_note.strip()
+
+
 # Branches
 
 
@@ -57,7 +62,8 @@ def edit_branch_label(
     Raises EditError if the name is already used, or if the note is too long.
     """
     name = checked_name(label.name, session.branch_names(but=branch))
-    new = BranchLabel(name, checked_note(label.note), label.color)
+    note = checked_note(label.note)
+    new = BranchLabel(name, note, label.color, _is_private(note, branch.label))
     if new != branch.label:
         shown = title if title and name == branch.name else name
         # After an undo, two branches can share a label object. Change this object instead of
@@ -97,7 +103,8 @@ def add_bookmark(session: Session, name: str = "", note: str = "") -> Bookmark:
     """
     taken = {bookmark.name for bookmark in session.bookmarks}
     name = checked_name(name, taken) if name else free_name("bookmark 1", taken)
-    bookmark = Bookmark(session.branch, session.count, session.time_us, name, checked_note(note))
+    position = session.branch, session.count, session.time_us
+    bookmark = Bookmark(*position, name, checked_note(note), is_note_private=True)
     _change(session, f"add bookmark “{name}”", session, bookmarks=(*session.bookmarks, bookmark))
     return bookmark
 
@@ -108,7 +115,9 @@ def change_bookmark(session: Session, bookmark: Bookmark, name: str, note: str) 
     Raises EditError if the name is already used, or if the note is too long.
     """
     taken = {other.name for other in session.bookmarks if other is not bookmark}
-    changed = attrs.evolve(bookmark, name=checked_name(name, taken), note=checked_note(note))
+    name, note = checked_name(name, taken), checked_note(note)
+    is_private = _is_private(note, bookmark)
+    changed = attrs.evolve(bookmark, name=name, note=note, is_note_private=is_private)
     new = tuple(changed if other is bookmark else other for other in session.bookmarks)
     _change(session, f"edit bookmark “{bookmark.name}”", session, bookmarks=new)
     return changed

@@ -161,6 +161,8 @@ class Session(HistoryCursor):
             )
         session.go_to_start()
         if player.look is not None:
+            # The notes of a saved run were typed in the app.
+            session.set_notes_private(is_private=True)
             look = player.look
             session.restore_cursor(Cursor(look.branch, look.count, look.time_us))
             if player.compared is not None:
@@ -168,6 +170,14 @@ class Session(HistoryCursor):
                 session.compared.switch_to_branch(player.compared)
                 session.is_right = player.is_right
         return session
+
+    def set_notes_private(self, *, is_private: bool) -> None:
+        """Make the notes of all bookmarks and branches private or public."""
+        self.bookmarks = tuple(
+            attrs.evolve(bookmark, is_note_private=is_private) for bookmark in self.bookmarks
+        )
+        for branch in self.history.branches:
+            branch.label.is_note_private = is_private
 
     def go_to_outcomes(self) -> None:
         """If exactly two branches are visible, compare them and go to their end. Do nothing on the whiteboard."""

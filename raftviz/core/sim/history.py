@@ -135,6 +135,13 @@ class BranchLabel:
     name: str
     note: str = ""
     color: int = 0
+    is_note_private: bool = attrs.field(default=False, eq=False)
+    """Whether the note was typed in the app. Slides and shared pages leave it out."""
+
+    @property
+    def public_note(self) -> str:
+        """The note, or an empty text if it's private."""
+        return "" if self.is_note_private else self.note
 
 
 class Branch:

@@ -81,7 +81,7 @@ class Stop:
     numbered_name: str = ""
     """The step of a lesson, and the stop's position in it. Older plans have this name."""
     sentence: str = ""
-    """The teacher's sentence, or else the note of the bookmark. It replaces the sentence about the event."""
+    """The teacher's sentence, or else the bookmark's public note. It replaces the sentence about the event."""
     is_main: bool = True
     """Whether the stop is at a bookmark, a question, an answer, or a new text of a lesson."""
     follows_pause: bool = False

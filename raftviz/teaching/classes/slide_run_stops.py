@@ -94,7 +94,8 @@ def bookmark_stops(session: Session) -> list[Stop]:
         counts[name := stop_name(mark.name)] += 1
         branch = session.branch if mark.is_on(session.branch) else mark.branch
         name = name if counts[name] == 1 else f"{name} {counts[name]}"
-        stops.append(Stop(Cursor(branch, mark.count, mark.time_us), name=name, sentence=mark.note))
+        cursor = Cursor(branch, mark.count, mark.time_us)
+        stops.append(Stop(cursor, name=name, sentence=mark.public_note))
     return stops
 
 

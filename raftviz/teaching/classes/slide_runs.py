@@ -160,6 +160,7 @@ def reading_slide_run(
     settings = moment.settings(SETTINGS)
     session = yield from _opening(directives, moment, folder)
     session.narration = Narration()  # A slide has the teacher's sentences and stops.
+    session.set_notes_private(is_private=False)  # The notes stored in a slide are its captions.
     session.spoilers.of_slide = read_details(settings, moment.error)
 
     _seek_start(session, moment)

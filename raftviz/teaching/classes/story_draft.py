@@ -413,7 +413,8 @@ def played_story(session: Session, title: str, settings: Mapping[str, str]) -> D
             or _is_detail(stop, outline)
         )
         choices = StopChoices(only_bookmarks=True, removed=removed)
-        slide = yield from _embedding(Slide(2, title, stops=choices.directive), run, settings)
+        slide = Slide(2, title, note=_speaker_note(run, end), stops=choices.directive)
+        slide = yield from _embedding(slide, run, settings)
     else:  # Bookmarks cannot describe a recording or two sides, so the slide stops at important events.
         counts = session.milestones.stops(end.branch, start.count, end.count)
         if len(counts) >= PROPOSED_STEPS:
@@ -427,6 +428,15 @@ def played_story(session: Session, title: str, settings: Mapping[str, str]) -> D
     if len(draft.kept) > PROPOSED_STEPS and not draft.choices.only_bookmarks:
         draft = yield from draft.beginning_at(draft.kept[-PROPOSED_STEPS])
     return attrs.evolve(draft, proposed_title=title)
+
+
+def _speaker_note(run: Session, end: Cursor) -> str:
+    """Return the private notes of the bookmarks between the run's cursor and ``end``."""
+    return "\n\n".join(
+        f"{mark.name}: {mark.note}"
+        for mark in slide_runs.later_bookmarks(run)
+        if mark.is_note_private and mark.note and mark.is_on(end.branch) and mark.count <= end.count
+    )
 
 
 def _preparing_all(
@@ -488,7 +498,7 @@ def _telling(
                 note = sentence_before(session, cursor, question)
             else:
                 note = step_sentence(session, cursor, is_before_vote=mark.name == vote)
-            described[at] = attrs.evolve(mark, note=note)
+            described[at] = attrs.evolve(mark, note=note, is_note_private=False)
             yield
     return described
 

@@ -195,8 +195,9 @@ class BranchController(QObject):
         branch = edits.branch_for_bookmark(self._session, bookmark)
         if branch is not None:
             self._controller.go(branch, bookmark.count, bookmark.time_us)
-            note = f": {' '.join(bookmark.note.split())}" if bookmark.note else "."
-            self._controller.show_status(f"Bookmark “{bookmark.name}”{note}")
+            note = " ".join(bookmark.public_note.split())  # In a talk, the class sees this message.
+            ending = f": {note}" if note else "."
+            self._controller.show_status(f"Bookmark “{bookmark.name}”{ending}")
 
     def go_further(self, *, back: bool = False) -> None:
         """Go to the next bookmark on the current branch.
@@ -346,7 +347,7 @@ class NameAndNoteDialog(ScrollingDialog):
         self.name.selectAll()
         self.note = QPlainTextEdit(label.note)
         self.note.setTabChangesFocus(True)
-        self.note.setPlaceholderText("Optional description")
+        self.note.setPlaceholderText("Optional. Slides and shared pages leave it out.")
         self.note.setFixedHeight(self.fontMetrics().lineSpacing() * 6)
         fields: dict[str, QWidget] = {"Name": self.name, "Note": self.note}
         self.color: ComboBox | None = None

@@ -175,7 +175,8 @@ class PageExport:
             )
             label = stretch.branch.label
             name = label.name if len(run.stretches) > 1 else ""
-            panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
+            note = label.public_note if run.shows_notes else ""
+            panes.append({**pane, "name": name, "note": note})
         start_us, end_us = int(first.start.time_us), int(first.end.time_us)
         speeds, times = [], _session(run).history.times
         auto_pauses = (
@@ -237,7 +238,7 @@ class PageExport:
         )
         pauses = PauseTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         chapters: list[tuple[Any, ...]] = [
-            (*_place(stretch, bookmark), bookmark.name, bookmark.note, "bookmark")
+            (*_place(stretch, bookmark), bookmark.name, bookmark.public_note, "bookmark")
             for bookmark in marks
         ]
         by_count: dict[int, list[Violation]] = {}

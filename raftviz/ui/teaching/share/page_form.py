@@ -42,8 +42,8 @@ _CONTENTS = {
     "whole": (
         "The whole run",
         (
-            "The page also contains all bookmarks and notes, and offers the other branches as choices. If you "
-            "open it in raftviz, you can continue from here."
+            "The page also contains all bookmarks, and offers the other branches as choices. Notes you typed "
+            "stay private. If you open the page in raftviz, you can continue from here."
         ),
     ),
     "part": (
