@@ -43,6 +43,7 @@ from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, movable_parts, row_layout
 from raftviz.ui.base.widgets.safe_html import PageBrowser
+from raftviz.ui.base.widgets.save_dialog import SaveDialog
 
 _AT_ONCE = 300
 """The number of lines that the dialog shows first. It adds as many when the user scrolls to the end."""
@@ -362,18 +363,15 @@ class ImportDialog(Dialog):
         self.editor.setFocus()
 
     def _ask_where_to_save(self) -> None:
-        dialog = QFileDialog(self, "Save pattern", self._folder, _PATTERNS)
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setDefaultSuffix("toml")
-        dialog.fileSelected.connect(self.save_pattern)
-        dialog.open()
+        dialog = SaveDialog(self, "Save pattern", {_PATTERNS: self.save_pattern})
+        dialog.open(Path(self._folder, "pattern.toml"))
 
-    def save_pattern(self, name: str) -> None:
+    def save_pattern(self, path: Path) -> None:
         """Save the pattern to a file."""
         try:
-            write_atomically(Path(name), self.editor.toPlainText().encode())
+            write_atomically(path, self.editor.toPlainText().encode())
         except OSError as error:
-            self._show_fault(f"{name} could not be saved: {error.strerror or error}")
+            self._show_fault(f"{path} could not be saved: {error.strerror or error}")
 
     def _open(self) -> None:
         """Open the logs with the pattern."""

@@ -279,7 +279,9 @@ def free_path(folder: Path, name: str) -> Path:
     """Return a path for a lesson in a folder. If a lesson already has this name, add a number."""
     taken = {name_of(path) for path in folder.glob("*.md")}
     names = (name if number == 1 else f"{name}-{number}" for number in count(1))
-    return folder / f"{next(free for free in names if free not in taken)}.md"
+    paths = (folder / f"{free}.md" for free in names if free not in taken)
+    # Windows and macOS ignore the case of a file's name.
+    return next(path for path in paths if not path.exists())
 
 
 def copy_lesson(source: LessonSource, folder: Path) -> Path:

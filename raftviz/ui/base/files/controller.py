@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING, Protocol
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QFileDialog
 
 from raftviz.core.session.session import Session, is_fresh
 from raftviz.files.scenario_files import SUFFIX, file_name_for
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
+from raftviz.ui.base.widgets.save_dialog import SaveDialog
 
 if TYPE_CHECKING:
     from raftviz.files.backups import UnsavedSession
@@ -317,13 +317,9 @@ class DocumentController(QObject):
         self, title: str, kinds: str, name: str, write: Callable[[Path], object]
     ) -> None:
         """Ask for the name of a new file, suggest ``name``, and call ``write`` with the path."""
-        dialog = QFileDialog(self._window, title, self.folder, kinds)
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setDefaultSuffix(Path(name).suffix or SUFFIX)
-        dialog.selectFile(name)
-        dialog.fileSelected.connect(lambda chosen: write(Path(chosen)))
         self._controller.pause()
-        self._context.open_dialog(dialog)
+        savers = dict.fromkeys(kinds.split(";;"), write)
+        SaveDialog(self._window, title, savers).open(Path(self.folder, name))
 
     def _offer_export(self) -> None:
         """Offer to export a session that needs rules that the user wrote."""

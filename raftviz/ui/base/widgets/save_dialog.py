@@ -34,11 +34,10 @@ class SaveDialog:
 
     def open(self, suggestion: Path, kind: str = "") -> None:
         """Show the dialog. ``kind`` is the file type that is selected at first."""
+        # No default suffix is set. Qt would add it after the system's dialog has asked about the name without it.
         dialog = QFileDialog(self.parent, self.title, str(suggestion.parent), ";;".join(self.kinds))
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        if len(self._suffixes) == 1:
-            dialog.setDefaultSuffix(self._suffixes[0])
         dialog.selectNameFilter(kind)
         dialog.selectFile(suggestion.name)
         dialog.fileSelected.connect(
@@ -54,7 +53,7 @@ class SaveDialog:
         kind = kind if kind in self.kinds else next(iter(self.kinds))
         save, suffix = self.kinds[kind], path.suffix.lower()
         known = [Path(f"name{ending}").suffix for ending in self._suffixes]
-        is_free = not (self.needs_suffix or _EXPORTED.intersection(known))
+        is_free = suffix and not (self.needs_suffix or _EXPORTED.intersection(known))
         if is_free or {".htm": ".html"}.get(suffix, suffix) in known:
             save(path)
             return

@@ -37,6 +37,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
+from raftviz.ui.base.widgets.save_dialog import SaveDialog
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
@@ -49,6 +50,8 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 Then = Callable[[], object]
+
+_KIND = "Python files (*.py)"
 
 _NAME = "my_raft.py"
 """The suggested name of a new file."""
@@ -147,10 +150,8 @@ class LabController(QObject):
 
     def ask_new_file(self, then: Then | None = None) -> None:
         """Ask for a file name, and create a file with all exercises."""
-        dialog = self._file_dialog("New file", lambda name: self.create_file(Path(name), then))
-        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-        dialog.setDefaultSuffix("py")
-        dialog.selectFile(_NAME)
+        kinds = {_KIND: lambda path: self.create_file(path, then)}
+        SaveDialog(self._context.window, "New file", kinds).open(self._folder / _NAME)
 
     def create_file(self, path: Path, then: Then | None = None) -> None:
         """Create a file with all exercises, and open the file."""
@@ -161,17 +162,16 @@ class LabController(QObject):
 
     def ask_file(self, then: Then | None = None) -> None:
         """Ask for a Python file, and open the file."""
-        dialog = self._file_dialog("Open file", lambda name: self.open_file(Path(name), then))
+        dialog = QFileDialog(self._context.window, "Open file", str(self._folder), _KIND)
         dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+        dialog.fileSelected.connect(lambda name: self.open_file(Path(name), then))
+        self._context.open_dialog(dialog)
 
-    def _file_dialog(self, title: str, chosen: Callable[[str], None]) -> QFileDialog:
+    @property
+    def _folder(self) -> Path:
         known = self._context.preferences.own_code
         documents = QStandardPaths.StandardLocation.DocumentsLocation
-        folder = Path(known[0]).parent if known else QStandardPaths.writableLocation(documents)
-        dialog = QFileDialog(self._context.window, title, str(folder), "Python files (*.py)")
-        dialog.fileSelected.connect(chosen)
-        self._context.open_dialog(dialog)
-        return dialog
+        return Path(known[0]).parent if known else Path(QStandardPaths.writableLocation(documents))
 
     def open_file(self, path: Path, then: Then | None = None) -> None:
         """Open a Python file.

@@ -81,3 +81,13 @@ def test_the_list_of_file_types_has_an_arrow(parent, tmp_path, theme):
     image = parent.findChild(QComboBox, "fileTypeCombo").grab().toImage()
     end = range(image.width() - 18, image.width() - 3)
     assert theme.text.lower() in {image.pixelColor(x, image.height() // 2).name() for x in end}
+
+
+def test_the_only_suffix_is_not_added_without_a_question(parent, tmp_path):
+    """The system's own dialog asks only about the typed name."""
+    (tmp_path / "a.raft").touch()
+    saved = []
+    SaveDialog(parent, "Save", {"Runs (*.raft)": saved.append}).open(tmp_path / "a")
+    dialog = visible(parent, QFileDialog)
+    dialog.fileSelected.emit(dialog.selectedFiles()[0])
+    assert (saved, visible(parent, ConfirmDialog).question) == ([], "Replace “a.raft”?")

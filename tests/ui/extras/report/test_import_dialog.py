@@ -109,7 +109,7 @@ def test_a_line_can_be_added_to_the_pattern(dialog: ImportDialog) -> None:
 
 def test_a_saved_pattern_can_be_opened_again(dialog: ImportDialog, tmp_path: Path) -> None:
     dialog.editor.setPlainText(WINS)
-    dialog.save_pattern(str(tmp_path / "own.toml"))
+    dialog.save_pattern(tmp_path / "own.toml")
     dialog.editor.clear()
     dialog.open_pattern(str(tmp_path / "own.toml"))
     assert dialog.editor.toPlainText() == WINS
