@@ -21,7 +21,8 @@ from raftviz.api.errors import Error, as_error
 from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import in_ms
-from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.export_marks import marked_run
+from raftviz.files.output_file import OutputFile, OutputKind, ProtectedFileError
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.files.trace_files import FORMATS, Export
 from raftviz.resources import PACKAGE_FOLDER
@@ -45,7 +46,9 @@ KINDS = {
 _PICTURES = (OutputKind.PNG, OutputKind.SVG, OutputKind.PDF)
 
 
-def save(session: Session, path: Path, times_ms: Mapping[str, float | None]) -> None:
+def save(
+    session: Session, path: Path, times_ms: Mapping[str, float | None], *, force: bool
+) -> None:
     """Save a run in the format that the ending of ``path`` names. Raises Error.
 
     ``times_ms`` has the values of the options ``from``, ``to`` and ``at``.
@@ -60,11 +63,15 @@ def save(session: Session, path: Path, times_ms: Mapping[str, float | None]) -> 
             "a recording cannot be saved as a .raft file; choose a name that ends in .jsonl"
         )
     try:
-        with OutputFile(path, kind).writing() as out:
+        with OutputFile(path, kind).writing(force=force) as out:
             if kind is OutputKind.SESSION or ending in FORMATS:
                 _write(session, out, ending)
             else:
                 write_atomically(out, _drawn(session, ending, options))
+    except ProtectedFileError as error:
+        raise Error(
+            f"{path} cannot be written: {error.strerror}. Choose another name, or pass force=True to replace it."
+        ) from None
     except (OSError, ValueError) as error:  # ValueError: the name is not valid
         reason = error.strerror if isinstance(error, OSError) else None
         raise Error(f"{path} cannot be written: {reason or error}") from None
@@ -116,9 +123,9 @@ def show(session: Session, *, wait: bool) -> None:
 
 def _write(session: Session, path: Path, ending: str) -> None:
     if ending not in FORMATS:
-        write_atomically(path, session_text(session).encode())
+        write_atomically(path, marked_run(session_text(session)).encode())
         return
-    for _ in Export(session.history, session.title, path, ending).working():
+    for _ in Export(session.history, session.title, path, ending, is_marked=True).working():
         pass
 
 

@@ -293,11 +293,12 @@ class Simulation:
         from_ms: float | None = None,
         to_ms: float | None = None,
         at_ms: float | None = None,
+        force: bool = False,
     ) -> None:
         """Save the run as a .raft, .jsonl, .shiviz, .html, .gif, .png, .svg or .pdf file. This needs no display.
 
         ``from_ms`` and ``to_ms`` choose the period of a page or an animation. ``at_ms`` chooses the
-        time that a picture shows.
+        time that a picture shows. An earlier export is replaced, but any other file only with ``force``.
         """
         from raftviz.api.saving import save
 
@@ -305,6 +306,7 @@ class Simulation:
             self._session,
             Path(arguments.file_name(path)),
             {"from": from_ms, "to": to_ms, "at": at_ms},
+            force=force,
         )
 
     def show(self, *, wait: bool = False) -> None:

@@ -14,6 +14,7 @@ from raftviz.core.explain.wordings import answer_text
 from raftviz.core.session.positions import origin_session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
+from raftviz.files.export_marks import marked_run
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.position_files import given_position
 from raftviz.files.scenario_files import SUFFIX, UnreadableError, path_exists
@@ -51,6 +52,7 @@ from raftviz.system.input_errors import ScriptError
     is_flag=True,
     help="Print the answers as JSON, in which null means unknown.",
 )
+@output.force_option
 def analyze(
     logs: str, down: tuple[str, ...], max_term: int | None, save: str | None, *, as_json: bool
 ) -> None:
@@ -120,5 +122,6 @@ def _save(answers: PositionAnswers, out: OutputFile) -> None:
         )
         return
     session = origin_session(answers)
+    text = SessionWriter(session.history).write(outline_of(session))
     with output.writing(out) as path:
-        write_atomically(path, SessionWriter(session.history).write(outline_of(session)).encode())
+        write_atomically(path, marked_run(text).encode())

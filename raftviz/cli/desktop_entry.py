@@ -11,7 +11,7 @@ from pathlib import Path
 
 import click
 
-from raftviz.cli.output import exit_with_error, writing
+from raftviz.cli.output import check_existing, exit_with_error, force_option, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
 from raftviz.system.atomic_write import write_atomically
@@ -53,20 +53,25 @@ def desktop() -> None:
 
 
 @desktop.command()
+@force_option
 def install() -> None:
     """Add raftviz to the application menu of your desktop.
 
     After this command, your desktop opens .raft files and recordings with raftviz.
     """
     data = _data_folder()
+    entry = _ENTRY.format(command=_quoted(python_program())).encode()
+    icon, types = (
+        asset_path("desktop", name).read_bytes() for name in ("raftviz.svg", "raftviz.xml")
+    )
     files = {
-        _ENTRY_PATH: _ENTRY.format(command=_quoted(python_program())).encode(),
-        _ICON_PATH: asset_path("desktop", "raftviz.svg").read_bytes(),
-        _TYPES_PATH: asset_path("desktop", "raftviz.xml").read_bytes(),
+        OutputFile(data / _ENTRY_PATH, OutputKind.MENU_ENTRY): entry,
+        OutputFile(data / _ICON_PATH, OutputKind.ICON): icon,
+        OutputFile(data / _TYPES_PATH, OutputKind.FILE_TYPES): types,
     }
-    for name, content in files.items():
-        kind = OutputKind.MENU_ENTRY if name == _ENTRY_PATH else OutputKind.XML
-        with writing(OutputFile(data / name, kind), creates_folder=True) as path:
+    check_existing(files)
+    for file, content in files.items():
+        with writing(file, creates_folder=True) as path:
             write_atomically(path, content)
     _update(data)
     click.echo(f"raftviz was added to your application menu ({data / _ENTRY_PATH}).")

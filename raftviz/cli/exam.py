@@ -8,12 +8,12 @@ import click
 from raftviz.cli import output
 from raftviz.cli.option_types import FILE, IntRange
 from raftviz.compat.rounds.exams import LAST_EDITION, source_of_edition
-from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.output_file import OutputFile
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
 from raftviz.teaching.exams import exam as exams
-from raftviz.teaching.exams.exam_file import exam_path, key_path, read_exam
+from raftviz.teaching.exams.exam_file import exam_outputs, exam_path, key_path, read_exam
 from raftviz.teaching.exams.question import MOST_GROUPS
 
 
@@ -61,6 +61,7 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     type=click.Choice(["A4", "Letter"], case_sensitive=False),
     help="The size of the paper. The default depends on your locale.",
 )
+@output.force_option
 def exam(
     out: Path,
     topics: str,
@@ -79,6 +80,7 @@ def exam(
     with newly drawn numbers. Up to three groups differ in at least one of the three answers to each question.
     The key is a separate file, such as exam-key.pdf. It has the answers, their reasons and the points.
     A third file, such as exam.raftviz-exam, contains the whole exam, so that you can print it again.
+    These files replace another exam only with --force.
     """
     if out.suffix.lower() != ".pdf":
         output.exit_with_error(f"the name of the exam must end in .pdf, not “{out.name}”")
@@ -99,11 +101,10 @@ def exam(
         else:
             choices = _choices(topics, questions, groups or exams.GROUPS, seed, edition, replace)
         omitted = choices.omitted_topics()
-    sheets, key = (
-        output.checked(OutputFile(path, OutputKind.PDF)) for path in (out, key_path(out))
-    )
     if title is None:
         title = opened.title if opened else exams.TITLE
+    inputs = [saved] if saved else []
+    _check_files(out, attrs.evolve(opened, title=title) if opened and not replace else None, inputs)
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.base.theme.missing_font import missing_font_message  # noqa: PLC0415
     from raftviz.ui.qapplication import application  # noqa: PLC0415
@@ -112,18 +113,31 @@ def exam(
     application(screen=False)
     drawn, paper = exams.draw_exam(choices, title), paper or local_paper()
     for file, data in exam_files(drawn, out, paper).items():
-        with output.writing(attrs.evolve(file, inputs=[saved] if saved else [])) as path:
+        with output.writing(attrs.evolve(file, inputs=inputs)) as path:
             write_atomically(path, data)
     if warning := missing_font_message(title):
         output.print_warning(warning)
     if omitted:
         output.print_warning(f"no question is about {', '.join(omitted)}; increase --questions")
     output.print_saved(
-        sheets,
+        OutputFile(out, None),
         f"The exam for {counted(drawn.groups, 'group')} was saved to {out} ({paper}).\n"
-        f"The key was saved to {key.path}.\n"
-        f"To print both again, run: {terminal_command('lessons', 'exam', out, '--from', exam_path(out))}",
+        f"The key was saved to {key_path(out)}.\n"
+        f"To print both again, run: {_reprint_command(out)}",
     )
+
+
+def _check_files(out: Path, known: exams.Exam | None, inputs: list[Path]) -> None:
+    """Exit if any of the three files can't be written. ``known`` is None if questions still have to be drawn."""
+    advice = f"To print that exam again, run: {_reprint_command(out)}"
+    for file in exam_outputs(out, known):
+        output.checked(
+            attrs.evolve(file, inputs=inputs), advice if file.path == exam_path(out) else ""
+        )
+
+
+def _reprint_command(out: Path) -> str:
+    return terminal_command("lessons", "exam", out, "--from", exam_path(out))
 
 
 def _choices(

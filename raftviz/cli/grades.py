@@ -1,6 +1,7 @@
 """``raftviz lessons grades``: grade the homework of a class."""
 
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -16,7 +17,13 @@ from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.homework.changed_points import changes_path, read_changes
-from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out, student_count
+from raftviz.teaching.homework.grade_table import (
+    as_csv,
+    import_hint,
+    is_table_for,
+    left_out,
+    student_count,
+)
 from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, GradeRow, ProblemCause
 from raftviz.teaching.homework.roster import Roster, TableForm, read_roster
 
@@ -74,6 +81,7 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     help="Confirm that changed questions and answers mean the same as before. This is saved in ASSIGNMENT.",
 )
 @json_option
+@output.force_option
 def grades(
     assignment: Path,
     files: tuple[Path, ...],
@@ -96,8 +104,9 @@ def grades(
     The exit code is 1 if a file or one of its items could not be graded, and 2 if no file was graded.
     """
     inputs = [assignment, *files, *filter(None, [roster, original])]
-    table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs))
     homework, students = _read(assignment), _read_roster(roster) if roster else None
+    is_own = partial(is_table_for, homework.title)
+    table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs, is_own))
     with output.exit_on(ScriptError):
         changes = read_changes(changes_path(assignment), homework.id)
     if original or reworded:

@@ -8,8 +8,9 @@ import attrs
 import click
 
 from raftviz.cli import option_types
-from raftviz.cli.output import exit_on, print_json, writing
+from raftviz.cli.output import check_existing, exit_on, force_option, print_json, writing
 from raftviz.core.properties.properties import PROPERTIES
+from raftviz.files.export_marks import marked_recording
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
@@ -43,6 +44,7 @@ def lab() -> None:
 
 @lab.command()
 @click.argument("file", type=option_types.FILE)
+@force_option
 def new(file: Path) -> None:
     """Create a Python file with all exercises.
 
@@ -87,6 +89,7 @@ def new(file: Path) -> None:
     help="In this folder, save a recording of each run that violates a property of Raft.",
 )
 @option_types.jobs_option
+@force_option
 @exit_on(RuleFileError)
 def check(
     file: Path,
@@ -110,13 +113,15 @@ def check(
     """
     text = read_rules(file)
     rules = _chosen(find_rules(text, str(file)), names)
+    if folder is not None:
+        check_existing(_recording_file(rule.name, folder, file) for rule in rules)
     results = []
     for result in check_rules(text, str(file), rules, runs=runs, limit_s=limit, jobs=jobs):
         results.append(result)
         if not json_wanted:
             click.echo(_text_of(result, file, runs))
         if folder is not None and result.session:
-            _save(result, folder, file, quiet=json_wanted)
+            _save(result, _recording_file(result.name, folder, file), quiet=json_wanted)
     if folder is None and not json_wanted and any(result.session for result in results):
         click.echo(_HOW_TO_WATCH)
     if json_wanted:
@@ -152,9 +157,12 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
     return f"{MARKS[result.verdict]} {result.name}: {where}{message}"
 
 
-def _save(result: RuleResult, folder: Path, rules: Path, *, quiet: bool) -> None:
-    path = folder / f"{result.name}.jsonl"
-    with writing(OutputFile(path, OutputKind.RECORDING, [rules]), creates_folder=True) as new_file:
-        write_atomically(new_file, result.session.encode())
+def _recording_file(rule: str, folder: Path, rules: Path) -> OutputFile:
+    return OutputFile(folder / f"{rule}.jsonl", OutputKind.RECORDING, [rules])
+
+
+def _save(result: RuleResult, out: OutputFile, *, quiet: bool) -> None:
+    with writing(out, creates_folder=True) as path:
+        write_atomically(path, marked_recording(result.session).encode())
     if not quiet:
-        click.echo(f"  To watch this run: {terminal_command(path)}")
+        click.echo(f"  To watch this run: {terminal_command(out.path)}")

@@ -1,9 +1,11 @@
 """The parts of ``raftviz lessons check`` that need a window: following pointers, and saving pictures."""
 
+import glob
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from raftviz.cli import output
+from raftviz.cli.run_source import RunSource
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -27,6 +29,18 @@ def pointer_faults(sources: Iterable[LessonSource]) -> dict[LessonSource, list[L
         return {source: check_pointers(window, LessonText.read(source)) for source in sources}
     finally:
         dispose(window)
+
+
+def check_picture_files(source: LessonSource, folder: Path, step: int) -> None:
+    """Exit if a protected file is named like a picture of this step, or of any step for 0.
+
+    Only playing the lesson shows the exact names, and by then the first pictures are written.
+    """
+    inputs = RunSource.of_lesson(source).files
+    number = f"{step:02}" if step else "[0-9][0-9]"
+    for name in versions_of(LessonText.read(source)):
+        paths = sorted(folder.glob(f"{glob.escape(name)}-{number}-*.png"))
+        output.check_existing(OutputFile(path, OutputKind.PNG, inputs) for path in paths)
 
 
 def saving_pictures(source: LessonSource, folder: Path, step: int) -> Iterator[dict[str, str]]:

@@ -140,6 +140,7 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
     help="With --pictures, save only the step with this number, and skip the warnings and notes.",
 )
 @json_option
+@output.force_option
 def check(
     files: tuple[Path, ...],
     seeds: int | None,
@@ -285,13 +286,14 @@ def _save_pictures(
 ) -> dict[LessonSource, list[dict[str, str]]]:
     """Save and return the pictures of the lessons. Add the errors that only the window has to ``wrong``."""
     need_libraries()
-    from raftviz.cli.lesson_pictures import saving_pictures  # noqa: PLC0415 - imports Qt
+    from raftviz.cli.lesson_pictures import check_picture_files, saving_pictures  # noqa: PLC0415 - imports Qt
 
     for source, lesson in sound.items():
         if todays_number(lesson, step) > len(lesson.steps):
             output.exit_with_error(
                 f"{source} has no step {step}; choose a step from 1 to {len(lesson.steps)}"
             )
+        check_picture_files(source, folder, todays_number(lesson, step))
     for source in (source for source in wrong if source not in sound):
         output.print_warning(
             f"{source} gets no pictures, because it is not a lesson without errors"
@@ -321,10 +323,11 @@ def _warnings(
     is_flag=True,
     help="Create a challenge, in which students must reach a goal with a limited number of actions.",
 )
+@output.force_option
 def new(file: Path, title: str, *, challenge: bool) -> None:
     """Create a lesson file with example text that you can edit.
 
-    FILE is the name of the new file. An existing file is never overwritten.
+    FILE is the name of the new file.
     """
     path = file if file.suffix == ".md" else file.with_name(f"{file.name}.md")
     with output.writing(OutputFile(path, None)) as new_file:
@@ -340,6 +343,7 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 @click.option(
     "--answers", is_flag=True, help="Include the correct answers and the notes for teachers."
 )
+@output.force_option
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """Save a lesson, a class plan or an assignment as a document to print.
 
@@ -365,6 +369,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
         with output.exit_on(LessonNotFoundError, UnreadableError):
             source = catalog.find_lesson(lesson)
             run = RunSource.of_lesson(source)
+            file = output.checked(OutputFile(out, kind, run.files))
             if run.kind is DocumentKind.CLASS_PLAN:
                 plan, prepared = run.prepared_plan(answers=answers)
                 parts = list(map(HandoutPart.of_slide, plan.slides, prepared))
@@ -373,7 +378,6 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
                 )
             else:
                 write = partial(write_handout, catalog.read_with_pictures(source))
-            file = OutputFile(out, kind, run.files)
         with output.writing(file) as path:
             application(screen=False)
             if warning := write(path, answers=answers):

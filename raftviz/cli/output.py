@@ -2,10 +2,13 @@
 
 import contextlib
 import json
+import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
+
+import click
 
 from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.system.platforms.terminal import file_name_fault, is_closed_pipe
@@ -34,11 +37,37 @@ def exit_on(*kinds: type[Exception]) -> Iterator[None]:
         exit_with_error(str(error))
 
 
-def checked(out: "OutputFile") -> "OutputFile":
-    """Return ``out``. If the file must not or cannot be written, print an error and exit."""
-    with _exit_if_unwritable(out):
-        out.check()
+_FORCE = "raftviz.force"
+"""The key in click's ``Context.meta`` for the value of ``--force``."""
+
+force_option = click.option(
+    "--force",
+    is_flag=True,
+    expose_value=False,
+    callback=lambda context, _, force: context.meta.update({_FORCE: force}),
+    help="Replace existing files, even if they may be your own work.",
+)
+"""Every command that writes files has this option. ``checked`` and ``writing`` obey it."""
+
+
+def checked(out: "OutputFile", advice: str = "") -> "OutputFile":
+    """Return ``out``. If the file must not or cannot be written, print an error and exit.
+
+    If the file is protected, ``advice`` ends the message.
+    """
+    with _exit_if_unwritable(out, advice):
+        out.check(force=_is_forced())
     return out
+
+
+def check_existing(
+    files: Iterable["OutputFile"], refuse: Callable[[str], NoReturn] = exit_with_error
+) -> None:
+    """Check the files that a command may write into a folder, which doesn't have to exist yet."""
+    for file in files:
+        if os.path.lexists(file.path):
+            with _exit_if_unwritable(file, refuse=refuse):
+                file.check(force=_is_forced())
 
 
 @contextlib.contextmanager
@@ -50,20 +79,33 @@ def writing(out: "OutputFile", *, creates_folder: bool = False) -> Iterator[Path
     with _exit_if_unwritable(out):
         if creates_folder:
             out.path.parent.mkdir(parents=True, exist_ok=True)
-        with out.writing() as path:
+        with out.writing(force=_is_forced()) as path:
             yield path
 
 
+def _is_forced() -> bool:
+    return bool(click.get_current_context().meta[_FORCE])
+
+
 @contextlib.contextmanager
-def _exit_if_unwritable(out: "OutputFile") -> Iterator[None]:
+def _exit_if_unwritable(
+    out: "OutputFile", advice: str = "", refuse: Callable[[str], NoReturn] = exit_with_error
+) -> Iterator[None]:
+    from raftviz.files.output_file import ProtectedFileError  # noqa: PLC0415 - opening the window doesn't need it
+
     if fault := file_name_fault(out.path.name):
-        exit_with_error(f"{out.path} cannot be written: {fault}; choose another name")
+        refuse(f"{out.path} cannot be written: {fault}; choose another name")
     try:
         yield
+    except ProtectedFileError as error:
+        refuse(
+            f"{out.path} cannot be written: {error.strerror}. "
+            f"Choose another name, or add --force to replace it. {advice}".rstrip()
+        )
     except OSError as error:
         if is_closed_pipe(error):
             raise  # the reader needs no more data, so a message would only disturb
-        exit_with_error(f"{out.path} cannot be written: {error.strerror or error}")
+        refuse(f"{out.path} cannot be written: {error.strerror or error}")
 
 
 def print_saved(out: "OutputFile", sentence: str) -> None:

@@ -9,7 +9,7 @@ import click
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.open_window import need_libraries
 from raftviz.cli.option_types import FILE, IntRange, TimeRange, pattern_option
-from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
+from raftviz.cli.output import checked, exit_on, exit_with_error, force_option, print_saved, writing
 from raftviz.cli.run_source import NoClusterError, RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
@@ -20,6 +20,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
+from raftviz.teaching.homework.page_output import page_output
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.sharing.shared_run import (
@@ -113,6 +114,7 @@ _detail_option = click.option(
     help="The layout of the window, which determines which panels are visible.",
 )
 @_detail_option
+@force_option
 @exit_on(UnreadableError)
 def screenshot(
     out: Path,
@@ -247,6 +249,7 @@ class _ExportOptions:
     is_flag=True,
     help="Let a picture show what happened between --from and --to, with a lane for each server.",
 )
+@force_option
 @exit_on(UnreadableError)
 def export(
     run: tuple[str, ...], out: Path, pattern: Path | None, level: Details, **chosen: Any
@@ -273,7 +276,7 @@ def export(
     is_whole = not (options.step or options.has_range)
     if options.is_page and is_whole and (assignment := source.page_assignment()):
         titled = attrs.evolve(assignment, title=options.title or assignment.title)
-        _export_homework(titled, checked(OutputFile(out, OutputKind.HOMEWORK_PAGE, source.files)))
+        _export_homework(titled, checked(page_output(out, [assignment.id], source.files)))
     else:
         _export_run(source, options, checked(OutputFile(out, options.kind, source.files)))
 

@@ -56,6 +56,7 @@ seed_option = click.option(
 @click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
 @pattern_option
 @step_option
+@output.force_option
 @output.exit_on(UnreadableError)
 def run(
     scenario: tuple[str, ...],
@@ -113,6 +114,7 @@ def run(
 @pattern_option
 @seed_option
 @step_option
+@output.force_option
 @output.exit_on(UnreadableError)
 def trace(
     scenario: tuple[str, ...],
@@ -140,7 +142,7 @@ def trace(
     file = output.checked(OutputFile(out, FORMATS[form].kind, source.files))
     outcome, _ = _outcome_of(source, seed)
     with output.writing(file) as path:
-        writer = Export(outcome.history, outcome.title, path, form)
+        writer = Export(outcome.history, outcome.title, path, form, is_marked=True)
         for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
             pass
     output.print_saved(file, f"Wrote {counted(writer.event_count, 'event')} to {out}.")

@@ -8,7 +8,8 @@ import attrs
 import click
 
 from raftviz.cli import option_types
-from raftviz.cli.output import checked, exit_on, print_json, writing
+from raftviz.cli.output import checked, exit_on, force_option, print_json, writing
+from raftviz.files.export_marks import marked_run
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
 from raftviz.raft.variants import typed_variant
@@ -94,6 +95,7 @@ a violation although no bug is enabled.
     help="Set the bounds of an exhaustive search, for example "
     "“servers=3 terms=2 commands=1 crashes=1”. The default bounds depend on --variant.",
 )
+@force_option
 def search_command(
     variant: str,
     falls: str | None,
@@ -203,7 +205,7 @@ def _progress_bar(unit: str, *, shown: bool) -> Callable[[SearchProgress], None]
 def _print_finding(finding: SearchFinding, out: OutputFile | None, *, json_wanted: bool) -> None:
     if out is not None and finding.found:
         with writing(out) as path:
-            write_atomically(path, finding.session.encode())
+            write_atomically(path, marked_run(finding.session).encode())
     if json_wanted:
         print_json(attrs.asdict(finding))
         return

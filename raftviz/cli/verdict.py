@@ -8,6 +8,7 @@ import click
 from raftviz.cli import option_types, output
 from raftviz.cli.runs import FAILED
 from raftviz.core.sim.settings import MAX_SERVERS
+from raftviz.files.export_marks import marked_run
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
 from raftviz.system.atomic_write import write_atomically
@@ -44,6 +45,7 @@ from raftviz.tools.search.verdict.model import Safety, SizeAnswer, Verdict
     help="Save the run that ends in harm, or in a stuck cluster, to this file.",
 )
 @option_types.json_option
+@output.force_option
 def verdict(
     variants: tuple[str, ...],
     rules: tuple[str, ...],
@@ -71,7 +73,7 @@ def verdict(
     result = result_of(judge(changes, servers))
     if file and result.story:
         with output.writing(file) as path:
-            write_atomically(path, as_saved(result.story.scenario).encode())
+            write_atomically(path, marked_run(as_saved(result.story.scenario)).encode())
     if json_wanted:
         output.print_json(result.as_json())
     else:

@@ -20,10 +20,3 @@ def log_opening(
     from raftviz.extras.report.log_files import LogOpening, read_pattern
 
     return LogOpening(names, read_pattern(pattern), has_events=has_events)
-
-
-def is_unknown_log(path: Path) -> bool:
-    """Return whether a file is readable, and no pattern for logs recognizes it."""
-    from raftviz.extras.report import log_choice
-
-    return log_choice.is_unknown_log(path)

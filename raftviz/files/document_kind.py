@@ -35,7 +35,7 @@ _SCHEMA = "raftviz-trace"
 
 _HOMEWORK = re.compile(r'\{\s*"format"\s*:\s*"raftviz homework"')
 
-EXAM_START = r'\s*\{(?s:.*)"format"\s*:\s*"raftviz exam"'
+_EXAM = re.compile(r'\s*\{(?s:.*)"format"\s*:\s*"raftviz exam"')
 
 _PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
 
@@ -172,7 +172,7 @@ def kind_of_head(head: bytes) -> DocumentKind | None:
     if _JSON.match(text) and not head.startswith(RTF):
         is_log = _SCHEMA not in text[:_FIRST_RECORD] and _JSON_LOG.search(text, 0, _FIRST_RECORD)
         kind = DocumentKind.LOG if is_log else DocumentKind.RECORDING
-        kind = DocumentKind.EXAM if re.match(EXAM_START, text) else kind
+        kind = DocumentKind.EXAM if _EXAM.match(text) else kind
         return DocumentKind.HOMEWORK if _HOMEWORK.match(text) else kind
     if _PAGE.match(text) or _SCENARIO.match(text):
         kind = DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO

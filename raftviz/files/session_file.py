@@ -7,6 +7,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.parser import ScenarioParser
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.session.session import Session
+from raftviz.files.export_marks import unmarked_run
 from raftviz.files.scenario_files import UnreadableError, path_exists, read_text
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.system.atomic_write import write_atomically
@@ -76,7 +77,7 @@ class SessionLoader:
         self.session = Session.of_player(player, checker)
         self.writer = SessionWriter(player.history)
         yield from self.writer.writing(outline_of(self.session))
-        self.is_lossless = self.writer.text.splitlines() == self.text.splitlines()
+        self.is_lossless = self.writer.text.splitlines() == unmarked_run(self.text).splitlines()
         self.progress = 1.0
 
 

@@ -17,6 +17,7 @@ from raftviz.core.recordings.shiviz import shiviz_event_count, shiviz_lines
 from raftviz.core.recordings.writer import event_count, recording_lines
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import History
+from raftviz.files.export_marks import marked_recording
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError, path_exists
 from raftviz.system.atomic_write import atomic_file
@@ -54,15 +55,18 @@ def format_of(path: Path) -> str | None:
 
 
 class Export:
-    """Exports the events of a session to a file, in small steps."""
+    """Exports the events of a session to a file, in small steps. With ``is_marked``, a command may replace it later."""
 
-    def __init__(self, history: History, title: str, path: Path, form: str) -> None:
+    def __init__(
+        self, history: History, title: str, path: Path, form: str, *, is_marked: bool = False
+    ) -> None:
         self.path = path
         self.progress = 0.0
         """How much of the file is already written, from 0 to 1."""
         self.event_count = FORMATS[form].event_count(history)
         """The number of events in the file."""
         self._lines = FORMATS[form].lines(history, title)
+        self._marks_header = is_marked and FORMATS[form].kind is OutputKind.RECORDING
         self._expected = self.event_count * FORMATS[form].lines_per_event + 1
 
     def working(self) -> Generator[None, None, None]:
@@ -72,7 +76,8 @@ class Export:
         """
         with atomic_file(self.path) as file:
             for at, line in enumerate(self._lines):
-                file.write(f"{line}\n".encode())
+                text = marked_recording(line) if at == 0 and self._marks_header else line
+                file.write(f"{text}\n".encode())
                 if at % _AT_A_TIME == 0:
                     self.progress = min(0.99, at / self._expected)
                     yield

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Sequence
+from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -299,7 +300,12 @@ def _show_without_screen(session: "Session") -> int:
     from raftviz.files.output_file import OutputFile, OutputKind
     from raftviz.ui.screenshot import HEADLESS_MS, play_until, save, still_window
 
-    out = Path("raftviz.png")
+    names = (f"raftviz-{number}.png" if number > 1 else "raftviz.png" for number in count(1))
+    out = next(
+        path
+        for path in map(Path, names)
+        if not path.is_file() or OutputFile(path, OutputKind.PNG).is_writable()
+    )
     print(  # noqa: T201 - output for the terminal
         "raftviz: no screen was found. The simulation runs without a window."
     )

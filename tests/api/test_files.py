@@ -13,7 +13,10 @@ from PIL import Image
 import raftviz
 from raftviz import Error, Simulation
 from raftviz.api.qt_process import NO_SCREEN
+from raftviz.api.saving import KINDS
 from raftviz.core.session.session import RECORDING
+from raftviz.files.output_file import OutputFile
+from raftviz.files.session_file import as_saved
 from raftviz.resources import asset_path
 
 TWO_LEADERS = asset_path("traces", "two-leaders.jsonl")
@@ -227,3 +230,24 @@ def test_saving_warns_only_about_the_missing_font(sim, tmp_path, monkeypatch, en
         sim.save(tmp_path / f"run.{ending}")
 
     assert [warning.filename for warning in warned] == [__file__]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("ending", KINDS)
+def test_saving_twice_needs_no_force(sim, tmp_path, ending):
+    path = tmp_path / f"run.{ending}"
+    sim.save(
+        path,
+        **({"from_ms": sim.time_ms - 100, "to_ms": sim.time_ms - 95} if ending == "gif" else {}),
+    )
+    assert OutputFile(path, KINDS[ending]).is_writable()
+
+
+def test_only_force_replaces_a_run_that_the_window_saved(sim, tmp_path):
+    path, mine = tmp_path / "mine.raft", as_saved("raft 1\ncluster 3\nrun 1ms\n")
+    path.write_text(mine, "utf-8")
+    with pytest.raises(Error, match="force=True"):
+        sim.save(path)
+    assert path.read_text("utf-8") == mine
+    sim.save(path, force=True)
+    assert raftviz.open(path).time_ms == sim.time_ms

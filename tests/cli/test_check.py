@@ -178,9 +178,18 @@ def test_a_bug_without_a_counterexample_gets_its_effect_in_words(fake):
     assert "search" not in text
 
 
-def test_another_file_is_kept_and_the_report_is_still_printed(fake):
-    fake.report = faults("gap")
+def test_a_refusal_before_the_check_is_json_too(fake):
     Path("lab/gap.jsonl").write_text("mine", "utf-8")
+    result = raftviz("check", "lab", "--save", "lab", "--json")
+    assert (json.loads(result.stdout)["verdict"], fake.arguments) == ("not_understood", ())
+
+
+def test_another_file_is_kept_and_the_report_is_still_printed(monkeypatch):
+    def check(*_, **__):
+        Path("lab/gap.jsonl").write_text("mine", "utf-8")
+        return faults("gap")
+
+    monkeypatch.setattr("raftviz.extras.check.check.check", check)
     result = raftviz("check", "lab", "--save", "lab", "--json")
     assert (result.exit_code, json.loads(result.stdout)["verdict"]) == (2, "faults")
     assert Path("lab/gap.jsonl").read_text("utf-8") == "mine"

@@ -77,7 +77,7 @@ def test_only_a_new_exam_follows_the_recipes_of_today(
 @pytest.mark.usefixtures("qapp")
 def test_a_seed_without_an_edition_gives_the_first_edition(tmp_path: Path) -> None:
     plain, first, second = (
-        saved(tmp_path / "a.pdf", *f"--questions 1 --groups 1 --seed 7 {edition}".split())
+        saved(tmp_path / "a.pdf", *f"--force --questions 1 --groups 1 --seed 7 {edition}".split())
         for edition in ("", "--edition 1", "--edition 2")
     )
     assert plain == first != second
@@ -126,3 +126,26 @@ def test_a_seed_always_gives_the_same_file(options: str, hashed: str, tmp_path: 
 
 def test_the_help_names_no_edition() -> None:
     assert "edition" not in CliRunner().invoke(exam, ["--help"]).output
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("qapp")
+def test_printing_the_same_exam_again_needs_no_force(tmp_path: Path) -> None:
+    sheets = tmp_path / "a.pdf"
+    first = saved(sheets, "--from", str(STORED))
+    assert saved(sheets, "--from", str(tmp_path / "a.raftviz-exam"), "--paper", "Letter") == first
+
+
+@pytest.mark.parametrize("options", [(), ("--from", str(STORED), "--replace", "1")])
+def test_another_exam_is_refused_with_the_command_that_prints_it(options, tmp_path: Path) -> None:
+    (tmp_path / "a.raftviz-exam").write_bytes(STORED.read_bytes())
+    result = CliRunner().invoke(exam, [str(tmp_path / "a.pdf"), *options])
+    assert (result.exit_code, "--from" in result.stderr) == (2, True)
+    assert [path.name for path in tmp_path.iterdir()] == ["a.raftviz-exam"]
+
+
+def test_printing_again_keeps_another_document_with_the_name_of_the_key(tmp_path: Path) -> None:
+    (tmp_path / "a.raftviz-exam").write_bytes(STORED.read_bytes())
+    (tmp_path / "a-key.pdf").write_bytes(b"%PDF-mine")
+    result = CliRunner().invoke(exam, [str(tmp_path / "a.pdf"), "--from", str(STORED)])
+    assert (result.exit_code, (tmp_path / "a.pdf").exists()) == (2, False)

@@ -4,6 +4,7 @@ import contextlib
 import os
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
@@ -14,6 +15,7 @@ from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.cli.runs import FAILED
 from raftviz.core.scenario import typed_text
 from raftviz.core.sim.units import US_PER_S
+from raftviz.files.export_marks import marked_recording
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.atomic_write import write_atomically
@@ -98,6 +100,7 @@ class _CheckCommand(click.Command):
 @click.option(
     "--show-mapping", is_flag=True, help="Also print what raftviz has learned about your messages."
 )
+@output.force_option
 @click.pass_context
 def check(
     ctx: click.Context,
@@ -124,6 +127,7 @@ def check(
     from raftviz.extras.check.check import check as check_target
     from raftviz.extras.check.program import ProgramError
     from raftviz.extras.check.report_text import needs_mapping
+    from raftviz.extras.check.situations.catalog import all_situations
     from raftviz.extras.check.stored_mapping import stored_mapping
 
     try:
@@ -133,12 +137,20 @@ def check(
         _refuse(str(error), json_wanted=json_wanted)
     if detects_races and not isinstance(target, Path):
         _refuse("“--race” works only for a lab in Go.", json_wanted=json_wanted)
+    if folder is not None:
+        files = (_recording_file(situation.id, folder) for situation in all_situations())
+        output.check_existing(files, partial(_refuse, json_wanted=json_wanted))
     with _progress() as show:
         report = check_target(target, mapping, show, longer_s=longer_s, detects_races=detects_races)
     saved: dict[str, Path] = {}
     try:
         if folder is not None:
-            for finding in filter(_can_be_watched, report.findings):
+            # Some situations depend on the program, so their files couldn't be checked earlier.
+            findings = [*filter(_can_be_watched, report.findings)]
+            output.check_existing(
+                _recording_file(finding.situation, folder) for finding in findings
+            )
+            for finding in findings:
                 saved[finding.situation] = _save(finding, folder)
     finally:  # If a file cannot be written, the report is not lost.
         if json_wanted:
@@ -209,12 +221,16 @@ def _can_be_watched(finding: "Finding") -> bool:
     return bool(finding.transcript.events)
 
 
+def _recording_file(situation: str, folder: Path) -> OutputFile:
+    return OutputFile(folder / f"{situation}.jsonl", OutputKind.RECORDING)
+
+
 def _save(finding: "Finding", folder: Path) -> Path:
     from raftviz.extras.check.recording import recording_of
 
-    out = OutputFile(folder / f"{finding.situation}.jsonl", OutputKind.RECORDING)
+    out = _recording_file(finding.situation, folder)
     with output.writing(out, creates_folder=True) as path:
-        write_atomically(path, recording_of(finding).encode())
+        write_atomically(path, marked_recording(recording_of(finding)).encode())
     return out.path
 
 

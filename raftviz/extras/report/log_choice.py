@@ -173,13 +173,3 @@ def _is_own(source: LogSource) -> bool:
     """Return whether a file is from raftviz. Recordings and pages quote the lines of logs."""
     with source.open() as file:
         return is_own_document(file.read(1 << 12))
-
-
-def is_unknown_log(path: Path) -> bool:
-    """Return whether a file is readable, and no pattern recognizes it."""
-    try:
-        for _ in find_pattern(LogSource.of(path)):
-            pass
-    except ScriptError as error:
-        return isinstance(error, UnknownLogError)
-    return False

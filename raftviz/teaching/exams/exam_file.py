@@ -9,6 +9,7 @@ from typing import Annotated, Any
 import msgspec
 
 from raftviz.files.document_kind import DocumentKind
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.input_errors import ScriptError, check_name
 from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
 from raftviz.teaching.exams.exam import Exam, topics_of
@@ -32,8 +33,19 @@ def key_path(sheets: Path) -> Path:
     return sheets.with_name(f"{sheets.stem}-key{sheets.suffix}")
 
 
-def is_saved_in(path: Path, exam: Exam) -> bool:
-    """Return whether a file contains this exam."""
+def exam_outputs(sheets: Path, exam: Exam | None) -> list[OutputFile]:
+    """Return the files to write: the exam, the sheets and the key. ``exam`` is None if it isn't drawn yet.
+
+    A drawn exam can't be made again, so all three are protected. But if its file already has this exam,
+    only the sheets and the key are written, and they may replace earlier printouts.
+    """
+    path, printouts = exam_path(sheets), (sheets, key_path(sheets))
+    if exam and _is_saved_in(path, exam):
+        return [OutputFile(printout, OutputKind.EXAM_PDF) for printout in printouts]
+    return [OutputFile(file, None) for file in (path, *printouts)]
+
+
+def _is_saved_in(path: Path, exam: Exam) -> bool:
     with suppress(ScriptError):
         return read_exam(path) == exam
     return False

@@ -9,8 +9,10 @@ import html
 import io
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import assert_never
 
+from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
 from raftviz.system.text_rules import as_spreadsheet_text, without_control_characters
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.roster import RosterStudent, TableForm
@@ -32,6 +34,16 @@ def as_csv(gradebook: Gradebook, form: TableForm = TableForm.SPREADSHEET) -> byt
     csv.writer(text).writerows(map(_cell_text, row) for row in _rows(gradebook, form))
     # Without a byte order mark, Excel reads the names in the encoding of the system.
     return text.getvalue().encode("utf-8-sig" if form is TableForm.SPREADSHEET else "utf-8")
+
+
+def is_table_for(title: str, path: Path) -> bool:
+    """Return whether a table's headings fit the assignment with this title.
+
+    CSV has no metadata, and only the title tells a table for Moodle or Canvas from a teacher's own list.
+    """
+    headings = searchable_text(read_start(path, MAX_SIZE)).partition("\r\n")[0]
+    letters, title_letters = (re.sub(r"\W", "", text).casefold() for text in (headings, title))
+    return ",total,possible points" in headings or letters.endswith(title_letters)
 
 
 def left_out(book: Gradebook, form: TableForm) -> list[tuple[str, str]]:

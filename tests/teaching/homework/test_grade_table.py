@@ -7,7 +7,7 @@ import attrs
 import pytest
 
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, is_table_for, left_out
 from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow, PointChange
 from raftviz.teaching.homework.roster import TableForm
 
@@ -119,3 +119,11 @@ def test_a_command_replaces_its_own_table_but_no_other(tmp_path, form):
 )
 def test_canvas_gets_no_heading_that_ends_like_an_id(title, heading):
     assert cells(as_csv(attrs.evolve(book(), title=title), TableForm.CANVAS))[0][-1] == heading
+
+
+@pytest.mark.parametrize("form", TableForm)
+def test_a_table_for_a_platform_belongs_only_to_its_assignment(tmp_path, form):
+    path, graded = tmp_path / "grades.csv", book_with_one_remark()
+    path.write_bytes(as_csv(graded, form))
+    assert is_table_for(graded.title, path)
+    assert is_table_for("Midterm", path) == (form is TableForm.SPREADSHEET)

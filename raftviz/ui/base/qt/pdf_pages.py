@@ -5,6 +5,8 @@ from typing import NamedTuple, Self
 from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QSize, QSizeF
 from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
 
+from raftviz.files.export_marks import GENERATOR
+
 DPI = 96
 _POINTS_PER_INCH = 72
 
@@ -35,12 +37,13 @@ class Paginator:
 class PdfPages:
     """A PDF file in memory, without margins. Paint it in a ``with`` block, and read ``data`` afterwards."""
 
-    def __init__(self, title: str, paper: str | QSize) -> None:
+    def __init__(self, title: str, paper: str | QSize, creator: str = GENERATOR) -> None:
         """``paper`` is a size or its name, such as A4."""
         self._buffer = QBuffer()
         self._buffer.open(QIODevice.OpenModeFlag.WriteOnly)
         self.device = QPdfWriter(self._buffer)
         self.device.setTitle(title)
+        self.device.setCreator(creator)
         self.device.setResolution(DPI)
         self.device.setPageMargins(QMarginsF())
         self.device.setPageSize(_page_size(paper))

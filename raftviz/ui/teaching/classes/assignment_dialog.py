@@ -370,10 +370,13 @@ class AssignmentDialog(Dialog):
                 f"This folder has another file named {names_text(taken)}; choose another folder"
             )
             return
-        finish = partial(self._write_plan, path, assignment, copies)
-        save_page(self._context, assignment, page_beside(path), finish, self._report)
+        page = page_beside(path, assignment)
+        finish = partial(self._write_plan, path, page.path, assignment, copies)
+        save_page(self._context, assignment, page, finish, self._report)
 
-    def _write_plan(self, path: Path, assignment: Assignment, copies: list[FileCopy]) -> None:
+    def _write_plan(
+        self, path: Path, page: Path, assignment: Assignment, copies: list[FileCopy]
+    ) -> None:
         try:
             for copy in copies:
                 copy.write()
@@ -386,7 +389,7 @@ class AssignmentDialog(Dialog):
 
         def close() -> None:
             self.accept()
-            self._context.controller.show_saved_file(page_beside(path))
+            self._context.controller.show_saved_file(page)
             self.saved.emit(path)
 
         where = "in a browser or in raftviz" if assignment.is_page else "in raftviz"
@@ -394,7 +397,7 @@ class AssignmentDialog(Dialog):
             f"Students open it {where}.\n\nKeep {path.name} to yourself: it shows the correct answers. "
             f"You need it to grade and to correct the homework.\n\nBoth files are in {self.path.parent}"
         )
-        advice = f"Give your students only {page_beside(path).name}"
+        advice = f"Give your students only {page.name}"
         ConfirmDialog(advice, details, [("done", "Close", close)], self).open()
 
     def _report(self, error: Exception) -> None:

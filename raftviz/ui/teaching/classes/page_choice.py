@@ -5,10 +5,11 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
-from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.output_file import OutputFile
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ENDING, ClassPlan, Slide
 from raftviz.teaching.homework.assignment import PAGE_VARIANTS, Assignment, read_assignment
+from raftviz.teaching.homework.page_output import assignment_id_in, page_output
 from raftviz.teaching.homework.quiz_pool import POOL_SIZE
 from raftviz.teaching.lessons.final_test.links import is_test_link
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
@@ -68,38 +69,37 @@ class PageChoice(QWidget):
         return self._needs[key]
 
 
-def page_beside(path: Path) -> Path:
-    """Return the file of the web page of the assignment in ``path``.
+def page_beside(path: Path, assignment: Assignment) -> OutputFile:
+    """Return the file for the web page of an assignment that's about to be saved in ``path``.
 
     It has the name of the assignment, unless this would replace another file, such as the exported slides.
+    No dialog asks about it, so it replaces only the page of this assignment, or of the one it replaces.
     """
-    name = path.name[: -len(ENDING)]
-    page = path.with_name(f"{name}.html")
-    try:
-        OutputFile(page, OutputKind.HOMEWORK_PAGE).check()
-    except OSError:
-        return path.with_name(f"{name}.plan.html")
-    return page
+    name, ids = path.name[: -len(ENDING)], [assignment.id]
+    if replaced := assignment_id_in(path):
+        ids.append(replaced)
+    page = page_output(path.with_name(f"{name}.html"), ids)
+    return page if page.is_writable() else page_output(path.with_name(f"{name}.plan.html"), ids)
 
 
 def save_page(
     context: AppContext,
     assignment: Assignment,
-    path: Path,
+    page: OutputFile,
     done: Callable[[], object],
     failed: Callable[[Exception], object],
 ) -> None:
-    """Write the page. No dialog has asked about its name, so it replaces only a page of homework."""
+    """Check and write the page."""
     from raftviz.ui.teaching.share.homework_page import HomeworkPageExport  # noqa: PLC0415 - slow to import
 
-    export = HomeworkPageExport(assignment, path)
+    export = HomeworkPageExport(assignment, page.path)
 
     def writing() -> Generator[None, None, None]:
         try:
-            OutputFile(path, OutputKind.HOMEWORK_PAGE).check()
+            page.check()
             yield from export.working()
         except OSError as error:
-            raise ShareError(f"{path.name}: {error.strerror or error}") from error
+            raise ShareError(f"{page.path.name}: {error.strerror or error}") from error
 
     context.run_task(
         "Saving the page for students …",

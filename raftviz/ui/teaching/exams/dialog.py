@@ -196,14 +196,14 @@ class ExamDialog(Dialog):
         )
 
     def save(self, path: Path) -> None:
-        """Save the exam, the sheets and the key. Ask before replacing a file whose sheets do not exist."""
+        """Save the exam, the sheets and the key. The file dialog has asked only about the sheets."""
         assert self.exam is not None
         files = exam_files(self.exam, path, self.paper.currentText())
-        existing = [file.path.name for file in files if file.path.exists()]
-        if existing and not path.exists():
+        beside = (file for file in files if file.path != path and file.path.exists())
+        if existing := [file.path.name for file in beside if not file.is_writable()]:
             replace = ("replace", "Replace", partial(self._write, path, files))
             answers = (replace, ("cancel", "Cancel", lambda: None))
-            details = "This exam and its key are saved beside the sheets."
+            details = "The exam and its key are saved beside the sheets. Once you replace another exam, you can't print it again."
             ConfirmDialog(f"Replace {listed(existing)}?", details, answers, self).open()
         else:
             self._write(path, files)
@@ -212,7 +212,7 @@ class ExamDialog(Dialog):
         file = next(iter(files))
         try:
             for file in files:
-                file.check()
+                file.check(force=True)
             for file, data in files.items():
                 write_atomically(file.path, data)
         except OSError as error:

@@ -7,9 +7,15 @@ from PySide6.QtCore import QLocale, QRectF, QSizeF
 from PySide6.QtGui import QPainter
 
 from raftviz.core.sim.decisions.decision import SAVE
-from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.export_marks import EXAM_GENERATOR
+from raftviz.files.output_file import OutputFile
 from raftviz.teaching.exams.exam import Exam, group_name
-from raftviz.teaching.exams.exam_file import exam_data, exam_path, is_saved_in, key_path
+from raftviz.teaching.exams.exam_file import (
+    exam_data,
+    exam_outputs,
+    exam_path,
+    key_path,
+)
 from raftviz.teaching.exams.question import PART_POINTS, PARTS, QUESTION_POINTS
 from raftviz.teaching.exams.question_part import ExamPart
 from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
@@ -200,7 +206,9 @@ class ExamSheet:
 
 def exam_pdf(exam: Exam, file: str, paper: str, *, is_key: bool) -> bytes:
     """Return the sheets of all groups, or their keys, as one PDF file."""
-    with PdfPages(f"Answer key: {exam.title}" if is_key else exam.title, paper) as pdf:
+    with PdfPages(
+        f"Answer key: {exam.title}" if is_key else exam.title, paper, EXAM_GENERATOR
+    ) as pdf:
         for group in range(exam.groups):
             sheet = ExamSheet(exam, file, paper, group, is_key)
             for page in range(len(sheet.pages)):
@@ -210,12 +218,14 @@ def exam_pdf(exam: Exam, file: str, paper: str, *, is_key: bool) -> bytes:
 
 
 def exam_files(exam: Exam, sheets: Path, paper: str) -> dict[OutputFile, bytes]:
-    """Return the files to write: the exam, unless its file has it already, the sheets and the key."""
+    """Return the content of each file of ``exam_outputs``."""
     path = exam_path(sheets)
-    files = {} if is_saved_in(path, exam) else {OutputFile(path, OutputKind.EXAM): exam_data(exam)}
-    for pdf, is_key in ((sheets, False), (key_path(sheets), True)):
-        files[OutputFile(pdf, OutputKind.PDF)] = exam_pdf(exam, path.name, paper, is_key=is_key)
-    return files
+    contents = {
+        path: exam_data(exam),
+        sheets: exam_pdf(exam, path.name, paper, is_key=False),
+        key_path(sheets): exam_pdf(exam, path.name, paper, is_key=True),
+    }
+    return {file: contents[file.path] for file in exam_outputs(sheets, exam)}
 
 
 def _paint_name_fields(paper: Paper, left: float, y: float) -> None:

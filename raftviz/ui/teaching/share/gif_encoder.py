@@ -3,13 +3,14 @@
 All frames share one palette. If each frame had its own palette, the colors would flicker.
 """
 
-import struct
 from collections.abc import Iterator
 
 import numpy as np
 from numpy.typing import NDArray
 from PIL import Image
-from PIL.GifImagePlugin import getdata
+from PIL.GifImagePlugin import getdata, getheader
+
+from raftviz.files.export_marks import GENERATOR
 
 Pixels = NDArray[np.uint32]
 """The pixels of a frame, with one number ``0xRRGGBB`` for each pixel."""
@@ -21,9 +22,6 @@ _COLORS = 255
 """The number of colors in the palette. Index 255 marks unchanged pixels."""
 
 _UNCHANGED = 255
-
-_PALETTE_OF_256 = 0xF7
-"""A byte in the file's header. It says that the palette has 256 colors with 8 bits per channel."""
 
 _EXACT = 128
 """The number of colors that the palette contains exactly: the most frequent colors.
@@ -98,9 +96,10 @@ def _indexes(colors: Pixels, palette: Pixels) -> NDArray[np.uint8]:
 
 def _header(width: int, height: int, palette: Pixels) -> bytes:
     """Return the header of a GIF file whose animation repeats forever."""
-    screen = struct.pack("<6sHHBBB", b"GIF89a", width, height, _PALETTE_OF_256, 0, 0)
-    colors = _channels(palette).tobytes().ljust(256 * 3, b"\0")
-    return screen + colors + b"!\xff\x0bNETSCAPE2.0\x03\x01\0\0\0"
+    screen = Image.new("P", (width, height))
+    screen.putpalette(_channels(palette).tobytes().ljust(256 * 3, b"\0"))
+    parts, _ = getheader(screen, info={"loop": 0, "comment": GENERATOR})
+    return b"".join(parts)
 
 
 def _frame(frame: NDArray[np.uint8], before: NDArray[np.uint8], duration_ms: int) -> bytes:

@@ -2,11 +2,12 @@
 
 from pathlib import Path
 
+import attrs
 import pytest
 
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.teaching.classes.class_plan import read_plan_bytes
+from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from tests.cli.command_line import raftviz
 from tests.teaching.homework.sample_assignments import QUESTION, as_page
@@ -111,3 +112,14 @@ def test_a_page_of_an_earlier_release_names_the_right_file(tmp_path: Path) -> No
     )
     with pytest.raises(UnreadableError, match="is homework for a browser"):
         PageOpening(str(page)).read_runs()
+
+
+def test_the_page_of_another_assignment_is_kept(dialog, plan: Path, qtbot) -> None:
+    other, page = plan.with_name("other.plan.md"), plan.with_name("week.html")
+    other.write_text(attrs.evolve(read_plan(plan.read_bytes()), head="", id="other").text, "utf-8")
+    raftviz("export", other, page)
+    before = page.read_bytes()
+    dialog.load(plan)
+    tick(dialog, "mine")
+    assert saved(dialog, plan, qtbot).data == read_plan_bytes(plan.with_name("week.plan.html"))
+    assert page.read_bytes() == before

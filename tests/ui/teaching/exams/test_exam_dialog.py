@@ -122,3 +122,22 @@ def test_a_damaged_exam_gets_a_message_and_no_preview(person: Person, tmp_path: 
 def test_the_locale_chooses_the_paper() -> None:
     papers = [local_paper(QLocale(name)) for name in ("en_US", "fr_CA", "en_GB", "de_DE", "C")]
     assert papers == ["Letter", "Letter", "A4", "A4", "A4"]
+
+
+@pytest.mark.slow
+def test_confirming_the_sheets_does_not_confirm_another_exam(
+    dialog: ExamDialog, tmp_path: Path
+) -> None:
+    sheets, other = tmp_path / "final.pdf", tmp_path / "final.raftviz-exam"
+    sheets.write_bytes(b"%PDF-old")
+    other.write_bytes(STORED.read_bytes())
+    dialog.save(sheets)
+    assert other.name in dialog.findChild(ConfirmDialog).question
+    assert (sheets.read_bytes(), other.read_bytes()) == (b"%PDF-old", STORED.read_bytes())
+
+
+@pytest.mark.slow
+def test_saving_the_same_exam_again_asks_nothing(dialog: ExamDialog, tmp_path: Path) -> None:
+    for _ in range(2):
+        dialog.save(tmp_path / "final.pdf")
+    assert dialog.findChild(ConfirmDialog) is None

@@ -10,6 +10,7 @@ import attrs
 from PySide6.QtCore import QRectF, QSizeF, Qt
 from PySide6.QtGui import QPaintDevice, QPainter
 
+from raftviz.files.export_marks import GENERATOR
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
@@ -164,8 +165,8 @@ def _html(title: str, sections: Sequence[HandoutSection]) -> str:
         for section in sections
     )
     return (
-        f'<!DOCTYPE html><html><head><meta charset="utf-8"><title>{escape(title)}</title>'
-        f"<style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>"
+        f'<!DOCTYPE html><html><head><meta charset="utf-8"><meta name="generator" content="{GENERATOR}">'
+        f"<title>{escape(title)}</title><style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>"
     )
 
 
