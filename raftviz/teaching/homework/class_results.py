@@ -27,7 +27,7 @@ from raftviz.teaching.homework.gradebook import (
 from raftviz.teaching.homework.graded_file import GradedFile, item_points, rank
 from raftviz.teaching.homework.identical_work import identical_groups
 from raftviz.teaching.homework.item_versions import AssignmentVersion, is_same_text, read_version
-from raftviz.teaching.homework.roster import Roster, id_key
+from raftviz.teaching.homework.roster import Roster, id_key, ungrouped
 from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
 from raftviz.teaching.homework.second_tries import second_tries
@@ -98,8 +98,9 @@ class ClassResults:
             file_problem for file_problem in self._problems if not _is_about(file_problem, roster)
         ]
         if roster:
-            roster, zeros = with_leading_zeros(roster, [file.student_id for file in self._files])
-            sentences = filter(None, (zeros, _ignored_rows(roster)))
+            typed = [file.student_id for file in self._files]
+            roster, zeros = with_leading_zeros(roster, typed)
+            sentences = filter(None, (zeros, _grouped_ids(roster, typed), _ignored_rows(roster)))
             problems += (
                 problem("", ProblemCause.ROSTER, sentence, is_graded=True) for sentence in sentences
             )
@@ -322,6 +323,16 @@ def _is_about(file_problem: FileProblem, roster: Roster | None) -> bool:
     """Return whether a file is listed only because the roster lies among the students' files."""
     is_roster = roster is not None and PurePosixPath(file_problem.file).name == roster.name
     return is_roster and file_problem.cause is ProblemCause.OTHER_FILE
+
+
+def _grouped_ids(roster: Roster, typed_ids: Sequence[str]) -> str:
+    for student in roster.students:
+        if student.id not in typed_ids and ungrouped(student.id) in typed_ids:
+            return (
+                f"{roster.name} has ids like {student.id}, which the student typed as {ungrouped(student.id)}. "
+                "If a spreadsheet added the separators, export the roster again, and use the file unchanged"
+            )
+    return ""
 
 
 def _ignored_rows(roster: Roster) -> str:

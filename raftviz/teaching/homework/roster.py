@@ -176,6 +176,12 @@ def id_key(student_id: str) -> str:
     return "".join(normal_id(student_id).split()).casefold()
 
 
+def ungrouped(student_id: str) -> str:
+    """Return an id without thousands separators: 5001 for “5,001”, “5.001” and “5 001”."""
+    is_grouped = re.fullmatch(r"\d{1,3}(?:[,.'’ ]\d{3})+", student_id)
+    return re.sub(r"\D", "", student_id) if is_grouped else student_id
+
+
 def _start_of(path: Path, size: int) -> bytes:
     try:
         return read_start(path, size)
@@ -269,4 +275,6 @@ def _id(cell: str, line: int) -> str:
     if _ROUNDED.fullmatch(cell):
         message = f"a spreadsheet has rounded the id {cell}. Export the roster again, and use the file unchanged"
         raise ScriptError(message, line, 1)
-    return re.sub(r"^(\d+)[.,]00?$", r"\1", cell)
+    number = re.sub(r"^(\d[\d., ]*)[.,]00?$", r"\1", normal_id(cell))
+    # Only a spreadsheet puts commas into an id. Dots and spaces can be part of it.
+    return ungrouped(number) if "," in number else number

@@ -9,7 +9,7 @@ import attrs
 
 from raftviz.system.text_rules import alphabetical, words_in
 from raftviz.teaching.homework.moodle_words import PARTICIPANTS
-from raftviz.teaching.homework.roster import Roster, RosterStudent, TableForm, id_key
+from raftviz.teaching.homework.roster import Roster, RosterStudent, TableForm, id_key, ungrouped
 
 _MOODLE = re.compile(r"(?:^|/)([^/]*?)(?:_(\d+))?_assignsubmission_file")
 """Moodle's folders and files begin like ``Ada Lovelace_123_assignsubmission_file``.
@@ -110,7 +110,7 @@ class RosterIndex:
         return self.with_name(upload.name) or self._joined_names.get(_joined(upload.name))
 
     def with_id(self, student_id: str) -> RosterStudent | None:
-        """Return the student with this id, login or email address. Leading zeros can differ."""
+        """Return the student with this id, login or email address. Leading zeros and separators can differ."""
         return self._ids.get(id_key(student_id)) or self._aliases.get(_loose_id(student_id))
 
     def with_name(self, name: str) -> RosterStudent | None:
@@ -172,7 +172,7 @@ def _index(
 
 
 def _loose_id(student_id: str) -> str:
-    return id_key(student_id).lstrip("0")
+    return ungrouped(id_key(student_id)).lstrip("0")
 
 
 def _name_key(name: str) -> str:

@@ -101,6 +101,18 @@ def test_a_student_can_be_named_like_a_total(roster, row):
     assert roster(PARTICIPANTS + row).students[-1].id == "9"
 
 
+@pytest.mark.parametrize("cell", ["5,001", "5,001.00", "５００１"])
+def test_an_id_that_was_formatted_as_a_number_is_restored(roster, cell):
+    assert roster(f"Name;ID number\nAda;{cell}").students[0].id == "5001"
+
+
+@pytest.mark.parametrize("cell", ["5.001", "5 001"])
+def test_an_id_with_separators_that_can_be_real_matches_and_is_listed(roster, cell):
+    listed = roster(f"Name;ID number\nAda Lovelace;{cell}")
+    book = gradebook_of(graded("Ada", student_id="5001"), roster=listed)
+    assert (totals(book), causes(book)) == ({cell: 0}, [("", ProblemCause.ROSTER)])
+
+
 @pytest.mark.parametrize(("text", "expected"), [(CANVAS, True), ("time,name,message\n", False)])
 def test_a_roster_is_recognized_by_its_titles(tmp_path, text, expected):
     (tmp_path / "file").write_bytes(text.encode())
