@@ -126,7 +126,7 @@ def _lesson(options: ScreenshotOptions) -> MainWindow:
         )
     window = still_window(run.session, options.theme or LIGHT, options.size)
     window.lessons.open(str(source))
-    window.lessons.steps.go(step - 1)
+    window.lessons.steps.begin_at(step - 1)
     if options.at_ms is not None:
         go_to(window.controller.session, options.at_ms)
     return window

@@ -481,13 +481,15 @@ class LessonRun:
         self.session.come_to_rest()
         self.passages.show_explanation()
 
-    def solutions_seen_by_going(self, number: int) -> set[int]:
-        """Return the indexes of the steps whose solutions the student sees or skips with ``go(number)``."""
-        first = min(number, self.number)
-        seen = {at for at, step in self.steps.items() if at >= first and step.is_solved_by_lesson}
+    def steps_skipped_by_going(self, number: int) -> set[int]:
+        """Return the indexes of the steps that ``go(number)`` passes, and that the lesson solves."""
+        passed = range(self.number, number)
+        solved = {
+            at for at, step in self.steps.items() if at in passed and step.is_solved_by_lesson
+        }
         if number in self.steps or number_of_test(self.lesson.name):
-            return seen
-        return seen.union(range(max(at for at in self.steps if at < number), number))
+            return solved
+        return solved.union(range(max(at for at in self.steps if at < number), number))
 
     def _solve_steps(
         self, first: int, number: int, *, keeps_mistakes: bool = False

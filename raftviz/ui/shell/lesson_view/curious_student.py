@@ -94,7 +94,7 @@ class CuriousStudent(WindowStudent):
         """Make a move at the first task of a step, and follow the solution as far as it still works."""
         run, steps = self._run, self._lessons.steps
         if run.number != number:
-            steps.go(number)
+            steps.begin_at(number)
         steps.reset()
         names = self._doing_step()
         with suppress(ScriptError, ActionError):

@@ -116,11 +116,12 @@ def test_skipping_steps_without_points_does_not_ask(person: Person) -> None:
     assert left_in_step(person)
 
 
-def test_going_back_to_a_skipped_step_asks(person: Person) -> None:
+def test_going_back_to_a_skipped_step_costs_nothing(person: Person) -> None:
     open_from_catalog(person)
     person.window.lessons.steps.begin_at(3)
     person.window.lessons.steps.back()
-    person.answer("cancel")
+    assert not person.is_asked()
+    assert not person.window.lessons.run.current.is_done
     assert left_in_step(person)
 
 

@@ -31,7 +31,7 @@ class Student:
 
     def go_to(self, step: str) -> None:
         """Go to the step with this id. The lesson plays the solutions of the steps before it."""
-        self.person.window.lessons.steps.go(self.run.lesson.ids.steps.index(step))
+        self.person.window.lessons.steps.begin_at(self.run.lesson.ids.steps.index(step))
 
     @property
     def is_done(self) -> bool:

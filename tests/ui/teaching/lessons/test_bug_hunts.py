@@ -16,6 +16,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.library.catalog import LessonFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
+from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.course import shipped_lessons
@@ -70,7 +71,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
         for draw, bug in enumerate(lesson.candidates):
             monkeypatch.setattr(ProgressRecorder, "draw_number", lambda *_, draw=draw: draw)
             assert lessons.open(path)
-            lessons.steps.go(len(lesson.steps) - 4)  # the question about the wrong rule
+            lessons.steps.begin_at(len(lesson.steps) - 4)  # the question about the wrong rule
             assert person.session.moment.variants == (bug,)
             text = told(person)
             assert bug not in text
@@ -78,7 +79,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             assert "Raft does not allow" not in text
             person.window.update_actions()
             assert not person.window.command_actions["mend-rules"].isEnabled()
-            lessons.steps.go(len(lesson.steps) - 1)  # the summary
+            lessons.steps.begin_at(len(lesson.steps) - 1)  # the summary
             assert bug in told(person)
 
 
@@ -109,11 +110,21 @@ def open_hunt(person: Person, folder: Path) -> None:
     assert person.window.lessons.open(str(file))
 
 
+@pytest.mark.parametrize(("choice", "step"), [("cancel", 0), ("skip", 1)])
+def test_skipping_the_search_asks_first(person: Person, tmp_path: Path, choice, step) -> None:
+    lessons = person.window.lessons
+    lessons.progress.store = store = ProgressStore()
+    open_hunt(person, tmp_path)
+    lessons.steps.go(1)
+    person.answer(choice)
+    assert (lessons.run.number, len(first_tries(store, lessons.run.lesson))) == (step, step)
+
+
 def test_the_question_and_the_inspector_are_visible_together(person: Person) -> None:
     window = person.window
     window.resize(1024, 700)
     assert window.lessons.open("two-leaders")
-    window.lessons.steps.go(2)
+    window.lessons.steps.begin_at(2)
     QApplication.processEvents()
     for panel in ("lessons", "inspector"):
         assert window.context.panel_widgets[panel].isVisible()
@@ -122,7 +133,7 @@ def test_the_question_and_the_inspector_are_visible_together(person: Person) -> 
 def test_a_wrong_answer_is_explained_and_leaves_the_other_answers_open(person: Person) -> None:
     lessons = person.window.lessons
     assert lessons.open("no-new-leader")
-    lessons.steps.go(2)
+    lessons.steps.begin_at(2)
     assert lessons.run is not None
     question = lessons.run.current.question
     assert question is not None
@@ -146,7 +157,7 @@ def test_the_search_shows_the_rules_of_the_later_question(person: Person, tmp_pa
 
 def test_a_search_on_the_whiteboard_offers_to_hold_a_message(person: Person) -> None:
     assert person.window.lessons.open("a-lost-command")
-    person.window.lessons.steps.go(1)
+    person.window.lessons.steps.begin_at(1)
     QApplication.processEvents()
     names = [thing.name for thing in person.window.logs.accessible_things()]
     assert any(name.startswith("Lose or hold: S1 ") for name in names)
@@ -173,7 +184,7 @@ def test_the_student_compares_both_runs_and_then_gets_another_bug(
     lessons = person.window.lessons
     lessons.progress.store = progress
     open_hunt(person, tmp_path)
-    lessons.steps.go(1)
+    lessons.steps.begin_at(1)
     for question in ("rules", "code"):
         assert lessons.run is not None
         asked = lessons.run.current.question

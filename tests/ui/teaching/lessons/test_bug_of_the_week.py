@@ -59,6 +59,6 @@ def test_the_list_shows_the_progress_of_the_current_week(
 def test_the_comparison_shows_an_effect_of_each_bug(person: Person, week: int) -> None:
     lessons = person.window.lessons
     assert lessons.open(f"bug-of-the-week-2027-{week}")
-    lessons.steps.go(4)
+    lessons.steps.begin_at(4)
     click(panel(person).findChild(QPushButton, AGAINST_RAFT))
     assert lessons.side_trips.player.story.turning_texts

@@ -7,6 +7,7 @@ import pytest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.column.step_navigation import StepIndicator
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
@@ -42,9 +43,9 @@ def opened(person: Person, tmp_path: Path):
     [
         (lambda steps: steps.reset(), 1),
         (lambda steps: (steps.show_me(), steps.reset()), 0),
-        (lambda steps: steps.go(1), 0),
+        (lambda steps: steps.go(1), 1),
         (lambda steps: steps.begin_at(1), 1),
-        (lambda steps: (steps.begin_at(1), steps.back()), 0),
+        (lambda steps: (steps.begin_at(1), steps.back()), 1),
     ],
     ids=["restart", "show me", "skip", "open at a step", "open at a step and go back"],
 )
@@ -53,6 +54,20 @@ def test_a_task_counts_unless_the_student_saw_its_solution(opened, detour, point
     lessons = opened(HEAD + CRASH + PREDICTION)
     crash_leader(lessons)
     assert earned(lessons) == points
+
+
+def test_a_skipped_step_starts_over_and_counts(person: Person, opened) -> None:
+    lessons = opened(HEAD + CRASH + PREDICTION)
+    lessons.steps.go(1)
+    lessons.steps.go(0)
+    assert not lessons.run.current.done_tasks
+    crash_leader(lessons)
+    assert earned(lessons) == 1
+
+
+def test_a_skipped_step_is_not_marked_as_done(person: Person, opened) -> None:
+    opened(HEAD + CRASH + PREDICTION).steps.go(1)
+    assert not panel(person).findChild(StepIndicator)._done
 
 
 def test_a_challenge_has_no_best_solution_after_show_me(person: Person, opened) -> None:

@@ -527,7 +527,12 @@ class LessonPanel(View):
         lesson = run.lesson
         number = lesson_numbers().get(lesson.name)
         caption = f"Lesson {number}" if number else lesson.part
-        done = {number for number, step in run.steps.items() if step.is_done}
+        stored = self.lessons.progress.store.progress_in(lesson.ids).steps
+        done = {
+            at
+            for at, step in run.steps.items()
+            if step.is_done and (not step.is_skipped or step.step.id in stored)
+        }
         if item := self.lessons.homework_item:
             caption = item.caption if run.number in item.steps else "Not in this homework item"
             left = open_steps(self.lessons.progress.store, lesson)

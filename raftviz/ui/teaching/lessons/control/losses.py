@@ -1,4 +1,4 @@
-"""The question before a command that costs points of homework, or later results of a challenge."""
+"""The question before a command that costs points, or later results of a challenge."""
 
 from collections.abc import Callable
 from typing import Literal
@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QWidget
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 
-Loss = Literal["solution", "skip", "back", "vote"]
-"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
+Loss = Literal["solution", "skip", "vote"]
+"""How a student loses points: with “Show me”, by skipping steps, or with a poll."""
 
 _LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
     "solution": (
@@ -18,7 +18,6 @@ _LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
         ("show-solution", "Show solution"),
     ),
     "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
-    "back": ("Go back and see the solutions of skipped steps?", "these steps", ("back", "Go back")),
     "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
 }
 """For each way to lose points: the question, the affected steps, and the id and text of the button."""
@@ -40,6 +39,10 @@ def loss_dialog(
     if costs_points:
         costs.append(
             f"The open questions and tasks of {which} then give no points in your homework."
+        )
+    elif loss == "skip":
+        costs.append(
+            "That step can give the bug away, so the steps you skip won't count in your score."
         )
     if ends_results:
         costs.append(ENDS_RESULTS)

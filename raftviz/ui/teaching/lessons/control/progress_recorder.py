@@ -132,11 +132,11 @@ class ProgressRecorder:
         self.store.settle(run.lesson.ids)
         self.show_problem()
 
-    def save_skipped(self, run: "LessonRun", first: int) -> None:
-        """Store that the steps from the index ``first`` on earn nothing if the lesson has solved them."""
+    def save_skipped(self, run: "LessonRun", numbers: Collection[int]) -> None:
+        """Store that the steps with these indexes earn nothing if the lesson has solved them."""
         from raftviz.teaching.lessons.progress.work_recorder import record_solved
 
-        steps = (step for number, step in run.steps.items() if number >= first)
+        steps = (step for number, step in run.steps.items() if number in numbers)
         if self._stores(run) and record_solved(self.store, run, steps):
             self._controller.show_status(
                 "raftviz has solved the skipped steps, so they no longer count in your score."

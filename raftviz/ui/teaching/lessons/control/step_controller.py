@@ -13,7 +13,7 @@ from raftviz.ui.base.widgets.answer_forms import SelectedAnswer
 from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
-from raftviz.ui.teaching.lessons.control.homework_step import first_value
+from raftviz.ui.teaching.lessons.control.homework_step import first_value, open_steps
 from raftviz.ui.teaching.lessons.control.losses import Loss, loss_dialog
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.session_follower import ACTION_S
@@ -300,24 +300,39 @@ class StepController(QObject):
             self.go(next((at for at in others if at > run.number), others[0]))
 
     def go(self, number: int) -> None:
-        """Go to the step with this number. The first step has the number 0. Skipped steps earn nothing."""
+        """Go to the step with this index. The steps on the way stay open.
+
+        The exceptions are homework and a hunt, whose later steps would give the answers away. They ask first.
+        """
         if (run := self._run) is None or not 0 <= number < len(run.lesson.steps):
             return
+        at_stake = self._open_steps(run) if run.lesson.candidates else self.steps_at_stake()
+        lost = at_stake & run.steps_skipped_by_going(number)
 
-        def go_on() -> None:
-            first = min(number, run.number)
+        def skip() -> None:
             self.begin_at(number)
-            if self._active.text is not None:
-                self._progress.save_skipped(run, first)
-                self._active.update()
+            self._progress.save_skipped(run, lost)
+            self._active.update()
 
-        loss: Loss = "skip" if number > run.number else "back"
-        self.confirm_loss(loss, run.solutions_seen_by_going(number), go_on)
+        if lost:
+            self.confirm_loss("skip", lost, skip)
+        else:
+            self.begin_at(number)
 
     def begin_at(self, number: int) -> None:
-        """Go to a step of a lesson that has just opened. Earlier steps count until the student goes back."""
+        """Go to a step at no cost. A step that was skipped starts over, so its solution stays hidden."""
+
+        def move(run: "LessonRun") -> None:
+            run.go(number)
+            if run.current.is_skipped and number in self._open_steps(run):
+                run.reset()
+
         if self._run is not None and 0 <= number < len(self._run.lesson.steps):
-            self._try(lambda run: run.go(number))
+            self._try(move)
+
+    def _open_steps(self, run: "LessonRun") -> set[int]:
+        """Return the indexes of the steps in which the student can still score. A slide has none."""
+        return set() if run.is_slide else open_steps(self._progress.store, run.lesson)
 
     def back(self) -> None:
         """Go to the previous step."""
@@ -356,10 +371,10 @@ class StepController(QObject):
             self.confirm_loss("solution", {self._run.number}, solve)
 
     def ask_about(self, loss: Loss, go_on: Callable[[], None], *, costs_points: bool) -> None:
-        """Call ``go_on``. If this costs points, or later results of a challenge, ask first."""
+        """Call ``go_on``. If this skips steps, or costs points or later results of a challenge, ask first."""
         run, window = self._run, self._context.window
         ends = loss == "solution" and run is not None and self._progress.solution_ends_results(run)
-        if costs_points or ends:
+        if costs_points or ends or loss == "skip":
             self._controller.pause()
             loss_dialog(loss, go_on, window, costs_points=costs_points, ends_results=ends).open()
         else:

@@ -43,7 +43,7 @@ def test_each_step_with_sliders_returns_as_it_was_left(qtbot):
         for path in (path for path in paths if b"{sliders}" in path.read_bytes()):
             lessons.load(str(path))
             for number in range(len(lessons.run.lesson.steps)):
-                lessons.steps.go(number)
+                lessons.steps.begin_at(number)
                 if lessons.run.current.study:
                     states[path.name, number] = leave_and_return(person)
     assert states
