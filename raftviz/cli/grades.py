@@ -1,5 +1,6 @@
 """``raftviz lessons grades``: grade the homework of a class."""
 
+from collections.abc import Iterable, Iterator
 from contextlib import closing
 from functools import partial
 from pathlib import Path
@@ -12,11 +13,16 @@ from raftviz.cli import output
 from raftviz.cli.option_types import FILE, json_option
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
-from raftviz.system.input_errors import ScriptError
+from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
-from raftviz.teaching.homework.changed_points import changes_path, read_changes
+from raftviz.teaching.homework.changed_points import (
+    changes_path,
+    read_authors,
+    read_changes,
+    save_authors,
+)
 from raftviz.teaching.homework.grade_table import (
     as_csv,
     import_hint,
@@ -24,8 +30,15 @@ from raftviz.teaching.homework.grade_table import (
     left_out,
     student_count,
 )
-from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, GradeRow, ProblemCause
-from raftviz.teaching.homework.roster import Roster, TableForm, read_roster
+from raftviz.teaching.homework.gradebook import (
+    Author,
+    FileChoice,
+    Gradebook,
+    GradeRow,
+    ProblemCause,
+    SharedId,
+)
+from raftviz.teaching.homework.roster import Roster, TableForm, id_key, read_roster
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment
@@ -80,6 +93,15 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     is_flag=True,
     help="Confirm that changed questions and answers mean the same as before. This is saved in ASSIGNMENT.",
 )
+@click.option(
+    "--student",
+    "students_meant",
+    type=(str, str, str),
+    multiple=True,
+    metavar="TYPED_NAME NAME ID",
+    help="If different names have the same id: count the files with TYPED_NAME for the student with this NAME "
+    "and ID. This is saved beside ASSIGNMENT.",
+)
 @json_option
 @output.force_option
 def grades(
@@ -93,6 +115,7 @@ def grades(
     run_code: bool,
     original: Path | None,
     reworded: bool,
+    students_meant: tuple[tuple[str, str, str], ...],
     json_wanted: bool,
 ) -> None:
     """Grade the homework of a class, with one row for each student.
@@ -101,7 +124,8 @@ def grades(
     handed in, folders with these files, or zip archives from Moodle or Canvas. Each file that cannot be
     graded is listed with its cause. Points that you have changed in the window are used, too.
 
-    The exit code is 1 if a file or one of its items could not be graded, and 2 if no file was graded.
+    The exit code is 1 if a file or one of its items could not be graded or an id is shared, and 2 if no
+    file was graded.
     """
     inputs = [assignment, *files, *filter(None, [roster, original])]
     homework, students = _read(assignment), _read_roster(roster) if roster else None
@@ -109,17 +133,18 @@ def grades(
     table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs, is_own))
     with output.exit_on(ScriptError):
         changes = read_changes(changes_path(assignment), homework.id)
+        authors = read_authors(changes_path(assignment), homework.id)
     if original or reworded:
         homework = _corrected(assignment, homework, original, files, is_reworded=reworded)
     results = _grade(homework, files, runs_code=run_code)
-    book = results.gradebook(students, FileChoice(choice), changes)
-    for problem in book.problems:
-        state = "graded" if problem.is_graded else "not graded"
-        start = f"{problem.file}: {state}: " if problem.file else ""
-        output.print_warning(start + problem.sentence)
-    for split in book.split_work:
-        advice = ". To use the best results, open “To check” in the window" if split.gains else ""
-        output.print_warning(f"student id {split.student_id}: {split.sentence}{advice}")
+    book = results.gradebook(students, FileChoice(choice), changes, authors)
+    if students_meant:
+        saved = changes_path(assignment), homework.id
+        with output.exit_on(ScriptError):
+            save_authors(*saved, [*_authors_meant(book, students_meant)])
+            changes, authors = read_changes(*saved), read_authors(*saved)
+        book = results.gradebook(students, FileChoice(choice), changes, authors)
+    _print_problems(book)
     if not any(row.file for row in book.rows):
         output.exit_with_error("none of the files is homework that can be graded")
     if book.has_unchecked_code and not run_code:
@@ -134,6 +159,40 @@ def grades(
         _save(book, table, TableForm(form), is_quiet=json_wanted)
     if any(not problem.is_graded or problem.cause in _NO_POINTS for problem in book.problems):
         raise SystemExit(1)
+    if any(shared.is_open for shared in book.shared_ids):
+        raise SystemExit(1)
+
+
+def _print_problems(book: Gradebook) -> None:
+    for shared in book.shared_ids:
+        output.print_warning(shared.sentence + (_advice(shared) if shared.is_open else ""))
+    for problem in book.problems:
+        state = "graded" if problem.is_graded else "not graded"
+        start = f"{problem.file}: {state}: " if problem.file else ""
+        output.print_warning(start + problem.sentence)
+    for split in book.split_work:
+        advice = ". To use the best results, open “To check” in the window" if split.gains else ""
+        output.print_warning(f"student id {split.student_id}: {split.sentence}{advice}")
+
+
+def _authors_meant(book: Gradebook, meant: Iterable[tuple[str, str, str]]) -> Iterator[Author]:
+    """Yield the corrections that ``--student`` asks for."""
+    authors = [author for shared in book.shared_ids for author in shared.authors]
+    for typed_name, name, student_id in meant:
+        found = [author for author in authors if id_key(author.typed_name) == id_key(typed_name)]
+        if not found:
+            hint = did_you_mean(typed_name, [author.typed_name for author in authors])
+            output.exit_with_error(f"--student: nobody named “{typed_name}” shares an id{hint}")
+        for author in found:
+            yield attrs.evolve(author, name=name.strip(), student_id=student_id.strip())
+
+
+def _advice(shared: SharedId) -> str:
+    name = without_control_characters(shared.authors[-1].typed_name)
+    return (
+        f'. Add --student TYPED_NAME NAME ID, as in --student "{name}" "{name}" 12345 for a wrong id. '
+        "If it's one student, give the other name as NAME"
+    )
 
 
 def _corrected(

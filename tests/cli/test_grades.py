@@ -71,3 +71,19 @@ def test_an_unreadable_roster_or_list_of_changes_gives_the_exit_code_2(grades, t
     (tmp_path / name).write_bytes(b"{")
     result = grades("week.plan.md", "class", "--roster", "all.csv")
     assert (result.exit_code, name in result.stderr) == (2, True)
+
+
+def test_a_shared_id_gets_totals_once_the_teacher_has_decided(grades, tmp_path):
+    hand_in(tmp_path / "class", submission("17", "Bob"))
+
+    def result(*options):
+        run = grades("week.plan.md", "class", "--json", *options)
+        return run.exit_code, [row["final_total"] for row in json.loads(run.stdout)["rows"]]
+
+    assert result() == (1, [None, None])
+    assert result("--student", "bob", "Bob", "18") == result() == (0, [6, 6])
+
+
+def test_a_decision_about_an_unknown_name_is_refused(grades, tmp_path):
+    assert grades("week.plan.md", "class", "--student", "Bob", "Bob", "18").exit_code == 2
+    assert not changes_path(tmp_path / "week.plan.md").exists()

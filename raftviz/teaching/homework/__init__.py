@@ -37,6 +37,6 @@ Read in this order:
 
 1. Setting homework: ``assignment`` and ``packing``. Doing it: ``opening``, ``hand_in`` and ``submission``.
 2. Grading: ``scoring`` for one file, ``grading`` for all, then ``class_results`` and ``gradebook``.
-3. As needed: ``corrections``, ``item_versions`` and ``work_matching`` (versions), ``roster`` and
-   ``file_owners`` (whose file it is), ``grade_table`` (CSV), and ``page_form`` (homework in a browser).
+3. As needed: ``corrections``, ``item_versions`` and ``work_matching`` (versions), ``roster``,
+   ``file_owners`` and ``shared_ids`` (whose file it is), ``grade_table`` (CSV), and ``page_form`` (homework in a browser).
 """

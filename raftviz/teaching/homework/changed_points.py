@@ -1,4 +1,4 @@
-"""The points that a teacher has changed, in a file beside the assignment.
+"""The points, names and ids that a teacher has changed, in a file beside the assignment.
 
 Each change first reads the file again. So it keeps the changes of another window, and never replaces a file
 that cannot be read.
@@ -8,26 +8,29 @@ import json
 from collections.abc import Sequence
 from pathlib import Path
 
+import attrs
 import msgspec
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
-from raftviz.teaching.homework.gradebook import GradeRow, PointChange
+from raftviz.teaching.homework.gradebook import Author, GradeRow, PointChange
 from raftviz.teaching.homework.roster import id_key
 
 SUFFIX = ".changed-points.json"
 
 _FORMAT = "raftviz changed points"
 
-_VERSION = 1
+_VERSION = 2
+"""A file without ``authors`` is written as version 1, which more releases can read."""
 
 
-class _Content(msgspec.Struct, forbid_unknown_fields=True):
+class _Content(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     format: str
     version: int
     assignment: str
     changes: tuple[PointChange, ...]
+    authors: tuple[Author, ...] = ()
 
 
 def changes_path(assignment: Path) -> Path:
@@ -38,10 +41,42 @@ def changes_path(assignment: Path) -> Path:
 
 def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:
     """Return the changes. If the file does not exist, there are none. Raises ScriptError."""
+    return _read(path, assignment_id).changes
+
+
+def read_authors(path: Path, assignment_id: str) -> tuple[Author, ...]:
+    """Return the corrected names and ids. Raises ScriptError."""
+    return _read(path, assignment_id).authors
+
+
+def save_authors(path: Path, assignment_id: str, authors: Sequence[Author]) -> None:
+    """Save corrected names and ids. A student's changed points move along. Raises ScriptError."""
+    content = _read(path, assignment_id)
+    stored = {(author.typed_name, author.typed_id): author for author in content.authors}
+    moved = {}
+    for author in authors:
+        if not (author.name and author.student_id):
+            raise ScriptError(f"{author.typed_name} needs both a name and an id")
+        typed = author.typed_name, author.typed_id
+        before = stored.get(typed, Author(*typed, *typed))
+        if author != before:
+            moved[before.name, before.student_id] = author
+        stored[typed] = author
+    changes = []
+    for change in content.changes:
+        if new := moved.get((change.name, change.student_id)):
+            changes.append(attrs.evolve(change, name=new.name, student_id=new.student_id))
+        else:
+            changes.append(change)
+    corrected = tuple(author for author in stored.values() if author.is_corrected)
+    _write(path, assignment_id, changes, corrected)
+
+
+def _read(path: Path, assignment_id: str) -> _Content:
     try:
         content = _parse(read_start(path, MAX_SIZE + 1))
     except FileNotFoundError:
-        return ()
+        return _Content(_FORMAT, _VERSION, assignment_id, ())
     except OSError as error:
         raise ScriptError(f"{path} cannot be read: {error.strerror or error}") from error
     except (ValueError, RecursionError) as error:
@@ -50,11 +85,11 @@ def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:
         raise ScriptError(
             f"the changed points in {path} cannot be read: {cause}. {advice}"
         ) from error
-    if content.changes and content.assignment != assignment_id:
+    if (content.changes or content.authors) and content.assignment != assignment_id:
         raise ScriptError(
             f"{path} has the changed points of another assignment. Move the file away"
         )
-    return content.changes
+    return content
 
 
 def save_change(
@@ -118,9 +153,14 @@ def _parse(data: bytes) -> _Content:
 
 
 def _write(
-    path: Path, assignment_id: str, changes: Sequence[PointChange]
+    path: Path,
+    assignment_id: str,
+    changes: Sequence[PointChange],
+    authors: tuple[Author, ...] | None = None,
 ) -> tuple[PointChange, ...]:
-    content = _Content(_FORMAT, _VERSION, assignment_id, tuple(changes))
+    if authors is None:
+        authors = read_authors(path, assignment_id)
+    content = _Content(_FORMAT, _VERSION if authors else 1, assignment_id, tuple(changes), authors)
     text = json.dumps(msgspec.to_builtins(content), ensure_ascii=False, indent=2)
     if len(data := f"{text}\n".encode(errors="replace")) > MAX_SIZE:
         raise ScriptError(f"{path} would be too large. Write a shorter remark")

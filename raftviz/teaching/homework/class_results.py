@@ -9,9 +9,10 @@ import attrs
 from raftviz.system.text_rules import alphabetical, for_display, without_control_characters
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.code_checks import RuleCode
-from raftviz.teaching.homework.file_owners import students_with_files
+from raftviz.teaching.homework.file_owners import claims_of, students_with_files
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
+    Author,
     FileChoice,
     FileProblem,
     Gradebook,
@@ -23,6 +24,7 @@ from raftviz.teaching.homework.gradebook import (
     QuestionSummary,
     Score,
     WrongAnswer,
+    row_key,
 )
 from raftviz.teaching.homework.graded_file import GradedFile, item_points, rank
 from raftviz.teaching.homework.identical_work import identical_groups
@@ -31,6 +33,7 @@ from raftviz.teaching.homework.roster import Roster, id_key, ungrouped
 from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
 from raftviz.teaching.homework.second_tries import second_tries
+from raftviz.teaching.homework.shared_ids import shared_ids
 from raftviz.teaching.homework.split_work import is_superseded, split_work
 from raftviz.teaching.homework.student_record import (
     StudentRecord,
@@ -89,10 +92,12 @@ class ClassResults:
         roster: Roster | None = None,
         choice: FileChoice = FileChoice.BEST,
         changes: Sequence[PointChange] = (),
+        authors: Sequence[Author] = (),
     ) -> Gradebook:
         """Return the result. By default, a student's file with the most points counts.
 
         So no one can lower the points of a student by handing in a file with this student's id.
+        ``changes`` and ``authors`` are the teacher's corrections.
         """
         problems = [
             file_problem for file_problem in self._problems if not _is_about(file_problem, roster)
@@ -106,7 +111,8 @@ class ClassResults:
             )
         files = sorted(map(self._with_checks, self._files), key=rank)
         index = RosterIndex(roster, [file.file for file in files])
-        students, problems = students_with_files(roster, index, files, problems)
+        claims = claims_of(files, index, authors)
+        students, problems = students_with_files(roster, index, claims, problems)
         for student in students:
             problems += choose_file(student, choice)
             problems += student_problems(student, has_roster=roster is not None)
@@ -118,6 +124,7 @@ class ClassResults:
             GradeColumn(item.id, item.title, item.points) for item in self._assignment.items
         )
         chosen = [student.files[0] for student in students if student.files]
+        decided = (record for record in students if not record.is_undecided)
         return Gradebook(
             self._assignment.title,
             columns,
@@ -134,13 +141,14 @@ class ClassResults:
                 )
             ),
             roster,
-            tuple(filter(None, (split_work(self._assignment, record) for record in students))),
+            tuple(filter(None, (split_work(self._assignment, record) for record in decided))),
+            tuple(shared_ids(claims)),
         )
 
     def graded_files(self, book: Gradebook, row: GradeRow) -> list[GradedFile | None]:
         """Return the file whose work counts for each item of a row, with the points for checked code."""
         files = [self._counting_file(row)] * len(book.columns)
-        for at, name in book.other_sources(row.student_id).items():
+        for at, name in book.other_sources(row.key).items():
             named = (self._with_checks(file) for file in self._files if file.file == name)
             given = row.points[at] or 0
             files[at] = min(named, key=lambda file: abs(file.score.items[at].points - given))
@@ -168,12 +176,14 @@ class ClassResults:
         Return a problem for each change that fits no student or item, or whose item now has other points.
         """
         # A change that was made without the roster has the id that the student has typed.
-        by_id = {id_key(file.student_id): record for record in students for file in record.files}
-        by_id |= {id_key(record.id): record for record in students}
+        decided = [record for record in students if not record.is_undecided]
+        by_id = {id_key(file.student_id): record for record in decided for file in record.files}
+        by_id |= {id_key(record.key): record for record in students}
         problems = []
         for change in changes:
             listed = index.with_id(change.student_id)
-            student = by_id.get(id_key(listed.id if listed else change.student_id))
+            by_name = by_id.get(id_key(row_key(change.student_id, change.name, is_undecided=True)))
+            student = by_name or by_id.get(id_key(listed.id if listed else change.student_id))
             item = self._item_of(change)
             if item and student:
                 if not is_superseded(student, self._assignment.items.index(item), change):
@@ -228,9 +238,9 @@ class ClassResults:
                 )
 
     def _identical_work(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
-        by_id = {record.id: record for record in students}
+        by_id = {record.key: record for record in students}
         works = {
-            record.id: (file.submission, file.score)
+            record.key: (file.submission, file.score)
             for record in students
             for file in record.files[:1]
             if file.submission
@@ -316,6 +326,7 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
         is_late=is_late(student),
         is_unknown=has_roster and student.listed is None,
         has_refused_upload=student.has_refused_upload,
+        is_undecided=student.is_undecided,
     )
 
 

@@ -3,7 +3,7 @@
 The uploader, the typed name and the typed id can each identify a student. If they identify different students,
 the file does not count. If only a part of them fits, the file counts unless another file competes with it.
 
-If several students have typed one id that no roster has, none of their files counts. The file of a
+If several students have typed one id that no roster has, each gets a row without a total. The file of a
 group in Moodle counts only for the student whom it names. If the number of the platform shows a
 namesake outside the roster, the file gets its own row.
 """
@@ -13,13 +13,15 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.teaching.homework.gradebook import FileProblem, ProblemCause
+from raftviz.teaching.homework.gradebook import Author, FileProblem, ProblemCause, row_key
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import Roster, RosterStudent, id_key
 from raftviz.teaching.homework.roster_matching import (
     RosterIndex,
     Upload,
+    is_other_name,
     is_same_name,
+    is_similar_name,
     share_a_word,
     upload_of,
 )
@@ -32,6 +34,7 @@ class Claim:
     """A file, and the student of the roster to whom it seems to belong."""
 
     file: GradedFile
+    author: Author
     upload: Upload
     owner: RosterStudent | None = None
     is_certain: bool = True
@@ -40,17 +43,27 @@ class Claim:
     cause: ProblemCause = ProblemCause.OTHER_NAME
     conflict: str = ""
     """Why the file does not count."""
+    listed_name: str = ""
+    """The name that the roster has for the file's id, if it's someone else's."""
+    separate_name: str = ""
+    """If students outside a roster share the id, the name that tells this one from the others."""
+
+    @property
+    def is_undecided(self) -> bool:
+        """Whether the teacher has to say whose file this is."""
+        return bool(self.separate_name or (self.conflict and self.listed_name))
 
     @property
     def key(self) -> str:
         """Identifies the row that would get the points."""
-        return id_key(self.owner.id if self.owner else self.file.student_id)
+        student_id = id_key(self.owner.id if self.owner else self.file.student_id)
+        return row_key(student_id, self.separate_name, is_undecided=bool(self.separate_name))
 
 
 def students_with_files(
     roster: Roster | None,
     index: RosterIndex,
-    files: Sequence[GradedFile],
+    claims: Sequence[Claim],
     problems: Sequence[FileProblem],
 ) -> tuple[list[StudentRecord], list[FileProblem]]:
     """Give the files to their students. Also return ``problems`` and refused files, with their uploaders."""
@@ -59,12 +72,13 @@ def students_with_files(
         id_key(student.id): StudentRecord(student.id, student.name, student) for student in listed
     }
     all_problems = [*problems]
-    for claim in _claims(files, index):
+    for claim in claims:
         file = claim.file
         if claim.conflict:
             all_problems.append(_refusal(claim))
             continue
-        student = students.setdefault(claim.key, StudentRecord(file.student_id, file.name))
+        new = StudentRecord(file.student_id, file.name, is_undecided=claim.is_undecided)
+        student = students.setdefault(claim.key, new)
         if claim.doubt:
             words = f"{claim.doubt}. The file counts only for {student.label}"
             note = problem(file.file, claim.cause, words, is_graded=True)
@@ -81,8 +95,10 @@ def _refusal(claim: Claim) -> FileProblem:
     file = claim.file
     words = (
         f"this file names {file.name} ({file.student_id}), but {claim.conflict}. Its points "
-        f"({points_text(file)}) do not count. Ask for a corrected file, or set the points yourself"
+        f"({points_text(file)}) do not count"
     )
+    if not claim.is_undecided:
+        words += ". Ask for a corrected file, or set the points yourself"
     return problem(file.file, ProblemCause.OTHER_ID, words)
 
 
@@ -96,19 +112,30 @@ def _with_uploader(file_problem: FileProblem, index: RosterIndex) -> FileProblem
     return attrs.evolve(file_problem, sentence=sentence, student_id=uploader.id if uploader else "")
 
 
-def _claims(files: Sequence[GradedFile], index: RosterIndex) -> list[Claim]:
-    claims = [_claim(file, index) for file in files]
+def claims_of(
+    files: Sequence[GradedFile], index: RosterIndex, corrections: Sequence[Author]
+) -> list[Claim]:
+    """Return whose each file is, with the names and ids that the teacher has corrected."""
+    corrected = {(author.typed_name, author.typed_id): author for author in corrections}
+    claims = []
+    for file in files:
+        typed = file.name, file.student_id
+        claims.append(_claim(file, corrected.get(typed, Author(*typed, *typed)), index))
     _refuse_rivals([claim for claim in claims if not claim.conflict])
+    _separate_names([claim for claim in claims if not (claim.conflict or claim.owner)])
     _refuse_shared_ids([claim for claim in claims if not claim.conflict])
     return claims
 
 
-def _claim(file: GradedFile, index: RosterIndex) -> Claim:
+def _claim(file: GradedFile, author: Author, index: RosterIndex) -> Claim:
+    file = attrs.evolve(file, name=author.name, student_id=author.student_id)
     upload = upload_of(file.file)
     uploader = index.uploader(upload)
     by_id, by_name = index.with_id(file.student_id), index.with_name(file.name)
     owner = None if index.is_outsider(upload) else uploader or by_id or by_name
-    claim = Claim(file, upload, owner)
+    claim = Claim(file, author, upload, owner)
+    if by_id and not is_similar_name(by_id.name, file.name):
+        claim.listed_name = by_id.name
     if by_id and by_id is not owner:
         claim.conflict = f"this id belongs to {by_id.name}"
     elif owner is None and index.has_row(file.student_id):
@@ -117,6 +144,8 @@ def _claim(file: GradedFile, index: RosterIndex) -> Claim:
         claim.conflict = f"this name belongs to the student {by_name.id}, not to {owner.name}"
     elif owner and not by_id and not share_a_word(owner.name, file.name):
         claim.conflict = "the roster has neither this name nor this id for the uploader"
+    elif claim.listed_name and not uploader and is_other_name(claim.listed_name, file.name):
+        claim.conflict = f"this id belongs to {claim.listed_name}"
     elif owner:
         _compare_with_owner(claim, owner, has_id=by_id is not None)
         claim.is_certain |= index.with_number(upload) is owner
@@ -148,12 +177,30 @@ def _refuse_rivals(claims: Sequence[Claim]) -> None:
             claim.conflict = "a file with another uploader, name or id claims the same student"
 
 
+def _separate_names(claims: Sequence[Claim]) -> None:
+    """Keep students with one id apart, unless their names are spellings of one name."""
+    groups_by_id: dict[str, list[list[Claim]]] = defaultdict(list)
+    # Longer names go first, so “Lee” can't join Ann Lee and Bob Lee.
+    for claim in sorted(claims, key=lambda claim: (-len(claim.file.name), claim.file.name)):
+        groups = groups_by_id[claim.key]
+        for group in groups:
+            if all(is_similar_name(claim.file.name, other.file.name) for other in group):
+                group.append(claim)
+                break
+        else:
+            groups.append([claim])
+    for groups in groups_by_id.values():
+        for group in groups if len(groups) > 1 else ():
+            for claim in group:
+                claim.separate_name = group[0].file.name
+
+
 def _refuse_shared_ids(claims: Sequence[Claim]) -> None:
     """Refuse an id that several students have typed. They would share one personal test, or one row."""
     students = defaultdict(set)
     for claim in claims:
         if student := claim.owner or claim.upload.name:
-            students[id_key(claim.file.student_id)].add(student)
+            students[id_key(claim.file.student_id), claim.separate_name].add(student)
     for claim in claims:
-        if len(students[id_key(claim.file.student_id)]) > 1:
+        if len(students[id_key(claim.file.student_id), claim.separate_name]) > 1:
             claim.conflict = "another student has used this id, and no roster shows whose id it is"

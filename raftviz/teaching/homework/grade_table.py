@@ -58,6 +58,8 @@ def student_count(book: Gradebook, form: TableForm) -> int:
 
 def empty_total_reason(row: GradeRow) -> str:
     """Return why a student has no total."""
+    if row.is_undecided:
+        return f"someone with another name also used the id {row.student_id}"
     return "an item has no points yet" if row.file else "no file was graded"
 
 

@@ -139,6 +139,36 @@ class PointChange:
         return round(self.points * possible / self.possible, 2)
 
 
+@attrs.frozen(order=True)
+class Author:
+    """The name and the id that a student typed, and the ones that count after the teacher's correction."""
+
+    typed_name: str
+    typed_id: str
+    name: str
+    student_id: str
+
+    @property
+    def is_corrected(self) -> bool:
+        """Whether the teacher has changed the name or the id."""
+        return (self.name, self.student_id) != (self.typed_name, self.typed_id)
+
+
+@attrs.frozen
+class SharedId:
+    """An id that appears with different students' names."""
+
+    authors: tuple[Author, ...]
+    sentence: str
+    is_open: bool
+    """Whether a total is waiting on the teacher's decision."""
+
+
+def row_key(student_id: str, name: str, *, is_undecided: bool) -> str:
+    """Return what identifies a student's row. That's the id, unless several rows share it."""
+    return f"{student_id} ({name})" if is_undecided else student_id
+
+
 @attrs.frozen
 class GradeRow:
     """The points of one student."""
@@ -166,6 +196,13 @@ class GradeRow:
     """Whether there is a roster, and it lacks the student."""
     has_refused_upload: bool = False
     """Whether the student has uploaded a file that was not graded."""
+    is_undecided: bool = False
+    """Whether a student with another name has used the same id."""
+
+    @property
+    def key(self) -> str:
+        """Identifies the row."""
+        return row_key(self.student_id, self.name, is_undecided=self.is_undecided)
 
     @property
     def total(self) -> float:
@@ -174,8 +211,8 @@ class GradeRow:
 
     @property
     def final_total(self) -> float | None:
-        """The total for tables. It is None if work was not checked, because this would count as 0."""
-        return None if None in self.points else self.total
+        """The total for tables. It's None if the id is shared, or if unchecked work would count as 0."""
+        return None if self.is_undecided or None in self.points else self.total
 
 
 @attrs.frozen
@@ -249,7 +286,7 @@ class FileProblem:
     is_graded: bool = False
     """False if the table lacks the points of this file."""
     student_id: str = ""
-    """The id in the row that the problem is about, if there is one."""
+    """The ``key`` of the row that the problem is about, if there is one."""
 
 
 @attrs.frozen
@@ -279,6 +316,7 @@ class Gradebook:
     problems: tuple[FileProblem, ...]
     roster: Roster | None = None
     split_work: tuple[SplitWork, ...] = ()
+    shared_ids: tuple[SharedId, ...] = ()
 
     @property
     def possible(self) -> float:

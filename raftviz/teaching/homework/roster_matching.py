@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Sequence
+from difflib import get_close_matches
 from statistics import multimode
 from typing import NamedTuple
 
@@ -19,6 +20,9 @@ The upload of a group has the name and the number of the group. The default grou
 
 _CANVAS = re.compile(r"(?:^|/)([^/_A-Z \-.]*)_(LATE_|late_)?(\d+)_(\d+)_[^/]+$")
 """Canvas names a file like ``lovelaceada_LATE_123_4567_original``, with the ids of the user and the file."""
+
+_SIMILAR_WORDS = 0.8
+"""With this ratio, Jon is like John and Müller is like Mueller, but Jan isn't like Ian."""
 
 
 class Upload(NamedTuple):
@@ -124,9 +128,31 @@ def is_same_name(first: str, second: str) -> bool:
     return bool(shorter) and (shorter <= longer or _joined(first) == _joined(second))
 
 
+def is_similar_name(first: str, second: str) -> bool:
+    """Return whether two names can be one student's, with a typo, an initial or a part left out."""
+    if first == second or is_same_name(first, second):
+        return True
+    shorter, longer = sorted((_name_key(name).split() for name in (first, second)), key=len)
+    for word in sorted(shorter, key=len, reverse=True):
+        matches = get_close_matches(word, longer, cutoff=_SIMILAR_WORDS)
+        matches += (other for other in longer if other.startswith(word) or word.startswith(other))
+        if not matches:
+            return False
+        longer.remove(matches[0])
+    return bool(shorter)
+
+
 def share_a_word(first: str, second: str) -> bool:
     """Return whether two names are at least partly the same."""
     return is_same_name(first, second) or bool(_name_words(first) & _name_words(second))
+
+
+def is_other_name(first: str, second: str) -> bool:
+    """Return whether two names have nothing in common. Names like Li Ming and 李明 can't be compared."""
+    first_is_latin, second_is_latin = (
+        bool(re.search("[a-z]", _joined(name))) for name in (first, second)
+    )
+    return first_is_latin == second_is_latin and not share_a_word(first, second)
 
 
 def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster, str]:

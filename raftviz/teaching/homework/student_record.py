@@ -17,6 +17,7 @@ from raftviz.teaching.homework.gradebook import (
     ItemScore,
     PointChange,
     ProblemCause,
+    row_key,
 )
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import RosterStudent
@@ -34,6 +35,12 @@ class StudentRecord:
     files: list[GradedFile] = attrs.Factory(list)
     changes: dict[str, PointChange] = attrs.Factory(dict)
     has_refused_upload: bool = False
+    is_undecided: bool = False
+
+    @property
+    def key(self) -> str:
+        """Identifies the student's row."""
+        return row_key(self.id, self.name, is_undecided=self.is_undecided)
 
     @property
     def label(self) -> str:
@@ -55,7 +62,7 @@ class StudentRecord:
         file_problem = problem(
             self.files[0].file if self.files else "", cause, sentence, is_graded=True
         )
-        return attrs.evolve(file_problem, student_id=self.id)
+        return attrs.evolve(file_problem, student_id=self.key)
 
 
 def is_late(student: StudentRecord) -> bool:
@@ -75,7 +82,7 @@ def student_problems(student: StudentRecord, *, has_roster: bool) -> Iterator[Fi
             yield student.problem(ProblemCause.MISSING, f"no file of {student.label} was graded")
         return
     file = student.files[0]
-    yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
+    yield from (attrs.evolve(note, student_id=student.key) for note in file.notes)
     if is_late(student):
         yield student.problem(
             ProblemCause.LATE, f"the platform marks the work of {student.label} as late"
@@ -114,7 +121,7 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
             f"{points_text(best)} in the second"
         )
         problems.append(
-            attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.id)
+            attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.key)
         )
     return problems
 

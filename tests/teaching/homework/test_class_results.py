@@ -78,18 +78,21 @@ def test_the_question_with_the_most_wrong_answers_comes_first():
 
 
 def test_ids_that_differ_only_in_case_and_spaces_belong_to_one_student():
-    book = gradebook_of(graded("Ada", student_id="ab 1"), graded("Bob", student_id="AB1"))
+    book = gradebook_of(graded("Ada", student_id="ab 1"), graded("Ada", student_id="AB1"))
     assert len(book.rows) == 1
 
 
 @pytest.mark.parametrize("better", [{"correct_parts": 3}, {"is_checked": False}])
 def test_of_two_files_the_one_that_can_have_more_points_counts(better):
-    files = graded("Ada", correct_parts=2, student_id="1"), graded("Bob", student_id="1", **better)
-    assert [row.name for row in gradebook_of(*files).rows] == ["Bob"]
+    files = (
+        graded("Ada", correct_parts=2, student_id="1"),
+        graded("Ada Lee", student_id="1", **better),
+    )
+    assert [row.name for row in gradebook_of(*files).rows] == ["Ada Lee"]
 
 
 def test_all_files_of_a_student_are_listed_and_the_graded_one_is_last():
-    files = [graded(name, student_id="x") for name in ("Ada", "Bob", "Cem")]
+    files = [graded("Ada", student_id="x", file=f"{name}.file") for name in ("Ada", "Bob", "Cem")]
     problems = gradebook_of(*files).problems
     assert [(problem.file, problem.cause, problem.is_graded) for problem in problems] == [
         ("Bob.file", ProblemCause.DUPLICATE, False),
@@ -127,7 +130,9 @@ def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, c
 
 def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
     unchecked = graded("Ada", student_id="x", is_checked=False)
-    problems = gradebook_of(unchecked, graded("Bob", student_id="x", correct_parts=1)).problems
+    problems = gradebook_of(
+        unchecked, graded("Ada", student_id="x", file="b", correct_parts=1)
+    ).problems
     assert "2 in the first, and up to 6 in the second" in problems[0].sentence
 
 

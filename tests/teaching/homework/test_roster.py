@@ -158,10 +158,12 @@ def test_only_the_platform_marks_a_file_as_late(roster, text, file, is_late):
     assert (("007", ProblemCause.LATE) in causes(book)) is is_late
 
 
-@pytest.mark.parametrize(("typed", "ids"), [("007", ["007", "120"]), ("120", ["7", "120"])])
-def test_lost_zeros_are_listed_and_restored_if_a_student_has_typed_them(roster, typed, ids):
+@pytest.mark.parametrize(
+    ("name", "typed", "ids"), [("Ada", "007", ["007", "120"]), ("Jörg", "120", ["7", "120"])]
+)
+def test_lost_zeros_are_listed_and_restored_if_a_student_has_typed_them(roster, name, typed, ids):
     stripped = roster(PARTICIPANTS.replace("007", "7"))
-    book = gradebook_of(graded("Ada", student_id=typed), roster=stripped)
+    book = gradebook_of(graded(name, student_id=typed), roster=stripped)
     assert ([row.student_id for row in book.rows], causes(book)[0]) == (
         ids,
         ("", ProblemCause.ROSTER),

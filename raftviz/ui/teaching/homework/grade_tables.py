@@ -23,7 +23,6 @@ from raftviz.teaching.homework.gradebook import (
     GradeRow,
     ProblemCause,
     QuestionSummary,
-    SplitWork,
 )
 from raftviz.teaching.homework.submission_files import distinct_names
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -159,7 +158,7 @@ class StudentTable(_ReadOnlyTable):
         self.setSortingEnabled(False)
         self._fill(
             ("Student id", "Name", _heading("Total", book.possible), *items),
-            ((row.student_id, _student_row(row, self.earlier)) for row in book.rows),
+            ((row.key, _student_row(row, self.earlier)) for row in book.rows),
         )
         for at, column in enumerate(book.columns, FIRST_ITEM):
             if header := self.horizontalHeaderItem(at):
@@ -192,11 +191,13 @@ class FactTable(_ReadOnlyTable):
 
     best_results_toggled = Signal(object)
     """Emitted with a ``SplitWork`` to use its gains. If it has none, the teacher takes the points back."""
+    decision_wanted = Signal(object)
+    """Emitted with a ``SharedId`` when the teacher wants to say whose files it's in."""
 
     def __init__(self) -> None:
         super().__init__("To check", stretched=(1,))
         self.buttons: dict[str, QPushButton] = {}
-        """The buttons for the best results, by the ids of their students."""
+        """The buttons for best results and shared ids, by the ids."""
         self.setShowGrid(False)
         self.setAlternatingRowColors(True)
         self.horizontalHeader().hide()
@@ -204,11 +205,14 @@ class FactTable(_ReadOnlyTable):
 
     def show_book(self, book: Gradebook) -> None:
         """Show the facts of these grades. Each begins with its student, or else with its file."""
-        names, rows = {row.student_id: row.name for row in book.rows}, []
+        names, rows = {row.key: row.name for row in book.rows}, []
         files = distinct_names(
             [*(row.file for row in book.rows), *(problem.file for problem in book.problems)]
         )
-        counting = {row.student_id: row.file for row in book.rows}
+        counting = {row.key: row.file for row in book.rows}
+        for shared in book.shared_ids:
+            subject = f"Student id {shared.authors[0].typed_id}"
+            rows.append(("", _fact_cells(subject, as_sentence(shared.sentence))))
         for split in book.split_work:
             cells = _fact_cells(names[split.student_id], as_sentence(split.sentence))
             rows.append((split.student_id, cells))
@@ -224,23 +228,28 @@ class FactTable(_ReadOnlyTable):
             if is_other_file and problem.cause is not ProblemCause.DUPLICATE:
                 sentence = f"{files[problem.file]}\n{sentence}"
             rows.append((problem.student_id, _fact_cells(subject, sentence, problem.file)))
-        self._fill(("Student or file", "Fact", *(["Action"] if book.split_work else [])), rows)
+        actions = ["Action"] if book.split_work or book.shared_ids else []
+        self._fill(("Student or file", "Fact", *actions), rows)
         self.buttons = {}
-        for at, split in enumerate(book.split_work):
+        for at, shared in enumerate(book.shared_ids):
+            text = "Decide…" if shared.is_open else "Change…"
+            button = option_button(text, partial(self.decision_wanted.emit, shared))
+            self._add_button(at, button, f"id {shared.authors[0].typed_id}")
+        for at, split in enumerate(book.split_work, len(book.shared_ids)):
             if split.gains or split.is_taken:
-                self._add_button(at, split, names[split.student_id])
+                text = "Use best results" if split.gains else "Undo change"
+                button = option_button(text, partial(self.best_results_toggled.emit, split))
+                self._add_button(at, button, split.student_id)
 
-    def _add_button(self, row: int, split: SplitWork, name: str) -> None:
-        text = "Use best results" if split.gains else "Undo change"
-        button = option_button(text, partial(self.best_results_toggled.emit, split))
-        button.setAccessibleDescription(name)
+    def _add_button(self, row: int, button: QPushButton, key: str) -> None:
+        button.setAccessibleDescription(self.model().index(row, 0).data())
         cell, item = QWidget(), _SortedCell("")
         row_layout(cell, button, margins=0)
         self.setCellWidget(row, 2, cell)
         item.setSizeHint(button.sizeHint() + QSize(2 * _PADDING_PX, 2 * _PADDING_PX))
         self.setItem(row, 2, item)
         QWidget.setTabOrder([self, *self.buttons.values()][-1], button)
-        self.buttons[split.student_id] = button
+        self.buttons[key] = button
 
 
 def _fact_cells(subject: str, sentence: str, tip: str = "") -> list[_SortedCell]:
@@ -272,9 +281,11 @@ def _heading(title: str, possible: float) -> str:
 
 
 def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell, ...]:
-    points, before = row.final_total, earlier.get(row.student_id)
+    points, before = row.final_total, earlier.get(row.key)
     text = "" if points is None else f"{points:g}"
-    if not (text or row.file):
+    if row.is_undecided:
+        text = "shared id"
+    elif not (text or row.file):
         text = "not graded" if row.has_refused_upload else "no file"
     notes = ["late"] if row.is_late else []
     if before not in (None, points):

@@ -12,7 +12,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.teaching.homework.grade_table import as_csv, empty_total_reason, import_hint, left_out
-from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, SplitWork
+from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, SharedId, SplitWork
 from raftviz.teaching.homework.roster import TableForm
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -31,6 +31,7 @@ from raftviz.ui.teaching.homework.grade_tables import (
     StudentTable,
 )
 from raftviz.ui.teaching.homework.grading_job import ROSTER_KINDS, GradingJob
+from raftviz.ui.teaching.homework.shared_id_dialog import SharedIdDialog
 from raftviz.ui.teaching.homework.work_page import WorkPage
 
 _MOST_NAMES = 3
@@ -59,6 +60,7 @@ class GradesDialog(Dialog):
         self.grades.student_chosen.connect(lambda id_, at: self.show_student(id_, at - FIRST_ITEM))
         self.facts.student_chosen.connect(lambda id_, _: self.show_student(id_))
         self.facts.best_results_toggled.connect(self._toggle_best_results)
+        self.facts.decision_wanted.connect(self._ask_whose_files)
         self.work = WorkPage(context)
         self.work.changed.connect(self._show_changed_points)
         self.work.left.connect(self.show_tables)
@@ -138,7 +140,7 @@ class GradesDialog(Dialog):
     def show_job(self, job: GradingJob) -> None:
         """Show the tables after the files, the assignment or the roster have changed."""
         is_same = job is not self.job and job.assignment.id == self.job.assignment.id
-        totals = {row.student_id: row.final_total for row in self.book.rows}
+        totals = {row.key: row.final_total for row in self.book.rows}
         self.job, self.grades.earlier = job, totals if is_same else {}
         self.show_tables()
         self.refresh()
@@ -165,9 +167,14 @@ class GradesDialog(Dialog):
         self.job.remember()
         self.refresh()
 
+    def _ask_whose_files(self, shared: SharedId) -> None:
+        dialog = SharedIdDialog(self, self.job, shared)
+        dialog.accepted.connect(self.refresh)
+        self._context.open_dialog(dialog)
+
     def _toggle_best_results(self, split: SplitWork) -> None:
-        row = next(row for row in self.book.rows if row.student_id == split.student_id)
-        totals = {other.student_id: other.final_total for other in self.book.rows}
+        row = next(row for row in self.book.rows if row.key == split.student_id)
+        totals = {other.key: other.final_total for other in self.book.rows}
         try:
             if split.gains:
                 self.job.use_best_results(row, split.gains)
@@ -266,7 +273,7 @@ def _summary(book: Gradebook) -> str:
 def _changed_totals(book: Gradebook, earlier: dict[str, float | None]) -> str:
     names: dict[str, list[str]] = {"Lower": [], "Higher": [], "Empty": [], "New": []}
     for row in book.rows:
-        old, new = earlier.get(row.student_id), row.final_total
+        old, new = earlier.get(row.key), row.final_total
         if old is not None and new is not None and old != new:
             names["Lower" if new < old else "Higher"].append(row.name)
         elif old != new:
@@ -286,7 +293,11 @@ def _warnings(book: Gradebook) -> list[str]:
     settled = (split for split in book.split_work if split.is_taken and not split.gains)
     if skipped := sum(not problem.is_graded for problem in book.problems_apart_from(settled)):
         sentences.append(f"Not counted: {counted(skipped, 'file')}. See “To check”.")
-    if waiting := sum(bool(row.file) and row.final_total is None for row in book.rows):
+    if any(shared.is_open for shared in book.shared_ids):
+        sentences.append(
+            "Different names have the same id. Decide whose files they are under “To check”."
+        )
+    if waiting := sum(bool(row.file) and None in row.points for row in book.rows):
         cause = "code was not checked" if book.has_unchecked_code else "an item has no points"
         sentences.append(f"The total is empty for {counted(waiting, 'student')}, because {cause}.")
     return sentences

@@ -15,14 +15,17 @@ from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import (
     changes_path,
+    read_authors,
     read_changes,
     remove_best_results,
     remove_change,
+    save_authors,
     save_best_results,
     save_change,
 )
 from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.gradebook import (
+    Author,
     FileChoice,
     Gradebook,
     GradeRow,
@@ -52,6 +55,7 @@ class GradingJob:
         self.runs_code = False
         self.progress = 0.0
         self._changes: Sequence[PointChange] = ()
+        self._authors: Sequence[Author] = ()
         self.files = [
             Path(line) for line in self._stored("files").splitlines() if path_exists(line)
         ]
@@ -94,7 +98,7 @@ class GradingJob:
     def grading(self, replays: Replays) -> Generator[None, None, None]:
         """Read and grade the files in short steps. Raises GradingError or ScriptError."""
         self.remember()
-        self._changes = read_changes(changes_path(self.path), self.assignment.id)
+        self._read_changes()
         self.results = ClassResults(self.assignment)
         steps = grade_files(
             self.assignment,
@@ -109,6 +113,10 @@ class GradingJob:
                     self.progress = news.done / max(1, news.total)
                 yield
 
+    def _read_changes(self) -> None:
+        self._changes = read_changes(changes_path(self.path), self.assignment.id)
+        self._authors = read_authors(changes_path(self.path), self.assignment.id)
+
     def corrected(self, path: Path) -> "GradingJob | None":
         """Return the same job for the assignment in this file, or None if it is another assignment.
 
@@ -117,14 +125,14 @@ class GradingJob:
         job = GradingJob(self._preferences, path)
         if job.assignment.id != self.assignment.id:
             return None
-        if self._changes and not changes_path(path).exists():
+        if (self._changes or self._authors) and not changes_path(path).exists():
             write_atomically(changes_path(path), changes_path(self.path).read_bytes())
         job.files, job.runs_code = self.files, self.runs_code
         return job
 
     def gradebook(self) -> Gradebook:
         """Return the grades. This replays nothing."""
-        return self.results.gradebook(self.roster, self.choice, self._changes)
+        return self.results.gradebook(self.roster, self.choice, self._changes, self._authors)
 
     def change(self, row: GradeRow, at: int, points: float | None, remark: str = "") -> None:
         """Save a student's points for the item with this index. None removes the change.
@@ -137,6 +145,11 @@ class GradingJob:
         else:
             change = PointChange(row.student_id, item.id, points, item.points, remark, row.name)
             self._changes = save_change(file, self.assignment.id, row, change)
+
+    def correct_authors(self, authors: Sequence[Author]) -> None:
+        """Save whose files share an id. Raises ScriptError."""
+        save_authors(changes_path(self.path), self.assignment.id, authors)
+        self._read_changes()
 
     def use_best_results(self, row: GradeRow, gains: Sequence[PointChange]) -> None:
         """Save the points from a student's other files. Raises ScriptError."""

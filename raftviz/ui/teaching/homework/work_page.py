@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QPushButton, QWidget
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ENDING
 from raftviz.teaching.homework.assignment import AssignmentItem
+from raftviz.teaching.homework.grade_table import empty_total_reason
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.student_work import AnsweredQuestion, ItemWork, TaskRun, work_on
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
@@ -114,7 +115,9 @@ class ItemCard(QFrame):
         set_style_property(self.note, "tone", "accent" if is_changed else "muted")
         if self.undoing.hasFocus():
             self.changing.setFocus()
-        self.undoing.setVisible(is_changed)
+        # A change is stored under the student's id, so it has to wait until only one student has that id.
+        self.changing.setEnabled(not row.is_undecided)
+        self.undoing.setVisible(is_changed and not row.is_undecided)
 
 
 def _selectable(label: QLabel) -> QLabel:
@@ -229,8 +232,10 @@ class WorkPage(QWidget):
         self._name.setToolTip(row.file)
         self._total.setText(f"{total} of {book.possible:g}")
         problems = book.problems_apart_from(book.split_work)
-        facts = [fact.sentence for fact in problems if fact.student_id == row.student_id]
-        facts += (split.sentence for split in book.split_work if split.student_id == row.student_id)
+        facts = [fact.sentence for fact in problems if fact.student_id == row.key]
+        facts += (split.sentence for split in book.split_work if split.student_id == row.key)
+        if row.is_undecided:
+            facts.append(f"{empty_total_reason(row)}. Say whose files these are under “To check”")
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))
         for at, card in enumerate(self.cards):
@@ -255,4 +260,4 @@ class WorkPage(QWidget):
 
 
 def _row_of(book: Gradebook, student_id: str) -> GradeRow:
-    return next(row for row in book.rows if row.student_id == student_id)
+    return next(row for row in book.rows if row.key == student_id)

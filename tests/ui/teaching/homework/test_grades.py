@@ -25,6 +25,7 @@ from raftviz.ui.teaching.homework import grading_job
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
+from raftviz.ui.teaching.homework.shared_id_dialog import SharedIdDialog
 from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, hand_in, submission, work
 from tests.ui.teaching.homework.homework_window import cells, save_in, shown
 from tests.ui.user import Person, SharedWindow
@@ -190,6 +191,25 @@ def test_changed_points_stay_until_they_are_undone(person: Person, wrong: Grades
     open_first_student(again)
     again.work.cards[0].undoing.click()
     assert totals(again) == ["0"]
+
+
+@pytest.fixture
+def shared(grades_of) -> GradesDialog:
+    """The grades of two students with one id. Only Bob has chosen the correct answer."""
+    return grades_of(("1", "Ada", work(0, QUESTION)), ("1", "Bob", work(1, QUESTION)))
+
+
+def test_students_with_one_id_have_their_own_work(shared: GradesDialog) -> None:
+    shared.grades.cellClicked.emit(1, 0)
+    assert shared.work.cards[0].points.text().startswith("2")
+
+
+def test_a_decision_about_a_shared_id_stays(person: Person, shared: GradesDialog) -> None:
+    shared.facts.buttons["id 1"].click()
+    dialog = shown(person, SharedIdDialog)
+    dialog.ids[1].setText("2")
+    dialog.saving.click()
+    assert totals(shared) == totals(open_again(person)) == ["0", "2"]
 
 
 def test_impossible_points_are_refused(person: Person, wrong: GradesDialog) -> None:
