@@ -73,9 +73,10 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     "--count",
     "choice",
     type=click.Choice([choice.value for choice in FileChoice]),
-    default=FileChoice.BEST.value,
+    default=FileChoice.ALL.value,
     show_default=True,
-    help="The file that counts if a student has handed in several files.",
+    help="The file that counts if a student has handed in several files. With all, it's the best file, "
+    "plus the work that only the others have.",
 )
 @click.option(
     "--run-code",

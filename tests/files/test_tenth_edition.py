@@ -22,6 +22,7 @@ from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import changes_path, read_changes
 from raftviz.teaching.homework.class_results import ClassResults
+from raftviz.teaching.homework.gradebook import FileChoice
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
@@ -108,7 +109,11 @@ class TestHomework:
         assert points == stored("points")[f"{student}-{store.student_id()}"]
 
     def test_the_same_files_count(self, work):
-        assert stored_results.grades(graded(work).gradebook()) == stored("grades")["computed"]
+        book = graded(work).gradebook(choice=FileChoice.BEST)
+        assert stored_results.grades(book) == stored("grades")["computed"]
+
+    def test_split_work_gets_its_best_results_by_default(self, work):
+        assert stored_results.grades(graded(work).gradebook()) == stored("grades")["best results"]
 
     def test_a_best_result_keeps_its_points_and_its_file(self, work):
         changes = read_changes(changes_path(work / "week.plan.md"), assignment(work).id)

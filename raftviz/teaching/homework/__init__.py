@@ -31,7 +31,8 @@ Personal test
 Roster
     The list of a course's students, for example from Moodle or Canvas. It helps to find the owner of a file.
 The file that counts
-    If a student hands in several files, the one that gives the points. By default, this is the best one.
+    If a student hands in several files, the one that gives the points. By default, that's the best one,
+    and the others add the work it's missing.
 
 Read in this order:
 

@@ -59,7 +59,7 @@ RUNS_CODE = "runs the student's code"
 
 PAGE_RULES = "Only questions give points. Your first answer counts. “Play” does a task for you."
 
-ONE_FILE_RULE = "Only one file counts, so give all your answers on one device."
+ONE_FILE_RULE = "Give all your answers on one device, so they end up in one file."
 
 PAGE_FILE_RULE = f"{ONE_FILE_RULE} A browser and the raftviz window do not share answers."
 

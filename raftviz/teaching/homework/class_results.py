@@ -34,7 +34,12 @@ from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_
 from raftviz.teaching.homework.scoring import with_checked_code
 from raftviz.teaching.homework.second_tries import second_tries
 from raftviz.teaching.homework.shared_ids import shared_ids
-from raftviz.teaching.homework.split_work import is_superseded, split_work
+from raftviz.teaching.homework.split_work import (
+    additions,
+    is_superseded,
+    split_work,
+    with_additions,
+)
 from raftviz.teaching.homework.student_record import (
     StudentRecord,
     choose_file,
@@ -90,11 +95,11 @@ class ClassResults:
     def gradebook(
         self,
         roster: Roster | None = None,
-        choice: FileChoice = FileChoice.BEST,
+        choice: FileChoice = FileChoice.ALL,
         changes: Sequence[PointChange] = (),
         authors: Sequence[Author] = (),
     ) -> Gradebook:
-        """Return the result. By default, a student's file with the most points counts.
+        """Return the result. By default, a student's file with the most points counts, plus work that it's missing.
 
         So no one can lower the points of a student by handing in a file with this student's id.
         ``changes`` and ``authors`` are the teacher's corrections.
@@ -114,9 +119,13 @@ class ClassResults:
         claims = claims_of(files, index, authors)
         students, problems = students_with_files(roster, index, claims, problems)
         for student in students:
+            if choice is FileChoice.ALL and not student.is_undecided:
+                student.additions = additions(self._assignment, student)
             problems += choose_file(student, choice)
             problems += student_problems(student, has_roster=roster is not None)
             problems += second_tries(self._assignment, student)
+            if student.additions:
+                student.files[0] = with_additions(student)
         students.sort(key=lambda record: (alphabetical(record.name), alphabetical(record.id)))
         problems += self._assign_changes(students, index, changes)
         problems += [*self._outdated_items(students), *self._identical_work(students)]

@@ -93,11 +93,13 @@ class GradeColumn:
 
 
 class FileChoice(StrEnum):
-    """Which of a student's files counts."""
+    """Which of a student's files count."""
 
     FIRST = "first"
     LAST = "last"
     BEST = "best"
+    ALL = "all"
+    """The best file, plus the work that only the other files have."""
 
 
 @attrs.frozen
@@ -298,7 +300,7 @@ class SplitWork:
     gains: tuple[PointChange, ...]
     """The changes that would give each item its best result."""
     is_taken: bool
-    """Whether the student's row already has points from another file."""
+    """Whether the student's row has points from another file that the teacher can take back."""
     sources: Mapping[int, str]
     """The files that have earned these points, by the indexes of the items."""
 

@@ -1,4 +1,6 @@
-"""Find the points that a student loses because the work is split over several files, and only one counts."""
+"""Join work that a student has split over several files, and find the points that are still left out."""
+
+from collections.abc import Sequence
 
 import attrs
 
@@ -9,6 +11,7 @@ from raftviz.teaching.homework.gradebook import (
     Effort,
     ItemScore,
     PointChange,
+    Score,
     SplitWork,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
@@ -18,13 +21,40 @@ from raftviz.teaching.homework.student_record import StudentRecord
 OTHER_ANSWERS = ", which has different first answers"
 
 
+def additions(assignment: Assignment, student: StudentRecord) -> dict[int, GradedFile]:
+    """Return the files that add work to the student's best file, by the indexes of the items.
+
+    A second try adds nothing: that's work after a shown solution, or with different first answers.
+    """
+    found = {}
+    for own in student.files[:1]:
+        for at, item in enumerate(own.score.items):
+            others = [
+                file
+                for file in student.files[1:]
+                if not differing_answers(assignment, at, (own, file))
+            ]
+            can_grow = others and not (item.forfeits or item.is_unchecked_code)
+            if can_grow and (file := _better_file(item, others, at, 0)):
+                found[at] = file
+    return found
+
+
+def with_additions(student: StudentRecord) -> GradedFile:
+    """Return the student's first file with the results that the other files add."""
+    own = student.files[0]
+    items = (student.additions.get(at, own).score.items[at] for at in range(len(own.score.items)))
+    return attrs.evolve(own, score=Score(tuple(items)))
+
+
 def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | None:
     """Return what the student's other files can add or have added, or None if this is nothing.
 
     Files that answer the same questions are second tries. The teacher's choice of a file decides between them.
     """
     is_split = len({_coverage(file) for file in student.files}) > 1
-    gains, missing, taken, sources = [], [], [], {}
+    gains, missing, taken = [], [], []
+    sources = {at: file.file for at, file in student.additions.items()}
     for at, item in enumerate(assignment.items):
         change = student.changes.get(item.id)
         if change and not change.is_best_result:
@@ -32,7 +62,7 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
         given = change.points_of(item.points, student.scores(at)) if change else 0
         if change and (source := _source_of(student, at, change)):
             sources[at] = source.file
-        if is_split and (file := _better_file(student, at, given)):
+        if is_split and (file := _better_file(student.scores(at)[0], student.files[1:], at, given)):
             best, result = file.score.items[at], "unchecked code"
             if best.is_checked:
                 result = f"{best.points:g} of {item.points:g}"
@@ -44,14 +74,27 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
             missing.append(f"“{item.title}” has {result} in {place}")
         elif change:
             taken.append(f"“{item.title}” has {given:g} of {item.points:g} from another file")
-    if not (missing or taken):
+    if not (missing or taken or student.additions):
         return None
-    start = "you gave each item its best result"
-    if missing:
-        counting = student.file_label(student.files[0])
-        start = f"the student's {len(student.files)} files cover different work, but only {counting} counts"
+    start = (
+        _opening(assignment, student)
+        if missing or student.additions
+        else "you gave each item its best result"
+    )
     sentence = without_control_characters(". ".join((start, *missing, *taken)))
     return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken), sources=sources)
+
+
+def _opening(assignment: Assignment, student: StudentRecord) -> str:
+    start = f"the student's {len(student.files)} files cover different work"
+    counting = student.file_label(student.files[0])
+    if not student.additions:
+        return f"{start}, but only {counting} counts"
+    added = (
+        f"“{assignment.items[at].title}” from {student.file_label(file)}"
+        for at, file in student.additions.items()
+    )
+    return f"{start}. {counting} counts, plus {', '.join(added)}"
 
 
 def is_superseded(student: StudentRecord, at: int, change: PointChange) -> bool:
@@ -85,16 +128,17 @@ def _source_of(student: StudentRecord, at: int, change: PointChange) -> GradedFi
     return None
 
 
-def _better_file(student: StudentRecord, at: int, given: float) -> GradedFile | None:
-    """Return the best file for an item, if it beats the file that counts and the ``given`` points."""
-    own = student.files[0].score.items[at]
+def _better_file(
+    own: ItemScore, others: Sequence[GradedFile], at: int, given: float
+) -> GradedFile | None:
+    """Return the best of the other files for an item, if it beats ``own`` and the ``given`` points."""
 
     def rank(file: GradedFile) -> tuple[float, bool]:
         item = file.score.items[at]
         can_pass = item.is_unchecked_code and not own.is_unchecked_code
         return item.possible if can_pass else item.points, item.is_checked
 
-    best = max(student.files[1:], key=rank)
+    best = max(others, key=rank)
     points, _ = rank(best)
     return best if points > given and _improves(own, points) else None
 

@@ -36,6 +36,14 @@ class StudentRecord:
     changes: dict[str, PointChange] = attrs.Factory(dict)
     has_refused_upload: bool = False
     is_undecided: bool = False
+    additions: dict[int, GradedFile] = attrs.Factory(dict)
+    """The other files whose work counts, by the indexes of their items."""
+
+    @property
+    def counting_files(self) -> list[GradedFile]:
+        """The first file, and those that add work to it."""
+        added = [file for file in self.files[1:] if file in self.additions.values()]
+        return [*self.files[:1], *added]
 
     @property
     def key(self) -> str:
@@ -66,13 +74,13 @@ class StudentRecord:
 
 
 def is_late(student: StudentRecord) -> bool:
-    """Return whether the platform marks the file that counts as late."""
+    """Return whether the platform marks a file that counts as late."""
     if not student.files:
         return False
     upload, listed = upload_of(student.files[0].file), student.listed
     # In Moodle, the worksheet of another assignment has other numbers.
     is_marked = listed is not None and listed.is_late and upload.upload_id in ("", listed.upload_id)
-    return upload.is_late or is_marked
+    return is_marked or any(upload_of(file.file).is_late for file in student.counting_files)
 
 
 def student_problems(student: StudentRecord, *, has_roster: bool) -> Iterator[FileProblem]:
@@ -81,8 +89,8 @@ def student_problems(student: StudentRecord, *, has_roster: bool) -> Iterator[Fi
         if not student.has_refused_upload:
             yield student.problem(ProblemCause.MISSING, f"no file of {student.label} was graded")
         return
-    file = student.files[0]
-    yield from (attrs.evolve(note, student_id=student.key) for note in file.notes)
+    for file in student.counting_files:
+        yield from (attrs.evolve(note, student_id=student.key) for note in file.notes)
     if is_late(student):
         yield student.problem(
             ProblemCause.LATE, f"the platform marks the work of {student.label} as late"
@@ -99,7 +107,7 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
     if len(student.files) < 2:
         return []
     reason = "no other has more points"
-    if choice is not FileChoice.BEST:
+    if choice in (FileChoice.FIRST, FileChoice.LAST):
         if ordered := _in_order(student.files, is_reversed=choice is FileChoice.LAST):
             student.files, source = ordered
             reason = f"it is the {choice} {source}"
@@ -113,8 +121,8 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
         f"{len(others) + 1} files belong to the student id {student.id}. The file {names[best.file]} "
         f"of {best.name} counts, because {reason}"
     )
-    problems = [student.problem(ProblemCause.DUPLICATE, words)]
-    for file in others:
+    problems = [] if student.additions else [student.problem(ProblemCause.DUPLICATE, words)]
+    for file in (file for file in others if file not in student.additions.values()):
         words = (
             f"the file {names[file.file]} of {file.name} belongs to the same student id {student.id} as "
             f"{names[best.file]}, which counts instead. Points: {points_text(file)} in the first, and "

@@ -34,12 +34,12 @@ def item_score(item_id, marks):
     return ItemScore(item_id, 1, 4, marks.count("+"), answers, marks != "?", effort=effort)
 
 
-def book_of(*files, **options):
+def book_of(*files, choice=FileChoice.BEST, **options):
     results = ClassResults(assignment(TEXT))
     for time_s, marks in enumerate(files, 1):
         score = Score(tuple(map(item_score, IDS, marks)))
         results.add(GradedFile(f"file{time_s}", "1", "Ada", score, {}, (), handed_in_s=time_s))
-    return results.gradebook(**options)
+    return results.gradebook(choice=choice, **options)
 
 
 def gains_of(*files, **options):
@@ -51,6 +51,25 @@ def gains_of(*files, **options):
 def test_the_gains_give_each_item_its_best_result(choice, others):
     gains = gains_of(BROWSER, *others, choice=choice)
     assert book_of(BROWSER, *others, choice=choice, changes=gains).rows[0].points == (0.75, 1)
+
+
+@pytest.mark.parametrize("begun", ["", "+"])
+def test_by_default_split_work_keeps_all_its_points(begun):
+    book = results_at(3, (("++-", ""), (begun, "+++"))).gradebook()
+    assert (book.rows[0].points, book.problems) == ((2, 3), ())
+
+
+def test_added_work_is_shown_from_its_own_file():
+    book = (results := results_at(3)).gradebook()
+    assert [file.file for file in results.graded_files(book, book.rows[0])] == ["file1", "file2"]
+
+
+def test_a_second_try_is_not_added():
+    assert book_of(BROWSER, ("-", "++++"), choice=FileChoice.ALL).rows[0].points == (0, 1)
+
+
+def test_unchecked_code_in_another_file_leaves_the_total_empty():
+    assert book_of(WINDOW, ("?", ""), choice=FileChoice.ALL).rows[0].final_total is None
 
 
 def test_a_file_that_continues_an_earlier_one_is_no_split():
@@ -109,15 +128,15 @@ def results_at(points, files=(("++-", ""), ("", "+++"))):
 
 
 def test_a_best_result_keeps_its_file_when_the_item_gets_more_points():
-    [split], results = results_at(4).gradebook().split_work, results_at(12)
-    book = results.gradebook(changes=split.gains)
+    [split], results = results_at(4).gradebook(choice=FileChoice.BEST).split_work, results_at(12)
+    book = results.gradebook(choice=FileChoice.BEST, changes=split.gains)
     assert [file.file for file in results.graded_files(book, book.rows[0])] == ["file1", "file2"]
 
 
 def book_at_12(stored_points, *files, remark="best result of all handed-in files"):
     """The first item had 4 possible points when its change was stored."""
     change = PointChange("1", IDS[0], stored_points, 4, remark)
-    return results_at(12, files).gradebook(changes=[change])
+    return results_at(12, files).gradebook(choice=FileChoice.BEST, changes=[change])
 
 
 @pytest.mark.parametrize(

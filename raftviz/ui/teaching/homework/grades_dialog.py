@@ -35,6 +35,12 @@ from raftviz.ui.teaching.homework.shared_id_dialog import SharedIdDialog
 from raftviz.ui.teaching.homework.work_page import WorkPage
 
 _MOST_NAMES = 3
+_CHOICES = {
+    FileChoice.FIRST: "The first file counts",
+    FileChoice.LAST: "The last file counts",
+    FileChoice.BEST: "The best file counts",
+    FileChoice.ALL: "All files count",
+}
 _READERS = {
     TableForm.SPREADSHEET: "a spreadsheet",
     TableForm.MOODLE: "Moodle",
@@ -83,7 +89,7 @@ class GradesDialog(Dialog):
             tip="Change texts, points or correct answers, or remove an item. Then raftviz grades again.",
         )
         self.roster = push_button("", self._ask_for_roster)
-        choices = ((f"The {choice} file counts", choice.value) for choice in FileChoice)
+        choices = ((text, choice.value) for choice, text in _CHOICES.items())
         self.choice = ComboBox("Which file counts", choices)
         self.choice.setToolTip("Choose which file counts if a student has handed in several.")
         self.choice.activated.connect(self._use_choice)

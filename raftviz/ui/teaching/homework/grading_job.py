@@ -60,7 +60,7 @@ class GradingJob:
             Path(line) for line in self._stored("files").splitlines() if path_exists(line)
         ]
         self.choice = {choice.value: choice for choice in FileChoice}.get(
-            self._stored("choice"), FileChoice.BEST
+            self._stored("choice"), FileChoice.ALL
         )
         self.roster: Roster | None = None
         self.roster_fault = ""

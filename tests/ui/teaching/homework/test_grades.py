@@ -122,7 +122,7 @@ def test_enter_opens_a_student_and_esc_leads_back(wrong: GradesDialog) -> None:
 
 
 @pytest.fixture
-def split(person: Person, tmp_path: Path) -> GradesDialog:
+def joined(person: Person, tmp_path: Path) -> GradesDialog:
     """The grades of one student who has handed in one file for each of two items."""
     text = QUESTION + PLAN.removeprefix(HEAD)
     (tmp_path / "week.plan.md").write_text(text, encoding="utf-8")
@@ -132,6 +132,17 @@ def split(person: Person, tmp_path: Path) -> GradesDialog:
         hand_in(tmp_path / "class", attrs.evolve(submission(text=text), evidence=own), f"{at}-")
     person.drop(tmp_path / "week.plan.md", tmp_path / "class")
     return start(person)
+
+
+def test_split_work_counts_by_default(joined: GradesDialog) -> None:
+    assert (joined.facts.rowCount(), totals(joined), joined.warning.text()) == (1, ["8"], "")
+
+
+@pytest.fixture
+def split(joined: GradesDialog) -> GradesDialog:
+    """The same grades, in which only the best file counts."""
+    QTest.keyClick(joined.choice, Qt.Key.Key_Up)
+    return joined
 
 
 def test_split_work_is_listed_once_and_changes_no_total(split: GradesDialog) -> None:
@@ -247,7 +258,7 @@ def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesD
     Person(wrong, person.clock).drop(wrong.job.path.with_name("roster.csv"))
     QTest.keyClick(wrong.choice, Qt.Key.Key_Up)
     again = open_again(person)
-    assert (again.grades.student_ids, again.job.choice) == (["1", "2"], FileChoice.LAST)
+    assert (again.grades.student_ids, again.job.choice) == (["1", "2"], FileChoice.BEST)
 
 
 def test_a_roster_can_be_dropped_first(person: Person, wrong: GradesDialog, tmp_path: Path) -> None:
