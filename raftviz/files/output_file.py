@@ -63,7 +63,7 @@ class OutputKind(Enum):
             r'|Student,ID,SIS User ID,SIS Login ID,Section,(?:[^,]*|".*")\r\nPoints Possible,.*)\r\n'
         ),
     )
-    PDF = "an unedited PDF that raftviz exported", _unedited_pdf(_pdf_text(GENERATOR))
+    PDF = "an unedited picture or handout from raftviz", _unedited_pdf(_pdf_text(GENERATOR))
     # The exam's own file beside it vouches for this one, so the creator may be missing.
     EXAM_PDF = (
         "an unedited printout of this exam",
