@@ -11,7 +11,7 @@ from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.reasons import Because, explain
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Candidate, Follower, Leader, Server
-from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Transition
+from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Timer, Transition
 
 
 def handle_append_entries(
@@ -40,7 +40,9 @@ def handle_append_entries(
     # up to the last new entry. This is the Log Matching Property (§5.3).
     if not rules.entries_match(server.log, request.prev_log_index, request.prev_log_term):
         rejection = _rejection_as_candidate(cluster, receiver, request)
-        return rejection or _reject_entries(cluster, server, request, because)
+        return rejection or _reject_entries(
+            cluster, server, request, because, rules.timer_after_rejection()
+        )
     # 3. Delete conflicting entries. 4. Append the new entries (§5.3).
     if request.entries:
         conflict = first_conflict(server.log, request.entries)
@@ -90,9 +92,7 @@ def _rejection_as_candidate(
     """Let a candidate reject entries without following the leader. In correct Raft, this never happens."""
     if type(server.role) is not Candidate or cluster.rules.follows_despite_mismatch():
         return None
-    # The election timer continues. So the response confirms no round, because a lease would rely on it.
-    rejection = _reject_entries(cluster, server, replace(request, round=0), ())
-    return replace(rejection, timer=KEEP)
+    return _reject_entries(cluster, server, request, (), KEEP)
 
 
 def _rejection_for_conflict(
@@ -114,11 +114,11 @@ def _rejection_for_conflict(
     server = server.with_log(server.log.truncate_from(kept + 1))
     values = {"leader": request.leader_id, "index": kept + 1, "conflict": conflict}
     because += explain(why.DELETE_BEFORE_CONFLICT, server.id, **values)
-    return _reject_entries(cluster, server, request, because)
+    return _reject_entries(cluster, server, request, because, FOLLOW)
 
 
 def _reject_entries(
-    cluster: Cluster, server: Server, request: AppendEntriesRequest, because: Because
+    cluster: Cluster, server: Server, request: AppendEntriesRequest, because: Because, timer: Timer
 ) -> Transition:
     """Reject entries, because the log lacks the entry before them or has a different entry there.
 
@@ -126,10 +126,13 @@ def _reject_entries(
     """
     log, index = server.log, request.prev_log_index
     because += narration.entries_rejected(server, request)
-    if log.term_at(index) is None:
-        return _reject(server, request, because, log.last_index + 1)
-    conflict = cluster.rules.conflict_at(log, index, request.prev_log_term)
-    return _reject(server, request, because, *conflict)
+    conflict = log.last_index + 1, 0
+    if log.term_at(index) is not None:
+        conflict = cluster.rules.conflict_at(log, index, request.prev_log_term)
+    if timer is KEEP:
+        # A lease relies on the timer's reset, so this response must not confirm the leader's round.
+        request = replace(request, round=0)
+    return replace(_reject(server, request, because, *conflict), timer=timer)
 
 
 def _reject(

@@ -20,7 +20,7 @@ from raftviz.raft.messages import (
 from raftviz.raft.quorum import Configuration, is_quorum, quorum_index
 from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.state_machine import Replica
-from raftviz.raft.transition import ELECTION, KEEP, Timer
+from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Timer
 
 
 def accepts_term(current_term: int, message_term: int) -> bool:
@@ -142,6 +142,14 @@ def follows_despite_mismatch() -> bool:
     It does, because the leader has won the election, whatever the candidate's log contains.
     """
     return True
+
+
+def timer_after_rejection() -> Timer:
+    """Return what happens to a follower's election timer when its log doesn't match a request (Figure 2).
+
+    The request still shows that the leader is working, so the follower resets its timer.
+    """
+    return FOLLOW
 
 
 def next_index_at_start(log: Log) -> int:
@@ -506,6 +514,8 @@ class Rules:
     kept_at_conflict: Callable[[int, int], int] = kept_at_conflict
     follows_despite_mismatch: Callable[[], bool] = follows_despite_mismatch
     next_index_after_rejection: Callable[[int, int, int], int] = next_index_after_rejection
+    vote_after_lost_quorum: Callable[[int], int] = extensions.vote_after_lost_quorum
+    timer_after_rejection: Callable[[], Timer] = timer_after_rejection
 
 
 RULES = Rules()

@@ -41,7 +41,9 @@ def send_heartbeats_with_tasks(cluster: Cluster, server: Server) -> Transition:
         heard = tasks.heard | {server.id}
         if not cluster.rules.keeps_leading(heard, cluster.configuration_of(server)):
             because = explain(why.LOSE_QUORUM, server.id, term=server.current_term, heard=heard)
-            return Transition(server.with_role(Follower()), because, timer=ELECTION)
+            vote = cluster.rules.vote_after_lost_quorum(server.voted_for)
+            follower = replace(server, role=Follower(), voted_for=vote)
+            return Transition(follower, because, timer=ELECTION)
         tasks = attrs.evolve(tasks, heard=frozenset())
     server = server.with_tasks(tasks)
     has_lease = cluster.options.reads == "lease"

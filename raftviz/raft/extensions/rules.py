@@ -33,6 +33,14 @@ def keeps_leading(heard: Collection[int], configuration: Configuration) -> bool:
     return is_quorum(heard, configuration)
 
 
+def vote_after_lost_quorum(voted_for: int) -> int:
+    """Return a leader's vote after CheckQuorum makes it step down (§5.2, dissertation §6.2).
+
+    Its term doesn't change, so it keeps the vote it cast for itself.
+    """
+    return voted_for
+
+
 def may_take_over(match_index: int, last_index: int) -> bool:
     """Return whether a server has all entries of the leader, so that it can take over (dissertation §3.10)."""
     return match_index >= last_index

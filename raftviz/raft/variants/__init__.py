@@ -81,6 +81,8 @@ VARIANTS: dict[str, Variant] = {
         electing.candidate_stays_after_rejection,
         committing.commit_index_decreases,
         replicating.rejection_counted_twice,
+        electing.deposed_forgets_vote,
+        electing.rejection_keeps_timer,
     )
 }
 """All typical bugs that a user can enable, by name."""

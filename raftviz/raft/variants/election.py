@@ -6,7 +6,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.messages import ServerMessage
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Server
-from raftviz.raft.transition import ELECTION, SAME, Timer
+from raftviz.raft.transition import ELECTION, KEEP, SAME, Timer
 from raftviz.raft.variants.variant import PROGRESS, Extension, Liveness, replaces
 
 
@@ -384,3 +384,45 @@ def candidate_stays_after_rejection() -> bool:
     election.
     """
     return False
+
+
+@replaces(
+    "vote_after_lost_quorum",
+    "§5.2, dissertation §6.2",
+    "With CheckQuorum, a leader forgets its vote when it steps down",
+    "election_safety",
+)
+def deposed_forgets_vote(voted_for: int) -> int:  # noqa: ARG001 - same signature as the rule
+    """Correct: a leader that loses its majority steps down in the same term, so it keeps its vote.
+
+    Mistake: the code clears the vote whenever a leader steps down. That's only right if the leader also
+    moves to a higher term. Hazelcast had this bug.
+
+    Effect: Election Safety is violated. If the old leader hasn't appended an entry yet, not even a no-op,
+    it can grant a late vote request from the term it won. That term then has a second leader.
+    """
+    return 0
+
+
+@replaces(
+    "timer_after_rejection",
+    "Figure 2, Followers; §5.2",
+    "Rejecting the leader's entries doesn't reset the election timer",
+    PROGRESS,
+    safety=False,
+    slowdown="how often the leader changes while it repairs a follower's log",
+    progress=Liveness.STUCK,
+)
+def rejection_keeps_timer() -> Timer:
+    """Correct: every request from the current leader resets the election timer, even if the logs differ.
+
+    Mistake: the code resets the timer only after the log check, so a rejection skips the reset. Redpanda
+    had this bug.
+
+    Effect: the cluster has unnecessary elections. A follower can time out while the leader is still looking
+    for an entry that matches. The follower's higher term then makes a working leader step down.
+
+    Safe: timers only decide when elections start, and Raft's safety doesn't depend on timing. But each new
+    leader starts the repair over. If it always takes longer than the timeout, the follower never catches up.
+    """
+    return KEEP

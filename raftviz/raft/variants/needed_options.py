@@ -38,7 +38,7 @@ _SKIP_TERMS = NeededOption(
 _NEEDS = {
     "lease_is_valid": _LEASES,
     **dict.fromkeys(("confirmed_round", "read_index", "read_is_ready"), _READ_INDEX),
-    "keeps_leading": _CHECK_QUORUM,
+    **dict.fromkeys(("keeps_leading", "vote_after_lost_quorum"), _CHECK_QUORUM),
     "hears_from_leader": attrs.evolve(
         _CHECK_QUORUM,
         is_met=lambda options: options.check_quorum or options.pre_vote or _LEASES.is_met(options),

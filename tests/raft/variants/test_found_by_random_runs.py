@@ -83,11 +83,13 @@ RARE = {
     "session_per_client": 1,
     "vote_saved_before_term": 83,
     "snapshot_clears_log": 33,
+    "deposed_forgets_vote": 0,
 }
 """Bugs with an effect only in situations that are rare in these simulations, and the seeds of runs that find them.
 
 An old leader answers a read after a long partition, a read arrives directly after a command has failed,
-copies of two requests arrive much later, a server crashes between two writes, or a snapshot ends before a log.
+copies of two requests arrive much later, a server crashes between two writes, a snapshot ends before a log,
+or a vote request outlasts a leader.
 """
 
 FOUND = [

@@ -1,15 +1,16 @@
-"""Tests of the bugs with which a candidate or a leader mishandles a rejection of entries."""
+"""Tests of the bugs with which a server mishandles a rejection of entries."""
 
 from msgspec.structs import replace
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Follower, Server
-from raftviz.raft.transition import KEEP
+from raftviz.raft.transition import FOLLOW, KEEP
 from raftviz.raft.variants import VARIANTS, variant_rules
 from tests.raft.builders import THREE, append, receive, server
 
 STAYING = Cluster.of_size(3, rules=variant_rules("candidate_stays_after_rejection"))
+IMPATIENT = Cluster.of_size(3, rules=variant_rules("rejection_keeps_timer"))
 MISMATCH = append(4, (3, 3))
 
 
@@ -49,3 +50,19 @@ def test_only_a_repeated_rejection_has_another_result_with_the_bug() -> None:
 
 def test_with_the_bug_the_next_index_stays_after_the_confirmed_entries() -> None:
     assert VARIANTS["rejection_counted_twice"].replacement(3, 2, 3) == 3
+
+
+def test_only_with_the_bug_a_rejection_leaves_the_timer_running() -> None:
+    timers = [receive(it, server(4, (1, 1)), 2, MISMATCH).timer for it in (THREE, IMPATIENT)]
+
+    assert timers == [FOLLOW, KEEP]
+
+
+def test_with_the_bug_a_matching_request_still_resets_the_timer() -> None:
+    assert receive(IMPATIENT, server(4, (1, 1)), 2, append(4, (2, 1))).timer is FOLLOW
+
+
+def test_a_rejection_that_leaves_the_timer_running_does_not_extend_a_lease() -> None:
+    done = receive(IMPATIENT, server(4, (1, 1)), 2, replace(MISMATCH, round=7))
+
+    assert [response.round for _, response in done.messages] == [0]

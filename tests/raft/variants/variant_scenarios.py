@@ -225,6 +225,15 @@ CASES = [
         100,
         1500,
     ),
+    Case(
+        # S1 needs eight round trips to find where S3's log matches, which is longer than any timeout.
+        "rejection_keeps_timer",
+        "cluster 3 skip_terms=off latency=40..45ms disk=0\nserver S1 log=1,3,3,3,3,3,3,3,3\n"
+        "server S2 log=1,3,3,3,3,3,3,3,3\nserver S3 term=3 log=1,2,2,2,2,2,2,2,2\ntimeout S1\nrun 2s",
+        elections,
+        0,
+        3,
+    ),
 ]
 
 
@@ -297,5 +306,10 @@ VIOLATIONS = {
     # A request from before the commit arrives after S2 has committed entry 1.
     "commit_index_decreases": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\n"
     "copy S1 -> S2 but hold request\ncopy S1 -> S2 S3\ncopy S1 -> S2\nrelease AppendEntries S1 -> S2",
+    # S1 wins term 1, loses its majority and steps down. Then it grants S3's late request for term 1.
+    "deposed_forgets_vote": "cluster 3 check_quorum=on disk=0 no_op=off\nelection-timeout 5s..6s for S2\n"
+    "election-timeout 5s..6s for S3\ntimeout S1\ntimeout S3\nhold RequestVote S3 -> S1\npartition S3\n"
+    'until leader\npartition S1 | S2 | S3\nuntil S1.role == "follower" within 2s\nheal\n'
+    "release RequestVote S3 -> S1\nrun 60ms",
 }
 """Scenarios for the variants that violate a property and have no script."""

@@ -272,6 +272,9 @@ class RulePhrases:
     def follows_despite_mismatch(self, result: bool) -> StepPhrase | None:
         return None if result else StepPhrase("stays a candidate")
 
+    def timer_after_rejection(self, result: Timer) -> StepPhrase | None:
+        return StepPhrase("doesn't reset its timer") if result is Timer.KEEP else None
+
     def conflict_at(self, result: tuple[int, int], log: Log, index: int, term: int) -> StepPhrase:
         return StepPhrase("reports term {1} from #{0} on".format(*result))
 
@@ -423,6 +426,9 @@ class RulePhrases:
         self, result: bool, heard: Collection[int], members: Configuration
     ) -> StepPhrase:
         return StepPhrase(self._share(Counted.CONTACTS, heard, members, " in contact"), result)
+
+    def vote_after_lost_quorum(self, result: int, voted_for: int) -> StepPhrase | None:
+        return None if result == voted_for else StepPhrase("forgets its vote")
 
     def may_take_over(self, result: bool, match_index: int, last_index: int) -> StepPhrase:
         return StepPhrase(f"its successor has {_up_to(match_index)}, needs #{last_index}", result)

@@ -115,6 +115,11 @@ _TIMERS = (
         slot("if it grants the vote", {"even if it refuses the vote": "timer_reset_by_anyone"}),
     ),
     clause(
+        "A request from the leader resets a follower's election timer {}.",
+        "entries-match",
+        slot("even if their logs differ", {"only if their logs match": "rejection_keeps_timer"}),
+    ),
+    clause(
         "A leader sends heartbeats to {}.",
         "heartbeat",
         slot(
@@ -126,6 +131,11 @@ _TIMERS = (
         "With CheckQuorum, a leader steps down unless {} responds.",
         "check-quorum",
         slot("a majority", {"at least one follower": "one_follower_is_enough"}),
+    ),
+    clause(
+        "A leader that steps down because of CheckQuorum {} its vote.",
+        "check-quorum",
+        slot("keeps", {"forgets": "deposed_forgets_vote"}),
     ),
     clause(
         "With CheckQuorum or leases, a server that hears from a leader {} vote requests.",

@@ -54,7 +54,11 @@ ELECTIONS = Chapter(
             "check-quorum",
             "If a leader does not receive responses from a majority during an election timeout, it "
             "becomes a follower.",
-            (rules.keeps_leading, check_quorum.send_heartbeats_with_tasks),
+            (
+                rules.keeps_leading,
+                rules.vote_after_lost_quorum,
+                check_quorum.send_heartbeats_with_tasks,
+            ),
         ),
     ),
 )

@@ -33,7 +33,12 @@ APPEND_ENTRIES = Chapter(
             "The request contains the index and the term of the entry before the new entries. If the "
             "receiver's log does not contain this entry, reject the request. As an optional optimization "
             "that is not in Figure 2, the response says at which index the leader should try again (§5.3).",
-            (rules.entries_match, rules.conflict_at, handle_append_entries),
+            (
+                rules.entries_match,
+                rules.conflict_at,
+                rules.timer_after_rejection,
+                handle_append_entries,
+            ),
         ),
         Rule(
             "replace-entries",

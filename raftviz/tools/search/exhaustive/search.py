@@ -40,7 +40,7 @@ _UNTESTED_RULES = {
     "refused votes": {"has_won"},
     "failing commands": {"applied_after_failure"},
     "repeated client requests": {"execute"},
-    "CheckQuorum": {"hears_from_leader", "keeps_leading"},
+    "CheckQuorum": {"hears_from_leader", "keeps_leading", "vote_after_lost_quorum"},
     "leadership transfers": {"may_take_over"},
     "membership changes": {
         "may_start_election",

@@ -207,6 +207,22 @@ def _conflict_after_commit(rng: RandomSource, world: World) -> Move:
     return (*committed, *stray, *elected_again, *conflict, *election, round_us)
 
 
+def _late_request_to_deposed_leader(rng: RandomSource, world: World) -> Move:
+    """Hold a rival's vote request until CheckQuorum has made the winner of that term step down."""
+    servers = _followers(rng, world, 0)
+    if len(servers) < 3:
+        return ()
+    (winner, rival, *others), round_us = servers, _round_us(world)
+    # The rival keeps its supporters to itself, and is only one vote short of a majority.
+    split = acts.Partition(((rival, *others[: len(servers) // 2 - 1]),))
+    late = acts.MessageSelector("RequestVote", rival, winner)
+    asked = acts.Timeout(rival), acts.FinishWrite(rival), acts.Hold(late)
+    elected: Move = acts.Timeout(winner), round_us, round_us
+    heartbeats = (acts.Timeout(winner),) * 2 * world.cluster.timeout_beats
+    deposed = acts.Partition(((winner,),)), *heartbeats, acts.Heal()
+    return (split, *asked, *elected, *deposed, acts.Release(late), round_us)
+
+
 _MEMBERS = ExtensionRun((_change_members, _change_members, _remove_isolated_leader), {})
 _READS = {"reads": "index"}
 
@@ -231,12 +247,15 @@ _RARELY_NEEDED: Mapping[str, ExtensionRun] = {
     "first_write": ExtensionRun((_crash_while_stepping_down,), {"no_op": False}),
     "installed_state": ExtensionRun((_miss_deletion,), {"machine": "map"}),
     "kept_at_conflict": ExtensionRun((_conflict_after_commit,), {"no_op": False}),
+    "vote_after_lost_quorum": ExtensionRun(
+        (_late_request_to_deposed_leader,), {"check_quorum": True, "no_op": False}
+    ),
     "needs_snapshot": ExtensionRun((_late_snapshot,), {"chunk": 100_000}),
     "retains_suffix": ExtensionRun(
         (_send_short_snapshot,), {"pipeline": 4, "batch": 1, "chunk": 100_000}
     ),
 }
-"""The same for rules of basic Raft that matter only in a rare situation. Searches without a bug omit them."""
+"""The same for rules that matter only in a rare situation. Searches without a bug omit them."""
 
 
 def extension_run(rng: RandomSource, goal: SearchGoal) -> ExtensionRun | None:

@@ -116,6 +116,7 @@ def test_a_rule_that_is_safe_in_figure_2_names_the_extension_with_which_it_fails
         "heartbeats_one_by_one",
         "term_of_response_ignored",
         "one_follower_is_enough",
+        "rejection_keeps_timer",
     ],
 )
 def test_a_rule_that_can_block_a_connected_majority_is_stuck(change):

@@ -254,6 +254,18 @@ _ON_THE_WHITEBOARD = {
 }
 
 _WITH_THE_CLOCK = {
+    "deposed_forgets_vote": """3 check_quorum=on disk=0ms no_op=off
+        election-timeout 2s for S3
+        timeout S3
+        hold RequestVote S3 -> S1
+        partition S3
+        timeout S1
+        run 40ms
+        crash S2
+        run 340ms
+        heal
+        release RequestVote S3 -> S1
+        run 40ms""",
     "term_not_saved_alone": """3 reads=lease latency=2ms no_op=off
         partition S3
         timeout S1
@@ -381,6 +393,19 @@ _STUCK_WITH_THE_CLOCK = {
         cut S1 <-> S4
         run 350ms
         request book Ann to S1""",
+    "rejection_keeps_timer": """3 skip_terms=off latency=60ms..65ms heartbeat=100ms election_timeout=150ms..200ms
+        crash S3
+        timeout S1
+        run 140ms
+        request book Ann to S1
+        request book Bob to S1
+        request book Eve to S1
+        run 400ms
+        crash S1
+        run 70ms
+        restart S3
+        timeout S2
+        run 600ms""",
 }
 
 
