@@ -72,6 +72,8 @@ ROWS: Rows = {
     why.REFUSE_VOTE_ALREADY_VOTED: ReasonWords(
         "{me} refused its <vote>, <because> it had already voted for {candidate}[ in <term> {term}]. A "
         "server has only one vote per <term>.",
+        changed_rule="{me} refused its <vote>, <because> it had voted for {candidate} and its changed rule "
+        "forbids voting again.",
         fact="{me} refused its <vote>, <because> it had already voted for {candidate}.",
         cause="{it} had already voted[ in <term> {term}]",
         note="voted {voted_for} in term {term}",

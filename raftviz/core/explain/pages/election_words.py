@@ -3,15 +3,19 @@
 from raftviz.core.explain.causes.blames import blamed_by
 from raftviz.core.explain.causes.fates import Exchange
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.decisions.decision_replay import compare_with_raft
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.sim.moment_counts import known_variants
+from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Reason
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, as_phrase, capitalized
 
 UNSAID = WhyFragment()
+
+_REFUSALS = why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_LOG_BEHIND, why.REFUSE_VOTE_GOOD_LOG
 
 
 def tell(past: RunPast, template: str, /, *events: int, **values: object) -> WhyFragment:
@@ -70,6 +74,15 @@ def vote_requests(roll_call: RollCall | None) -> list[Exchange]:
 def refusals_for(roll_call: RollCall | None, *reasons: Reason) -> list[Exchange]:
     """Return the vote requests that were refused for one of these reasons."""
     return [it for it in vote_requests(roll_call) if it.reason and it.reason.reason in reasons]
+
+
+def raft_would_grant(past: RunPast, event: int) -> bool:
+    """Return whether a server's changed rule refused a vote that Raft would have granted, unless that's a secret."""
+    then, record = past.as_of(event), past.record(event)
+    if not record.has(*_REFUSALS) or not changed_rule(then, record.part):
+        return False
+    raft = None if past.moment.history.needs_own_rules else compare_with_raft(then.moment)
+    return raft is not None and any(because.reason is why.GRANT_VOTE for because in raft.because)
 
 
 def changed_rule(past: RunPast, server: int) -> WhyFragment:

@@ -88,12 +88,12 @@ class EntryPage:
         return bool(summary)
 
     def keep_stopped_requests(self, then: RunPast) -> None:
-        """Let each line of the roll call describe only its stopped requests, if it has any, and no later retry."""
+        """Let each line of the roll call describe only its stopped requests, unless a retry delivered the entry."""
         assert self.roll_call is not None
         retold = {
             line.server: line_of(then, line.wording, stopped, decides=line.decides)
             for line in self.lines
-            if line.fate is not Fate.NEVER_SENT
+            if line.fate is not Fate.NEVER_SENT and not line.exchanges[0].agrees
             if (stopped := [exchange for exchange in line.exchanges if exchange.is_stopped])
         }
         lines = tuple(retold.get(line.server, line) for line in self.roll_call.lines)

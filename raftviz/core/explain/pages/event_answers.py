@@ -13,6 +13,7 @@ from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.events.wave_text import wave_clauses
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import extended, has_room
+from raftviz.core.explain.pages.election_words import raft_would_grant
 from raftviz.core.explain.pages.triggers import blamed_for_event, triggers_of
 from raftviz.core.explain.wordings import count_text
 from raftviz.core.explain.wordings.bug_text import reasons_with_values
@@ -101,6 +102,9 @@ def event_answer(past: RunPast, number: int) -> WhyAnswer:
         return extended(answer, *triggers, *own[-1:])
     # The first two sentences of a reason decide. The others explain the rule, which the page shows anyway.
     answer = extended(answer, *own[:1])
+    if raft_would_grant(past, number):
+        granted = WhySentence(say("Raft would have granted this request."), (number,))
+        answer = extended(answer, granted)
     if own[1:] and has_room(answer, own[1]):
         answer = extended(answer, own[1])
     return extended(answer, *triggers)

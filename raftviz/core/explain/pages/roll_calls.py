@@ -6,7 +6,7 @@ Each function describes the moment of its argument ``past``. For an earlier mome
 """
 
 from collections.abc import Callable, Collection, Iterable
-from itertools import takewhile
+from itertools import islice, takewhile
 
 import attrs
 
@@ -25,7 +25,7 @@ from raftviz.core.explain.pages import roll_words as words
 from raftviz.core.explain.pages.answer import RollCall, RollLine
 from raftviz.core.explain.pages.roll_words import ExchangeLine, RollWording, WhyFragment, sum_up
 from raftviz.core.sim.events import Delivered
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.moment_counts import (
     counts_at,
     event_counts,
@@ -45,11 +45,13 @@ from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 
 __all__ = [
     "ExchangeLine", "WhyFragment", "contacts_roll_call", "copies_roll_call", "election_roll_call",
-    "heartbeat_roll_call", "missing_copy_roll_call", "read_roll_call", "sum_up",
+    "heartbeat_roll_call", "missing_copy_roll_call", "read_roll_call", "sum_up", "without_idle_causes",
 ]  # fmt: skip
 
 _MOST_MISSED = 4
 """A line cites at most this many missed heartbeats, plus any earlier ones that a different action stopped."""
+
+_PENDING = Fate.ON_ITS_WAY, Fate.BEING_SAVED, Fate.NEVER_SENT
 
 
 def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall | None:
@@ -83,12 +85,16 @@ def election_roll_call(past: RunPast, candidate: int, term: int = 0) -> RollCall
             return [counted]
         found = exchanges_between(then, candidate, voter, began, (kind,))
         own = [exchange for exchange in found if _is_of_term(exchange, term)]
-        # A refusal decides, whatever becomes of its response.
+        # The first refusal decides, whatever becomes of its response.
+        own = [
+            _as_request(it) if it.agrees is False and it.fate is not Fate.REFUSED else it
+            for it in own
+        ]
         if not any(exchange.agrees for exchange in own):
-            refusals = [exchange for exchange in own if exchange.agrees is False]
-            own = [it if it.fate is Fate.REFUSED else _as_request(it) for it in refusals[:1]] or own
+            refusals = (exchange for exchange in own if exchange.agrees is False)
+            own = sorted(refusals, key=lambda refusal: refusal.arrived)[:1] or own
         asked = past if end < 0 else past.before(end)
-        return own or [unsent_exchange(asked, candidate, voter, (kind,))]
+        return _agreed_first(then, own) or [unsent_exchange(asked, candidate, voter, (kind,))]
 
     label = say("{noun}[ in <term> {term}]", noun=say(wording.label), term=term)
     roll_call = _counted(then, wording, candidate, count, label, exchanges)
@@ -342,7 +348,29 @@ def _counted(
             is_in_vain = main.fate is Fate.COUNTED
             found = [attrs.evolve(main, fate=Fate.ARRIVED) if is_in_vain else main, *others]
         lines.append(words.line_of(past, wording, found, decides=decides))
-    return RollCall(tuple(lines), count, label)
+    return without_idle_causes(RollCall(tuple(lines), count, label))
+
+
+def without_idle_causes(roll_call: RollCall) -> RollCall:
+    """Let only the lines decide that are enough to explain a missing majority, and no fault that made no difference.
+
+    Faults are tried alone first, then together with refusals and random losses, and last with pending messages.
+    """
+    count = roll_call.count
+    missing = [line for line in roll_call.lines if line.decides and count and not count.is_reached]
+    stopped = [line for line in missing if line.blamed]
+    settled = [line for line in missing if line.blamed or line.fate not in _PENDING]
+    causes = next((it for it in (stopped, settled, missing) if words.is_denied_by(count, it)), [])
+    # Crashes count as one fault, because no crash of a voter matters more than another.
+    faults: dict[object, list[RollLine]] = {}
+    for line in sorted(stopped, key=lambda line: line.blamed, reverse=True):
+        faults.setdefault(line.fate if line.fate is Fate.CRASHED else line.blamed, []).append(line)
+    for fault in sorted(faults.values(), key=len):
+        others = [line for line in causes if line not in fault]
+        if words.is_denied_by(count, others):
+            causes = others
+    lines = (attrs.evolve(line, decides=line in causes) for line in roll_call.lines)
+    return attrs.evolve(roll_call, lines=tuple(lines)) if causes else roll_call
 
 
 # Choose the exchanges that a line tells
@@ -353,15 +381,30 @@ def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[E
 
     The main exchange is the latest one that is not futile (``_is_futile``). If it was stopped, is pending or was never
     sent, earlier stopped exchanges follow: until ``most`` are chosen, and then only those that blame a further action.
+    A vote is followed by the refusal of a repeated request, if there is one.
     """
     main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
     chosen, blamed = [main], {*main.blamed}
-    if main.is_stopped or main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED, Fate.NEVER_SENT):
+    if main.is_stopped or main.fate in _PENDING:
         for exchange in exchanges[exchanges.index(main) + 1 :]:
             if exchange.is_stopped and (len(chosen) < most or not blamed >= {*exchange.blamed}):
                 chosen.append(exchange)
                 blamed.update(exchange.blamed)
+    if main.agrees and main.request and type(main.request.message) is raft.RequestVoteRequest:
+        later = (it for it in exchanges if it.fate is Fate.REFUSED and it.arrived > main.arrived)
+        chosen += islice(later, 1)
     return chosen
+
+
+def _agreed_first(past: RunPast, exchanges: list[Exchange]) -> list[Exchange]:
+    """Put the exchanges first in which the receiver agreed.
+
+    Once a server has voted or stored an entry, it's the response that is missing, whatever happens to a retry.
+    """
+    agreed = [exchange for exchange in exchanges if exchange.agrees]
+    if agreed and all(_is_futile(past, exchange) for exchange in agreed):
+        return agreed
+    return agreed + [exchange for exchange in exchanges if not exchange.agrees]
 
 
 def _is_futile(past: RunPast, exchange: Exchange) -> bool:
@@ -397,7 +440,14 @@ def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Excha
     began = past.leader_since(leader)
     since = max(began, past.appended_at(leader, index))
     sent = exchanges_between(past, leader, follower, since, FROM_LEADER)
-    if carrying := [exchange for exchange in sent if _carries(exchange, index)]:
+    carrying = [exchange for exchange in sent if _carries(exchange, index)]
+    if _stores(past, follower, leader, index):
+        # After many retries, the request that brought the entry is too old to be among those found.
+        first = exchange_at(past, past.appended_at(follower, index))
+        if first and first.sender == leader and first.sent >= since and first not in carrying:
+            carrying.append(first)
+        carrying = _agreed_first(past, carrying)
+    if carrying:
         return carrying
     unsent = unsent_exchange(past, leader, follower, FROM_LEADER)
     waits_anyway = past.moment.network.is_whiteboard or past.host(leader).batch_us < NEVER
@@ -413,6 +463,15 @@ def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Excha
     if failed is None or unsent.fate is Fate.BEING_SAVED:
         return [unsent]
     return [unsent, failed] if failed.is_stopped else [failed]
+
+
+def _stores(past: RunPast, follower: int, leader: int, index: int) -> bool:
+    """Return whether a follower's log or snapshot has the entry that a leader has at this index."""
+    if follower not in past.moment.servers:
+        return False
+    own, leaders = (shown_log(past.host(server)) for server in (follower, leader))
+    term = own.term_at(index)
+    return index <= own.snapshot_index or (term is not None and term == leaders.term_at(index))
 
 
 def _carries(exchange: Exchange, index: int) -> bool:

@@ -202,9 +202,14 @@ def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> WhyFragm
 
 def prevents_majority(count: QuorumCount | None, lines: Iterable[RollLine]) -> bool:
     """Return whether actions stopped the messages of so many of these lines that the other servers are too few."""
-    stopped = {line.server for line in lines if line.decides and line.blamed}
+    return is_denied_by(count, (line for line in lines if line.decides and line.blamed))
+
+
+def is_denied_by(count: QuorumCount | None, lines: Iterable[RollLine]) -> bool:
+    """Return whether the voters are too few for a majority without the servers of these lines."""
+    missing = {line.server for line in lines}
     groups = count.groups if count else ()
-    return any(len({*group.voters} - stopped) < (group.needed or 0) for group in groups)
+    return any(len({*group.voters} - missing) < (group.needed or 0) for group in groups)
 
 
 def _with_joints(fragments: list[Phrase]) -> Iterator[Text]:
@@ -218,7 +223,7 @@ def _without_futile_repeat(past: RunPast, line: ExchangeLine) -> ExchangeLine:
     """Remove from a line a retry that came too late to matter, so that it describes the stopped messages before it."""
     main, *earlier = line.exchanges
     is_pending = main.fate in (Fate.ON_ITS_WAY, Fate.BEING_SAVED) and not main.blamed
-    if past.is_over and is_pending and line.blamed:
+    if past.is_over and is_pending and line.blamed and not main.agrees:
         return line_of(past, line.wording, earlier, decides=line.decides)
     return line
 

@@ -9,7 +9,7 @@ from raftviz.core.explain.causes.causality_index import CANDIDATE, PRE_CANDIDATE
 from raftviz.core.explain.causes.fates import Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
-from raftviz.core.explain.pages.election_words import UNSAID, page, tell
+from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
 from raftviz.core.explain.pages.roll_calls import election_roll_call, heartbeat_roll_call
 from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, sum_up
 from raftviz.core.reason_words.table import reason_title
@@ -127,6 +127,9 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[WhyFragment, RollCall
         return tell(past, template, removed=removed, leader=leader), None
     if has_timer(past, me) and main.arrived > reset:
         template = "the <heartbeat> of {leader} did not reset its timer"
+        is_rejected = past.record(main.arrived).has(why.REJECT_MISSING, why.REJECT_MISMATCH)
+        if is_rejected and changed_rule(past, me):
+            template = "it rejected {leader}'s request, and its changed rule didn't reset its timer"
         return tell(past, template, main.arrived, leader=leader), roll_call
     if main.fate is Fate.ARRIVED or (is_sent and 0 <= main.ended < reset):
         template = "the next <heartbeat> of {leader} did not arrive in time"
@@ -202,7 +205,11 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
         return page(waiting, rule=why.START_ELECTION, what_follows=next_timeout(past, me))
     sent = heartbeat_roll_call(past, leader, me)
     is_open = past.host(leader).is_up and not past.moment.network.is_cut(leader, me)
-    if is_open and sent.lines[0].fate is Fate.ARRIVED and not removal(past, leader, me):
+    (line,) = sent.lines
+    assert isinstance(line, ExchangeLine)
+    # With a bug, a heartbeat that the follower rejects leaves its timer running.
+    is_reset = not has_timer(past, me) or line.exchanges[0].arrived <= reset
+    if is_open and is_reset and line.fate is Fate.ARRIVED and not removal(past, leader, me):
         answered = heartbeat_roll_call(past, leader, me, with_responses=True)
         template = (
             "the <heartbeats> of {leader} still reach {me}, and each resets its election <timer>"

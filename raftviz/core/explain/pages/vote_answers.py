@@ -16,13 +16,21 @@ from raftviz.core.explain.pages.election_words import (
     UNSAID,
     changed_rule,
     page,
+    raft_would_grant,
     tell,
     vote_requests,
     word_count,
 )
 from raftviz.core.explain.pages.leader_answers import leaders
-from raftviz.core.explain.pages.roll_calls import election_roll_call
-from raftviz.core.explain.pages.roll_words import VOTES, WhyFragment, line_of, sum_up
+from raftviz.core.explain.pages.roll_calls import election_roll_call, without_idle_causes
+from raftviz.core.explain.pages.roll_words import (
+    VOTES,
+    ExchangeLine,
+    WhyFragment,
+    line_of,
+    prevents_majority,
+    sum_up,
+)
 from raftviz.core.explain.pages.timeout_answers import attempts, first_timeout, next_timeout
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Delivered
@@ -172,6 +180,20 @@ def _taken_votes(past: RunPast, me: int, roll_call: RollCall) -> dict[int, int]:
     }
 
 
+def _wrong_refusals(past: RunPast, roll_call: RollCall) -> WhyFragment:
+    """Name the deciding refusals that came from a changed rule, where Raft would have granted the vote."""
+    lines = [line for line in roll_call.lines if line.decides and isinstance(line, ExchangeLine)]
+    refused = [it for line in lines for it in line.exchanges if it.fate is Fate.REFUSED]
+    wrong = {it.receiver: it.arrived for it in refused if raft_would_grant(past, it.arrived)}
+    if not wrong:
+        return UNSAID
+    is_repeat = all(line.exchanges[0].agrees for line in lines if line.server in wrong)
+    request = "repeated request" if is_repeat else "request"
+    template = "Raft would have granted the {request} that {voters} refused"
+    voters = past.moment.naming.mentions(wrong)
+    return tell(past, template, *wrong.values(), request=request, voters=voters)
+
+
 def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> WhyFragment:
     """Say why a candidate's votes are missing.
 
@@ -213,17 +235,19 @@ def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
             then, ending = past.before(end), _ending(past, me, end)
     is_pre_vote = count is not None and count.what is Counted.PRE_VOTES
     tally = _tally(past, me, roll_call, is_over=then.is_over)
-    room = MOST_WORDS - word_count(tally, ending)
+    wrong = _wrong_refusals(past, roll_call)
+    room = MOST_WORDS - word_count(tally, wrong, ending)
     if term and past.first_after(("Leader", term), -1) < 0:
         # The reasons of the refusals matter more than the ending.
-        room = MOST_WORDS - word_count(tally)
+        room = MOST_WORDS - word_count(tally, wrong)
         if word_count(sum_up(then, roll_call, 2 * MOST_WORDS)) > room:
             ending = refusal_cause(past, me, term, roll_call) or ending
             room -= word_count(ending)
     return page(
         tally,
         _stale_vote(then, me, then.host(me).server.current_term),
-        sum_up(then, roll_call, room) if term else _obstacles(past, me, roll_call),
+        sum_up(then, roll_call, room) if term or wrong else _obstacles(past, me, roll_call),
+        wrong,
         changed_rule(then, me) if count and count.is_changed and _has_majority(count) else UNSAID,
         ending or _crashed_count(past, roll_call),
         UNSAID if term else _unaware_leader(past, me),
@@ -269,7 +293,8 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
         topic = attrs.evolve(VOTES, response="response")
         lost = {it.receiver: line_of(then, topic, [it], decides=True) for it in ended if it.blamed}
         lines = tuple(lost.get(line.server, line) for line in roll_call.lines)
-        roll_call = attrs.evolve(roll_call, lines=lines)
+        if prevents_majority(roll_call.count, lines):
+            roll_call = without_idle_causes(attrs.evolve(roll_call, lines=lines))
     template = "{me} wins no <election>, and each timeout starts another in a higher <term>"
     return page(
         tell(past, template, attempts(past, me)[0], me=me),
@@ -297,11 +322,14 @@ def no_leader(past: RunPast) -> WhyAnswer:
     fact = tell(past, template, tally=tally) if calls[me].count else tally
     if timing := timing_cause(past):
         return page(fact, timing, _last_leader(past), rule=why.START_ELECTION, roll_call=calls[me])
-    obstacles = _obstacles(past, me, calls[me])
+    wrong = _wrong_refusals(past, calls[me])
+    room = MOST_WORDS - word_count(fact, wrong)
+    obstacles = sum_up(past, calls[me], room) if wrong else _obstacles(past, me, calls[me])
     ended = _last_leader(past, MOST_WORDS - word_count(fact, obstacles))
     return page(
         fact,
         obstacles,
+        wrong,
         ended if {*ended.events}.isdisjoint(obstacles.blamed) else UNSAID,
         _crashed_count(past, calls[me]),
         rule=why.WIN_ELECTION,

@@ -78,7 +78,9 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     count, template = roll_call.count if roll_call else None, "has not <committed> it yet"
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
         have, need = len(count.agreed), count.needed_text
-        template = f"has only {have} of the {need} copies for a <commit>" if have else template
+        template = (
+            f"has counted only {have} of the {need} copies for a <commit>" if have else template
+        )
     start, other = "{leader} appended {client}'s", 0
     if course.outcomes[1:] and course.outcomes[-2].setback is Setback.REDIRECTED:
         asked = course.attempts[-2]

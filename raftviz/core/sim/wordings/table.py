@@ -45,6 +45,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
         Rewording(_LOG_RULE, "changed_rule"),
         Rewording(_DESCRIBED_LOG, "fact", replaces_exception=True),
         Rewording(by_own("vote_in_term", "election_term", "accepts_term", *_DISK_RULES), "fact"),
+        Rewording(by_own("vote_after_lost_quorum"), "fact"),
     ),
     why.REFUSE_VOTE_LOG_BEHIND: (
         Rewording(_LOG_RULE, "changed_rule"),
@@ -52,6 +53,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     ),
     why.REFUSE_VOTE_GOOD_LOG: (Rewording(_DESCRIBED_LOG, "plain"),),
     why.REFUSE_VOTE_ALREADY_VOTED: (
+        Rewording(by_own("may_vote"), "changed_rule"),
         Rewording(by_own("vote_in_term", "binding_vote", "first_write", "recovered"), "fact"),
     ),
     why.WIN_ELECTION: (

@@ -9,11 +9,13 @@ from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft import messages as raft
+from raftviz.raft import reasons as why
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 NAMED_FAULT = re.compile(
     r"[Yy]our (crash|pause|cut|partition|drop|hold|delay)e?s?(?: of S\d| S\d . S\d)? (?:at|from) ([\d,]+)"
 )
+WOULD_GRANT = re.compile(r"Raft would have granted the (?:repeated )?request that (.*) refused")
 TALLY = re.compile(r"(\d+) of the (\d+) needed")
 
 
@@ -56,6 +58,7 @@ class RecordOracle:
         faults = [*self.length_faults(answer), *self.text_faults(answer, subject_event)]
         if answer.roll_call:
             faults += self.roll_call_faults(answer.roll_call)
+            faults += self.refusal_faults(answer)
         concerned = {line.server for line in lines if line.decides} or {*self.moment.servers}
         concerned |= answer.question.servers
         for action in filter(self.is_fault, {*answer.blamed} - {subject_event}):
@@ -90,6 +93,8 @@ class RecordOracle:
 
     def roll_call_faults(self, roll_call):
         faults = list(self.tally_faults(roll_call)) if roll_call.count else []
+        if roll_call.count and not roll_call.count.is_reached:
+            faults += (*self.hidden_agreements(roll_call), *self.idle_faults(roll_call))
         for line in roll_call.lines:
             if not self.has_fate(line, roll_call):
                 faults.append(f"the records do not show {line.fate.name} for S{line.server}")
@@ -119,6 +124,85 @@ class RecordOracle:
         own = [it for it in flying if line.server in (it.source, it.target)]
         if is_present and own and all(it.lost_why == "cut" for it in own):
             yield f"the message of S{line.server} cannot arrive"
+
+    # Deciding causes
+
+    def received(self, roll_call, line, kind):
+        """Return the records in which a line's server handled a request of the counting server in that term."""
+        cited = [at for it in roll_call.lines for at in it.events]
+        sent = (it for at in line.events for it in self.sent[at] if it.target == line.server)
+        asked = next((it for it in sent if isinstance(it.message, kind)), None)
+        return [
+            record
+            for record in self.records[: max(cited, default=-1) + 1]
+            if asked and isinstance(record.event, Delivered) and not record.event.waits
+            if (flight := record.event.flight).target == line.server
+            if flight.source == asked.source and isinstance(flight.message, kind)
+            if flight.message.term == asked.message.term
+        ]
+
+    def hidden_agreements(self, roll_call):
+        """A server that has voted or stores the entry is missing because of its response, not the request."""
+        count = roll_call.count
+        last = max((at for line in roll_call.lines for at in line.events), default=0)
+        for line in roll_call.lines:
+            if line.fate is Fate.COUNTED or "its response" in str(line.text):
+                continue
+            if count.what is Counted.VOTES:
+                asked = self.received(roll_call, line, raft.RequestVoteRequest)
+                if any(record.has(why.GRANT_VOTE) for record in asked):
+                    yield f"the line hides that S{line.server} voted"
+            elif count.what is Counted.COPIES and line.fate is not Fate.ARRIVED:
+                asked = self.received(roll_call, line, raft.AppendEntriesRequest)
+                accepted = (record for record in asked if not _refuses(record, line.server))
+                copies = [it for record in accepted for it in record.event.flight.message.entries]
+                history, branch = self.moment.history, self.moment.branch
+                hosts = (
+                    history.host_at(branch, line.server, at) for at in (last + 1, self.moment.count)
+                )
+                stored = {(count.number, host.server.log.term_at(count.number)) for host in hosts}
+                if stored <= {(entry.index, entry.term) for entry in copies}:
+                    yield f"the line hides that S{line.server} stores entry {count.number}"
+
+    def idle_faults(self, roll_call):
+        """A fault doesn't decide if the majority is out of reach without it."""
+
+        def is_too_few(without):
+            groups = roll_call.count.groups
+            return any(len({*it.voters} - without) < (it.needed or 0) for it in groups)
+
+        deciding = [line for line in roll_call.lines if line.decides]
+        refusers = {line.server for line in roll_call.lines if line.fate is Fate.REFUSED}
+        if is_too_few({line.server for line in deciding if line.blamed}):
+            refusers = set()  # In joint consensus, each can deny one of the two majorities.
+        for line in (line for line in deciding if line.blamed):
+            is_crash = line.fate is Fate.CRASHED
+            others = {
+                it.server
+                for it in deciding
+                if it.blamed != line.blamed and not (is_crash and it.fate is Fate.CRASHED)
+            }
+            if is_too_few(others) or is_too_few(refusers - {line.server}):
+                yield f"the fault on the line of S{line.server} decided nothing"
+
+    def refusal_faults(self, answer):
+        """A page about missing votes says that Raft would have granted exactly the wrongly refused ones."""
+        text = " ".join(str(sentence.text) for sentence in answer.sentences)
+        named = {int(it) for names in WOULD_GRANT.findall(text) for it in re.findall(r"\d+", names)}
+        wrong = {
+            line.server
+            for line in answer.roll_call.lines
+            if line.decides
+            if any(
+                map(
+                    _is_wrong_refusal,
+                    self.received(answer.roll_call, line, raft.RequestVoteRequest),
+                )
+            )
+        }
+        is_about_votes = re.search("not won|not win|no leader", str(answer.question))
+        if named - wrong or (is_about_votes and wrong - named):
+            yield f"Raft would have voted on {sorted(wrong)}, but the page names {sorted(named)}"
 
     # Tallies
 
@@ -343,6 +427,18 @@ def _refuses(record, server):
         for target, message in addressed
         if target == asker
     )
+
+
+def _is_wrong_refusal(record):
+    """Return whether a server refused a vote request that Figure 2 grants."""
+    voter, request = record.before.server, record.event.flight.message
+    is_free = request.term > voter.current_term or (
+        request.term == voter.current_term and voter.voted_for in (0, request.candidate_id)
+    )
+    theirs = request.last_log_term, request.last_log_index
+    is_up_to_date = theirs >= (voter.log.last_term, voter.log.last_index)
+    refusals = why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_LOG_BEHIND, why.REFUSE_VOTE_GOOD_LOG
+    return is_free and is_up_to_date and record.has(*refusals)
 
 
 def _is_pause(record):

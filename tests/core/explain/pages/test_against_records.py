@@ -38,7 +38,11 @@ KINDS = {
     "members": {},
     "bugs": {},
     "whiteboard": {},
+    "elections": {},
+    "lost responses": {},
 }
+
+REFUSING_RULES = "repeated_vote_refused", "vote_needs_better_log", "vote_never_reset"
 
 
 def random_fault(random, world):
@@ -69,6 +73,23 @@ def random_move(random, world):
     world.finish_move()
 
 
+def disturb_exchange(random, world, kind):
+    """Start an election or a booking, and stop some of its messages halfway."""
+    if kind == "elections":
+        server = random.choice(sorted(world.hosts))
+        do(world, f"timeout S{server}")
+        run(world, 2)
+        for voter in random.sample(sorted(world.hosts), 2):
+            do(world, f"duplicate RequestVote S{server} -> S{voter}")
+        run(world, random.randint(8, 16))
+    else:
+        do(world, "request book Eve to leader wait from C9")
+        run(world, random.randint(20, 34))
+    for flight in [*world.flights.values()]:
+        if min(flight.source, flight.target) > 0 and random.random() < 0.5:
+            do(world, f"drop {message_name(flight.message)} S{flight.source} -> S{flight.target}")
+
+
 def pasts(kind, seed):
     """Yield the past after each step of a run in which passengers book during faults."""
     random = Random(f"{kind} {seed}")
@@ -83,6 +104,8 @@ def pasts(kind, seed):
         first = {"bugs": f"variant-on {BUGS[seed % len(BUGS)]}", "lossy": "loss 25%"}
         do(world, first.get(kind, "loss 0%"))
         run(world, 380)
+        if kind == "elections" and seed % 4:
+            do(world, f"variant-on {REFUSING_RULES[seed % 4 - 1]}")
     for number, passenger in enumerate(("Ann", "Bob", "Cem", "Dan"), 1):
         steps = [
             None,
@@ -95,6 +118,8 @@ def pasts(kind, seed):
         if kind == "reads":
             steps.append(f"request get to leader from C{number + 4}")
         for step in random.sample(steps, len(steps)):
+            if step is None and kind in ("elections", "lost responses"):
+                disturb_exchange(random, world, kind)
             do(world, step or random_fault(random, world))
             if kind == "whiteboard":
                 world.finish_move()

@@ -3,9 +3,13 @@
 import pytest
 
 from raftviz.core.explain.causes.blames import action_words
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
+from raftviz.core.reason_words.table import reason_sentence
+from raftviz.core.session.selection import PickedEvent
+from raftviz.raft import reasons as why
 from tests.core.explain.pages.scripted_pasts import past_of
 
 SEATS = "machine=seats disk=0ms interrupt_writes=on answer_only_asked=on"
@@ -14,6 +18,24 @@ NO_LEADER = "Why is there no leader?"
 LOST_COPY = (
     f"cluster 3 seed=1 {SEATS}; timeout S1; run 100ms; crash S1; timeout S2; run 145ms; restart S1; "
     "request book Ann to S2 wait; run 60ms"
+)
+LOST_RESPONSES = (
+    f"cluster 3 seed=3 latency=10ms {SEATS}; timeout S1; run 100ms; request book Ann to S1 wait; "
+    "run 22ms; partition S1"
+)
+IDLE_CRASH = (
+    f"cluster 5 seed=3 {SEATS}; timeout S1; run 100ms; cut S1 -> S3; request book Ann to S1 wait; "
+    "run 60ms; crash S5; timeout S3; run 40ms"
+)
+LOST_VOTE = (
+    "cluster 3 seed=1 disk=0ms; variant repeated_vote_refused; crash S3; timeout S1; "
+    "duplicate RequestVote S1 -> S2; deliver RequestVote S1 -> S2; "
+    "drop RequestVoteResponse S2 -> S1; run 60ms"
+)
+LONG_REPAIR = (
+    "cluster 3 seed=1 latency=40..45ms disk=0ms skip_terms=off; variant rejection_keeps_timer; "
+    "server S1 log=1,3,3,3,3,3,3,3,3; server S2 log=1,3,3,3,3,3,3,3,3; "
+    "server S3 term=3 log=1,2,2,2,2,2,2,2,2; timeout S1"
 )
 
 
@@ -129,3 +151,79 @@ def test_a_read_that_is_in_no_log_does_not_cite_the_rule_about_commits():
 def test_an_answered_read_cites_the_rule_that_confirms_the_leader():
     script = "cluster 3 reads=index; timeout S1; run 200ms; request get x to S1 from C1; run 200ms"
     assert answer_to(script, "How did C1").rule == "confirm-leader"
+
+
+@pytest.mark.parametrize("title", ["booking not committed", "Why does Ann still wait"])
+def test_a_follower_that_stores_the_entry_is_missing_because_of_its_response(title):
+    answer = answer_to(f"{LOST_RESPONSES}; run 120ms", title)
+    assert "stopped the responses from S2 and S3" in str(answer.sentences[1].text)
+    assert str(answer.roll_call.lines[1].text) == "S2 stored entry 2, but its response was lost"
+
+
+@pytest.mark.slow
+def test_a_lost_response_is_found_behind_any_number_of_retries():
+    roll_call = roll_calls.copies_roll_call(past_of(f"{LOST_RESPONSES}; run 4000ms"), 1, 2)
+    assert str(roll_call.lines[1].text) == "S2 stored entry 2, but its response was lost"
+
+
+def test_a_retry_says_that_the_response_to_the_stored_copy_was_lost():
+    past = past_of(f"{LOST_RESPONSES}; run 120ms")
+    (line,) = roll_calls.missing_copy_roll_call(past, 1, 2, 2).lines
+    assert (line.fate, line.exchanges[0].concerns_response) == (Fate.LOST, True)
+
+
+@pytest.mark.parametrize("title", ["Why has S3 not won", NO_LEADER])
+def test_a_crash_is_not_blamed_if_the_refusals_alone_deny_the_majority(title):
+    answer = answer_to(IDLE_CRASH, title)
+    assert "less up-to-date" in str(answer.sentences[1].text)
+    assert answer.blamed == ()
+    assert [line.server for line in answer.roll_call.lines if line.decides] == [1, 2, 4]
+
+
+def test_a_crash_is_not_blamed_while_enough_requests_are_on_their_way():
+    assert answer_to("cluster 5 disk=0ms; crash S5; timeout S1; run 1ms", "not won").blamed == ()
+
+
+def test_of_two_faults_only_the_one_that_denies_the_majority_is_blamed():
+    script = "cluster 5 disk=0ms; crash S2; partition S1 S2; timeout S1; run 40ms"
+    assert "crash" not in text_of(script, "not won")
+
+
+@pytest.mark.parametrize("title", ["Why has S1 not won", NO_LEADER])
+def test_a_dropped_vote_comes_before_the_refusal_of_the_repeated_request(title):
+    _, cause, refusal = (str(it.text) for it in answer_to(LOST_VOTE, title).sentences)
+    assert cause.startswith("Your drop")
+    assert refusal == "Raft would have granted the repeated request that S2 refused."
+
+
+def test_the_line_of_a_dropped_vote_cites_the_vote_and_the_later_refusal():
+    past = past_of(LOST_VOTE)
+    line = roll_calls.election_roll_call(past, 1).lines[1]
+    reasons = {because.reason for at in line.events for because in past.record(at).because}
+    assert {why.GRANT_VOTE, why.REFUSE_VOTE_ALREADY_VOTED} <= reasons
+
+
+def refusal_in(past):
+    events = range(past.moment.count)
+    return next(at for at in events if past.record(at).has(why.REFUSE_VOTE_ALREADY_VOTED))
+
+
+def test_the_page_of_a_wrong_refusal_says_what_raft_would_have_done():
+    past = past_of(LOST_VOTE)
+    answer = answer_for(past.index, past.moment, PickedEvent(refusal_in(past)), None)
+    assert "Raft would have granted" in str(answer.sentences[1].text)
+
+
+def test_the_reason_of_a_wrong_refusal_names_the_changed_rule():
+    past = past_of(LOST_VOTE)
+    (because,) = past.record(refusal_in(past)).because
+    assert "changed rule" in reason_sentence(because)
+
+
+def test_a_timeout_during_a_repair_names_the_rejection_that_left_the_timer_running():
+    script = f'{LONG_REPAIR}; until S3.role == "candidate" within 2s'
+    assert "it rejected S1's request" in text_of(script, "Why did S3 start an election")
+
+
+def test_a_rejected_heartbeat_is_not_said_to_reset_a_timer_that_keeps_running():
+    assert "each resets" not in text_of(f"{LONG_REPAIR}; run 200ms", "Why does S3 start no")
