@@ -221,7 +221,7 @@ class RecordOracle:
         hosts = self.moment.history.hosts_at(self.moment.branch, last + 1).values()
         tallies = [self.tally(host, count) for host in hosts]
         for record in self.records[last:]:
-            tallies.append(self.tally(record.after, count))
+            tallies += (self.tally(host, count) for host in (record.before, record.after))
             tallies.append(last_tally := self.tally(record.before, count, record))
             if self.has_bugs and last_tally and count.what is Counted.VOTES:
                 tallies.append(last_tally.union(getattr(record.before.server.role, "refused", ())))
