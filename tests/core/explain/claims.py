@@ -160,7 +160,7 @@ CLAIMS = {
         sum(voted == term for voted, _ in e.votes_of(e.me.id)) == 1
     ),
     r"had already voted (?:for \w+ )?in term|only one vote per term|/ voted (?:S\d|for itself) in term": lambda e: (
-        e.follows("vote_in_term")
+        e.follows("vote_in_term", "vote_after_lost_quorum")
     ),
     rf"(?:with|got|has) the votes? of {NAMES}": lambda e, names: all(
         e.me.id in {whom for _, whom in e.votes_of(voter)} for voter in ids(names)

@@ -55,6 +55,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     why.REFUSE_VOTE_ALREADY_VOTED: (
         Rewording(by_own("may_vote"), "changed_rule"),
         Rewording(by_own("vote_in_term", "binding_vote", "first_write", "recovered"), "fact"),
+        Rewording(by_own("vote_after_lost_quorum"), "fact"),
     ),
     why.WIN_ELECTION: (
         Rewording(_WIN_RULE, "fact"),
