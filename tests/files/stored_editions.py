@@ -1,6 +1,6 @@
 """Finds the files that earlier releases have written, and the results that they have computed. Never change either.
 
-The release 0ecc9d418 has written edition 12 in ``homework-12``, and 617546f48 edition 13 in ``homework-13``.
+The release 0ecc9d418 has written edition 12 in ``homework-12``, 617546f48 edition 13, and 91967e0ec edition 14.
 To test a further edition, store files with the same names, and add its number to ``EDITIONS``.
 """
 
@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-EDITIONS = (12, 13)
+EDITIONS = (12, 13, 14)
 
 
 def _folder(edition: int) -> Path:

@@ -6,6 +6,10 @@ slides, reworded and removed stops, and chosen to show wrong decisions. It has a
 For edition 12, a teacher has also typed two plans. ``links`` only links the steps 4.5, 5.5 and 15.12. ``linked-stops``
 rewords and removes stops of these steps with ``{stops} current``, both in slides of one step and in slides of a whole
 lesson. From this plan, “Save as…” has written ``saved-stops``, which contains its lessons.
+
+Edition 14 has a typed ``linked-stops`` too. It links all 18 lessons of the course and three single steps with
+``{stops} current``, removes one stop from each slide and gives all other stops a caption. Its polls aren't stored,
+because their words come from the installed lessons.
 """
 
 from functools import cache

@@ -7,8 +7,13 @@ steps 4.5, 5.5 and 15.12, also for browsers.
 
 A ``WindowStudent`` has done the homework in the main window. Ada and Cy have made no mistake. Ben and Dora have
 answered wrongly in every other step, and Dora has left some items unfinished.
+
+In edition 14, ``week`` has the lessons 1, 6, 7, 8, 10 and 12. ``steps`` has one step of each other lesson, a teacher's
+question and three rounds. ``three-steps`` has three steps and a teacher's question, and its page is stored.
+Gül, Hana and Ivo worked in Chromium, and ``browser-storage.json`` has its ``localStorage`` after each of them handed in.
 """
 
+import json
 from functools import cache
 from pathlib import Path
 
@@ -40,6 +45,7 @@ def assignment(path: Path) -> Assignment:
     return read_assignment(read_plan_bytes(path))
 
 
+@cache
 def exported_keys(path: Path):
     homework = assignment(path)
     return stored_meaning.browser_keys(hand_in_data(homework, page_items(homework)))
@@ -52,7 +58,7 @@ def test_a_handed_in_file_keeps_its_points(edition, work, plan, file):
     assert points == stored(edition, "points")[plan][file]
 
 
-@with_keys("reports", "plan", editions=(13,))
+@with_keys("reports", "plan", editions=(13, 14))
 def test_the_teacher_gets_the_same_grades_and_counts_of_answers(edition, work, plan):
     homework = assignment(work / f"{plan}.plan.md")
     names = stored(edition, "points")[plan]
@@ -69,17 +75,21 @@ def test_the_teacher_gets_the_same_grades_and_counts_of_answers(edition, work, p
 def test_work_that_is_handed_in_later_keeps_its_points(edition, work, file, student):
     homework, store = assignment(work / file), ProgressStore(work / "progress.sqlite", student)
     handed_in = submission_of(store, homework, student, store.student_id())
-    expected = stored(edition, "points")[file.partition(".")[0]][f"{student}-{store.student_id()}"]
+    files = stored(edition, "points")[file.partition(".")[0]]
+    (expected,) = (points for name, points in files.items() if name.startswith(f"{student}-"))
     assert stored_meaning.points(homework, handed_in) == expected
 
 
-@pytest.mark.parametrize(("edition", "plan"), [(12, "steps"), (12, "three-steps"), (13, "steps")])
+@pytest.mark.parametrize(
+    ("edition", "plan"),
+    [(12, "steps"), (12, "three-steps"), (13, "steps"), (14, "steps"), (14, "three-steps")],
+)
 def test_a_page_opens_as_the_assignment_of_the_teacher(work, plan):
     page, own = assignment(work / f"{plan}.html"), assignment(work / f"{plan}.plan.md")
     assert (page.id, page.fingerprint) == (own.id, own.fingerprint)
 
 
-@pytest.mark.parametrize("edition", [12])
+@pytest.mark.parametrize("edition", [12, 14])
 def test_a_page_of_steps_that_is_exported_again_finds_the_answers_in_the_browser(work):
     old = block_of(work / "three-steps.html", "data")["handIn"]
     assert exported_keys(work / "three-steps.plan.md") == stored_meaning.browser_keys(old)
@@ -88,3 +98,13 @@ def test_a_page_of_steps_that_is_exported_again_finds_the_answers_in_the_browser
 @pytest.mark.parametrize("edition", EDITIONS)
 def test_a_page_of_lessons_that_is_exported_again_finds_the_answers_in_the_browser(edition, work):
     assert [*exported_keys(work / "week.plan.md")] == stored(edition, "browser-keys")["week"]
+
+
+@with_keys("browser-storage", "plan", "file", editions=(14,))
+def test_a_page_that_is_exported_again_has_a_question_for_each_saved_answer(
+    edition, work, plan, file
+):
+    (student,) = stored(edition, "browser-storage")[plan][file].values()
+    _, items = exported_keys(work / f"{plan}.plan.md")
+    keys = {key for (keys,) in items.values() for key in keys}
+    assert json.loads(student)["answers"].keys() == keys

@@ -1,8 +1,9 @@
-"""The links of the kind ``text:`` in a teacher's lessons outline what they mean, even if the picture is redrawn.
+"""Links that quote the stage in a teacher's lessons outline what they mean, even if the picture is redrawn.
 
-The lessons in ``own-lessons.zip`` are copies of all lessons of an edition that have such links. A copy has no other
-links, and most copies end with their last such link. In their own release, ``raftviz lessons check`` reports neither
-an error nor a warning for them.
+The lessons in ``own-lessons.zip`` are copies of the lessons of an edition that have such links. A copy has no other
+links, and most copies end with their last such link. Editions 12 and 13 have every ``text:`` link. In their own
+release, ``raftviz lessons check`` reports neither an error nor a warning for them. Edition 14 has each different
+``text:``, ``count:`` and ``button:`` link at least once. A link in a hint is checked in the first picture it fits.
 
 ``links.json`` lists the links of each step. ``outlined.json`` adds the pictures in which a student sees the link, and
 the owners of what it outlines there. If a symbol replaces the quoted words, the link must outline this symbol.
@@ -30,6 +31,8 @@ from tests.files.stored_editions import stored, unpacked, with_keys
 from tests.files.stored_outlines import outlined_owners
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+LAYOUT_ROUNDS = 3
 
 
 @pytest.fixture
@@ -73,6 +76,21 @@ def test_each_link_outlines_things_of_the_same_owners(edition, work, window, nam
     for picture in checked_pictures(window, text, step):
         for link in (link for link in expected if picture.name in expected[link]):
             found[link][picture.name] = outlined_owners(read_pointer(link, servers), window.stage)
+    assert found == expected
+
+
+@with_keys("outlined", "name", "step", editions=(14,))
+def test_each_quote_still_points_at_the_same_owners(qapp, edition, work, window, name, step):
+    text, expected = LessonText.read(work / f"{name}.md"), stored(edition, "outlined")[name][step]
+    lesson, found = text.parse(), {link: {} for link in expected}
+    for picture in WindowStudent(window).resting_pictures(text, lesson.ids.step_index(step) + 1):
+        for link in (link for link in expected if picture.name in expected[link]):
+            for _ in range(LAYOUT_ROUNDS):
+                qapp.processEvents()
+            pointer = read_pointer(link, lesson.servers)
+            found[link][picture.name] = outlined_owners(pointer, window.stage)
+        if found == expected or not picture.is_direct:
+            break
     assert found == expected
 
 

@@ -9,6 +9,10 @@ left at the end of these steps, and of the steps 1.5 and 11.8.
 
 Edition 13 has every step of the lessons 7, 13, 14, 16 and 17. Eve has left the first step of each lesson unfinished,
 Fay the second, and so on until Ned. Oda has left at the end of the first step, Pia of the second, and so on until Wes.
+
+Edition 14 has every step of the 18 lessons of the course, and Dan got every question wrong. Jan left each lesson in its
+first step, Kim in the second, and so on. They answered the earlier steps correctly, and left right after a wrong answer.
+In a step without a question, they left after their first move.
 """
 
 import shutil
@@ -28,18 +32,20 @@ from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-REBUILT_STEPS = {"the-cut-heals"}
-"""These steps begin with other actions today, so a stored place begins its step again."""
+REBUILT_STEPS = {12: {"the-cut-heals"}, 13: {"the-cut-heals"}, 14: set()}
+"""Each edition's steps that begin with other actions today, so a stored place begins its step again."""
 
-ADDED_STEPS = {"the-next-commit"}
-"""No stored edition has these steps. They count as finished if a student's place lies after them."""
+ADDED_STEPS = {12: {"the-next-commit"}, 13: {"the-next-commit"}, 14: set()}
+"""The steps each edition is missing. They count as finished if a student's place lies after them."""
 
 _DELETED = "click-every-entry-that-will-be-deleted-if-any"
 
-ANSWERED_BY_LESSON = {
+_OF_LESSON_7 = {
     "decide-appendentries-s1-s4": {"commit-after-the-partition": [1, True]},
     _DELETED: {_DELETED: [3, True]},
 }
+
+ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7, 14: {}}
 """The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
 
 
@@ -105,23 +111,35 @@ def test_mistakes_still_return_in_practice(edition, work, student):
 @with_places
 def test_the_same_steps_are_finished(edition, work, student, lesson):
     ids = installed(lesson).parse().ids
-    finished = progress(work, student).progress_in(ids).steps - ADDED_STEPS
+    finished = progress(work, student).progress_in(ids).steps - ADDED_STEPS[edition]
     expected = stored(edition, "progress")[student]["steps"][lesson]
     assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
 
 
 @with_places
-def test_a_place_opens_at_the_step_to_which_its_id_leads(
-    edition, work, tmp_path, lessons, student, lesson
-):
-    shutil.copy(work / "progress.sqlite", tmp_path)
+def test_a_place_is_at_the_step_to_which_its_id_leads(edition, work, student, lesson):
     text = installed(lesson)
-    lessons.progress.store = progress(tmp_path, student)
-    left = left_step(lessons.progress.store, text)
+    left = left_step(progress(work, student), text)
     assert left.number is not None
     assert left.number == text.parse().ids.step_index(
         stored(edition, "places")[student][lesson]["step"]
     )
+
+
+@pytest.mark.parametrize(
+    ("edition", "student", "lesson"),
+    [
+        (edition, student, lesson)
+        for edition in EDITIONS
+        for student, places in stored(edition, "places").items()
+        for lesson in places
+        if edition != 14 or student == "Max"  # Opening all 141 places takes over half a minute.
+    ],
+)
+def test_the_window_opens_a_place_at_its_step(edition, work, tmp_path, lessons, student, lesson):
+    shutil.copy(work / "progress.sqlite", tmp_path)
+    lessons.progress.store = progress(tmp_path, student)
+    left = left_step(lessons.progress.store, installed(lesson))
     assert lessons.resume(lesson)
     opened = lessons.run.number
     lessons.close()
@@ -140,10 +158,10 @@ def test_a_step_with_another_cluster_keeps_no_progress(work, student):
 def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, student, lesson):
     text, expected = installed(lesson), stored(edition, "places")[student][lesson]
     resumed = stored_meaning.resumed_work(progress(work, student), text)
-    if expected["step"] not in {*text.parse().ids.steps} - REBUILT_STEPS:
+    if expected["step"] not in {*text.parse().ids.steps} - REBUILT_STEPS[edition]:
         assert resumed is None
         return
     answers = {}
     for question, answer in expected["answers"].items():
-        answers |= ANSWERED_BY_LESSON.get(question, {question: answer})
+        answers |= ANSWERED_BY_LESSON[edition].get(question, {question: answer})
     assert resumed == expected | {"answers": answers}
