@@ -181,7 +181,9 @@ def test_a_crash_is_not_blamed_if_the_refusals_alone_deny_the_majority(title):
 
 
 def test_a_crash_is_not_blamed_while_enough_requests_are_on_their_way():
-    assert answer_to("cluster 5 disk=0ms; crash S5; timeout S1; run 1ms", "not won").blamed == ()
+    script = "cluster 5 disk=0ms; latency 1ms on S1 <-> S5; crash S5; timeout S1; run 3ms"
+    answer = answer_to(script, "not won")
+    assert (answer.roll_call.lines[4].fate, answer.blamed) == (Fate.CRASHED, ())
 
 
 def test_of_two_faults_only_the_one_that_denies_the_majority_is_blamed():
