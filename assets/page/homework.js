@@ -2,8 +2,8 @@
 (async () => {
   await unpackData();
   const store = new AnswerStore(() => ($("warning").hidden = false));
-  /** The student's `id`, and the open `item` and `step`. A reload keeps the place, but a new tab asks for the student. */
-  let place = history.state ?? {};
+  /** The student's `id`, and the open `item` and `step`. Only a reload keeps the place: a new or restored tab may have another user. */
+  let place = (performance.getEntriesByType("navigation")[0]?.type === "reload" && history.state) || {};
   let view = null;
 
   const counted = (number, noun) => `${number} ${noun}${number === 1 ? "" : "s"}`;
@@ -16,6 +16,10 @@
     place = next;
     show();
     $("title").focus();
+    rememberPlace();
+  }
+
+  function rememberPlace() {
     try {
       history.replaceState(place, "");
     } catch {
@@ -45,7 +49,11 @@
       const [name, id] = fields.map(({ value }) => value.trim());
       let fault = HandIn.nameFault(name) || HandIn.idFault(id);
       const known = !fault && store.student(id);
-      const isTaken = known && (corrected ? known.id !== corrected.id : known.name.toLowerCase() !== name.toLowerCase());
+      const isSame = (first, second) => HandIn.studentKey(data.handIn, first) === HandIn.studentKey(data.handIn, second);
+      if (!fault && corrected && !isSame(corrected.name, name) && !isSame(corrected.id, id)) {
+        fault = "another name and id means another student, so go back and change the student. If both have a typo, correct one at a time";
+      }
+      const isTaken = known && (corrected ? known.id !== corrected.id : !isSame(known.name, name));
       if (isTaken) fault = `${known.name} already uses this id in this browser`;
       message.textContent = fault && `Check your name and id: ${fault}.`;
       if (fault) return;
@@ -54,7 +62,7 @@
       go({ id });
     };
     for (const input of fields) input.addEventListener("keydown", (event) => event.key === "Enter" && !event.isComposing && begin());
-    const others = corrected ? [] : store.students.map(({ name, id }) => button("button.student", () => go({ id }), `Continue as ${name}`));
+    const others = corrected ? [] : store.students.map(({ name, id }) => button("button.student", () => go({ id }), `Continue as ${name} (${id})`));
     const note = corrected ? "With another id, you may have to answer other tests and rounds." : "Your id determines your questions, so check it now.";
     showCard(
       element("h2", corrected ? "Correct your name or id" : "Who are you?"),
@@ -123,8 +131,8 @@
       element(
         "div.buttons",
         button(open ? "button.hand-in" : "button.hand-in.primary", handIn, "Hand in"),
-        button("button.correct", () => askForName(student), "Correct name or id"),
         button("button.leave", () => go({}), "Change student"),
+        button("button.correct", () => askForName(student), "Correct name or id"),
       ),
     );
   }
@@ -158,8 +166,12 @@
   };
   $("close-glossary").onclick = () => $("glossary").close();
   addEventListener("beforeunload", (event) => store.unstored.size && event.preventDefault());
+  // Another tab has corrected this student's id, so the id is free for someone else.
+  addEventListener("storage", ({ key, newValue }) => place.id && key === store.keyOf(place.id) && !newValue && go({}));
+  addEventListener("pageshow", ({ persisted }) => persisted && go({}));
   darkness.onchange = show;
   Delivery.warnAboutStorage();
   showPage();
   show();
+  rememberPlace();
 })();

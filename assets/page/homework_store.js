@@ -73,6 +73,7 @@ class AnswerStore {
     const isStored = this.write({ ...student, name, id, wasRenamed });
     if (key === this.keyOf(id)) return;
     this.unstored.delete(key);
+    this.cases.clear(); // The next student with the old id must not get these accusations.
     if (isStored) localStorage.removeItem(key);
   }
 

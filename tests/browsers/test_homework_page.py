@@ -267,19 +267,21 @@ def test_the_id_of_another_student_is_refused(tablet):
 def test_a_corrected_id_keeps_the_answers(tablet, assignment):
     answer_majority(tablet, 0)
     tablet.tap(".correct")
+    tablet.sign_in(MARKUP, "77")
+    tablet.tap(".correct")
     tablet.sign_in("李明", "77")
     file = read_submission(tablet.hand_in())
     assert (file.name, file.student_id, score(assignment, file).total) == ("李明", "77", 1)
 
 
-@pytest.mark.parametrize("button", [".leave", ".correct"])
+@pytest.mark.parametrize(("button", "student_id"), [(".leave", "8"), (".correct", "7")])
 @pytest.mark.parametrize("has_answered", [False, True])
-def test_the_file_shows_answers_under_another_name(tablet, button, has_answered):
+def test_the_file_shows_answers_under_another_name(tablet, button, student_id, has_answered):
     if has_answered:
         answer_majority(tablet, 0)
     assert not read_submission(tablet.hand_in()).has_other_name
     tablet.tap(button)
-    tablet.sign_in("Bo", "8")
+    tablet.sign_in("Bo", student_id)
     tablet.reload()
     assert read_submission(tablet.hand_in()).has_other_name == has_answered
 
