@@ -156,7 +156,7 @@ class SettingsDialog(ScrollingDialog):
         self._looks.apply_style()
         self._context.controller.set_speed(preferences.speed)
         self._lessons.choose_folder(preferences.lesson_folder)
-        self._context.get(Students).choose(preferences.student)
+        self._context.get(Students).choose(preferences.student, is_chosen=False)
         self._context.get(Layouts).reset()
         self._context.controller.show_status("All settings were reset to their defaults.")
         self.update_values()

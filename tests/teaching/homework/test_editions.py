@@ -230,7 +230,7 @@ class TestSecondTries:
 
     def test_answers_that_were_left_without_a_name_are_listed(self, tmp_path):
         store = self.after_show_me().store
-        store.identify("Ada", "1", takes_unnamed_work=False)
+        store.identify("Ada", "1")
         assert self.causes(tmp_path, store) == [ProblemCause.LEFT_OUT]
 
     @pytest.mark.slow

@@ -127,12 +127,14 @@ class TestNames:
         path = tmp_path / "progress.sqlite"
         store = worked(ProgressStore(path))
         before = store.progress_in(LESSON_ITEM.lesson_for("1").ids), replayed(store)
-        store.identify("Ada", " 1815 ")
+        store.identify("Ada", " 1815 ", claimed="")
         ada = ProgressStore(path, "Ada")
         assert (ada.students(), ada.student_id()) == (["Ada"], "1815")
         assert (ada.progress_in(LESSON_ITEM.lesson_for("1").ids), replayed(ada)) == before
 
-    @pytest.mark.parametrize(("name", "id_"), [("ada", "2"), ("Bea", "A1"), ("Bea", ""), ("", "2")])
+    @pytest.mark.parametrize(
+        ("name", "id_"), [("ada", "2"), ("Bea", "A1"), ("No name 1", "2"), ("", "2")]
+    )
     def test_a_used_or_empty_name_or_id_changes_nothing(self, name: str, id_: str) -> None:
         store = ProgressStore()
         store.identify("Ada", "a1")
@@ -141,9 +143,46 @@ class TestNames:
             store.identify(name, id_)
         assert (store.student, store.students()) == ("", ["Ada"])
 
+    def test_another_name_and_id_is_another_student(self) -> None:
+        store = worked(ProgressStore())
+        before = replayed(store)
+        store.identify("Ada", "1", claimed="")
+        store.identify("Bea", "2")
+        assert replayed(store) == ReplayResult()
+        assert (store.identify("ADA", " 1"), replayed(store)) == ("Ada", before)
+
+    def test_work_without_a_name_stays_unless_it_is_claimed(self) -> None:
+        store = worked(ProgressStore())
+        store.identify("Ada", "1")
+        assert (replayed(store), [*store.unnamed_work()]) == (ReplayResult(), [""])
+
+    def test_work_that_was_set_aside_can_be_claimed(self) -> None:
+        store = worked(ProgressStore())
+        before = replayed(store)
+        store.set_unnamed_work_aside()
+        assert replayed(store) == ReplayResult()
+        (unnamed,) = store.unnamed_work()
+        store.identify("Ada", "1", claimed=unnamed)
+        assert (replayed(store), store.students()) == (before, ["Ada"])
+
+    @pytest.mark.parametrize(("name", "id_"), [("Cy", "3"), ("bea", "1"), ("Ada", "2")])
+    def test_a_correction_makes_no_other_student(self, name: str, id_: str) -> None:
+        store = ProgressStore()
+        store.identify("Bea", "2")
+        store.identify("Ada", "1")
+        with pytest.raises(StudentNameError):
+            store.correct_student(name, id_)
+
+    def test_a_corrected_student_can_enter_the_id_later(self) -> None:
+        store = ProgressStore()
+        store.identify("Adda", "")
+        store.correct_student("Ada", "")
+        store.identify("Ada", "1")
+        assert (store.students(), store.student_id()) == (["Ada"], "1")
+
     def test_a_removed_student_leaves_no_evidence(self) -> None:
         store = worked(ProgressStore())
-        store.remove_student(store.identify("Ada", "1"))
+        store.remove_student(store.identify("Ada", "1", claimed=""))
         assert (store.students(), store.student_id(), replayed(store)) == ([], "", ReplayResult())
 
 
@@ -155,7 +194,7 @@ class TestEarlierVersions:
         make_version_4(path)
         store = ProgressStore(path)
         assert results(replayed(store)) == before != {}
-        store.identify("Ada", "1")  # converts the file
+        store.identify("Ada", "1", claimed="")  # converts the file
         assert (results(replayed(store)), store.problem) == (before, "")
 
     def test_a_solved_challenge_of_version_4_counts(self, tmp_path: Path) -> None:

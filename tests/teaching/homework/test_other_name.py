@@ -44,7 +44,7 @@ def test_another_student_has_answered() -> None:
 
 def test_a_space_in_the_id_makes_no_other_name() -> None:
     store = answered_by("Ada", "12 345")
-    store.identify("Ada", "12345")
+    store.correct_student("Ada", "12345")
     assert not has_other_name(store)
 
 
@@ -86,13 +86,17 @@ def test_a_removed_student_still_counts(*, is_reset: bool) -> None:
 )
 def test_only_a_changed_name_or_id_is_another_name(before, after, *, is_other: bool) -> None:
     store = answered_by(*before)
-    store.identify(*after)
+    if store.student:
+        store.correct_student(*after)
+    else:
+        store.identify(*after, claimed="")
     assert has_other_name(store) == is_other
 
 
 def test_a_correction_before_the_first_answer_does_not_count() -> None:
     store = change_to_bo(ProgressStore())
-    store.identify("Bob", "3")
+    store.correct_student("Bob", "2")
+    store.correct_student("Bob", "3")
     answer(store)
     assert not has_other_name(store)
 

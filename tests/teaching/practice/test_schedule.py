@@ -180,7 +180,7 @@ def test_version_7_keeps_its_progress_and_its_mistakes_return(tmp_path: Path) ->
 
 def test_reviews_follow_a_student_who_enters_a_name(store: ProgressStore) -> None:
     answer(store, 0)
-    store.identify("Ada", "1")
+    store.identify("Ada", "1", claimed="")
     assert "Ada,practice,0,1,1," in store.as_csv([]).splitlines()
     store.student = ""
     assert not store.reviews.all()

@@ -121,6 +121,11 @@ class EvidenceStore:
         query = "SELECT text FROM code WHERE student = ? AND rule = ?"
         return "".join(text for (text,) in self._execute(query, self._student, rule))
 
+    def is_others_code(self, text: str) -> bool:
+        """Return whether only other students have passed an exercise with this Python file."""
+        owners = self._execute("SELECT student FROM code WHERE text = ?", text)
+        return bool(owners) and (self._student,) not in owners
+
     def forget(self, lesson: LessonIds | None) -> None:
         """Delete the evidence of one lesson, or all evidence. Keep only which tries had failed."""
         if lesson is None:

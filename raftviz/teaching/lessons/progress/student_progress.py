@@ -1,8 +1,10 @@
 """The students and their progress in each lesson: finished steps, answers and solved challenges."""
 
+import re
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import AbstractContextManager
 from io import StringIO
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -46,6 +48,11 @@ _IN_ORDER = "ORDER BY id LIKE '#%', answer.rowid"
 
 class StudentNameError(ValueError):
     """The name of a student is invalid. The message says why, without a full stop."""
+
+
+def is_unnamed(student: str) -> bool:
+    """Return whether a student hasn't entered a name. Work that was set aside belongs to “No name 1” and so on."""
+    return not student or bool(re.fullmatch(r"No name \d+", student))
 
 
 @attrs.frozen
@@ -343,12 +350,8 @@ class ProgressStore:
 
     def add_student(self, name: str) -> str:
         """Add a student, and return the name without extra spaces. Raises StudentNameError."""
-        name = " ".join(name.split())
-        if fault := name_fault(name):
-            raise StudentNameError(fault)
-        for other in self.students():
-            if other.casefold() == name.casefold():
-                raise StudentNameError(f"a student with the name “{other}” already exists")
+        name, _ = _checked(name, "")
+        self._check_name_is_free(name)
         self._insert("student", name)
         return name
 
@@ -358,45 +361,90 @@ class ProgressStore:
         rows = self._file.execute("SELECT id FROM student_id WHERE student = ?", student)
         return "".join(id_ for (id_,) in rows)
 
-    def identify(
-        self, name: str, student_id: str, *, takes_unnamed_work: bool | None = None
-    ) -> str:
-        """Give the current student, with all earlier work, this name and id. Return the name as it is stored.
+    def find_student(self, name: str, student_id: str) -> str:
+        """Return the stored name of the student who enters this name and id, or the name for a new student.
 
-        ``takes_unnamed_work`` says whether the work without a name becomes this student's work. By default,
-        it does only if the student had no name. It never replaces an answer that the student has given.
-
-        The caller must store the name in the preferences. Raises StudentNameError, and then changes
-        nothing, if the name or the id is invalid or belongs to another student.
+        The id can be empty. Raises StudentNameError if only the name or only the id matches a student.
         """
-        name, student_id = " ".join(name.split()), normal_id(student_id)
-        if fault := name_fault(name) or id_fault(student_id):
-            raise StudentNameError(fault)
-        for other in (student for student in self.students() if student != self.student):
-            advice = "; to continue this student's work, choose the student in “Students…”"
-            if other.casefold() == name.casefold():
-                raise StudentNameError(f"a student with the name “{other}” already exists{advice}")
-            if self.student_id(other).casefold() == student_id.casefold():
-                raise StudentNameError(f"the student “{other}” already has this id{advice}")
-        old_id = self.student_id() or student_id
-        if [*map(spelling_key, (self.student, old_id))] != [*map(spelling_key, (name, student_id))]:
-            self.evidence.keep_under_former_name()
-        owners = [self.student] if self.student else []
-        if not self.student if takes_unnamed_work is None else takes_unnamed_work:
-            owners.append("")
-        changes: list[Statement] = [
-            (f"UPDATE OR IGNORE {table} SET student = ? WHERE student = ?", (name, owner))
-            for owner in owners
-            for table in STUDENT_TABLES
-        ]
-        changes += [
-            ("DELETE FROM student WHERE name = ?", (self.student,)),
-            ("INSERT OR IGNORE INTO student VALUES (?)", (name,)),
-            ("INSERT OR REPLACE INTO student_id VALUES (?, ?)", (name, student_id)),
-        ]
+        name, student_id = _checked(name, student_id)
+        students = self.students()
+        if name not in students:
+            name = next((known for known in students if _is_same(known, name)), name)
+        if student_id:
+            self._check_id_is_free(student_id, name)
+            if not _is_same(self.student_id(name) or student_id, student_id):
+                raise StudentNameError(
+                    f"“{name}” has another id on this computer. Check your id, or add an initial "
+                    "to your name if you're someone else"
+                )
+        return name
+
+    def identify(self, name: str, student_id: str, *, claimed: str | None = None) -> str:
+        """Switch to the student that ``find_student`` returns, and return the stored name.
+
+        ``claimed`` is one of the students in ``unnamed_work``, whose work this student takes over. It never
+        replaces an answer the student has given. The caller must store the name in the preferences.
+        """
+        name = self.find_student(name, student_id)
+        changes = [] if claimed is None else _transfer(claimed, name, "IGNORE")
+        changes.append(("INSERT OR IGNORE INTO student VALUES (?)", (name,)))
+        if student_id := normal_id(student_id):
+            changes.append(("INSERT OR IGNORE INTO student_id VALUES (?, ?)", (name, student_id)))
         self._file.change(changes)
         self.student = name
         return name
+
+    def correct_student(self, name: str, student_id: str) -> str:
+        """Fix a typo in the current student's name or id, and return the stored name. The work stays.
+
+        Raises StudentNameError if both change, or if one belongs to another student.
+        """
+        name, student_id = _checked(name, student_id)
+        old_id, keeps_name = self.student_id(), _is_same(self.student, name)
+        if not (keeps_name or _is_same(old_id, student_id)):
+            raise StudentNameError(
+                "another name and id means another student, so go back and change the student. "
+                "If both have a typo, correct one at a time"
+            )
+        # Stored students can have names that differ only in spaces.
+        if not keeps_name or (name != self.student and name in self.students()):
+            self._check_name_is_free(name)
+        self._check_id_is_free(student_id, self.student)
+        if not (keeps_name and _is_same(old_id or student_id, student_id)):
+            self.evidence.keep_under_former_name()
+        changes = _transfer(self.student, name, "IGNORE")
+        changes.append(("DELETE FROM student WHERE name = ?", (self.student,)))
+        changes.append(("INSERT OR IGNORE INTO student VALUES (?)", (name,)))
+        if student_id:
+            changes.append(("INSERT OR REPLACE INTO student_id VALUES (?, ?)", (name, student_id)))
+        self._file.change(changes)
+        self.student = name
+        return name
+
+    def _check_name_is_free(self, name: str) -> None:
+        for other in self.students():
+            if _is_same(other, name):
+                raise StudentNameError(f"a student with the name “{other}” already exists")
+
+    def _check_id_is_free(self, student_id: str, student: str) -> None:
+        if _is_same(self.student_id(student), student_id):
+            return
+        for other, other_id in self._file.execute("SELECT student, id FROM student_id"):
+            if _is_same(other_id, student_id):
+                raise StudentNameError(f"“{other}” already uses this id on this computer")
+
+    def unnamed_work(self) -> dict[str, int]:
+        """Return the students who have worked without a name, each with the number of answers."""
+        answers = dict(self._file.execute("SELECT student, COUNT(*) FROM answer GROUP BY student"))
+        return {name: answers.get(name, 0) for name in self.students() if is_unnamed(name)}
+
+    def set_unnamed_work_aside(self) -> None:
+        """Let the next student without a name start with nothing. The earlier one can still claim the work."""
+        students = self.students()
+        if "" in students:
+            names = (f"No name {number}" for number in count(1))
+            free_name = next(name for name in names if name not in students)
+            self._file.change(_transfer("", free_name, "REPLACE"))
 
     def remove_student(self, name: str) -> None:
         """Delete a student from the list, and delete the student's progress.
@@ -449,6 +497,28 @@ class ProgressStore:
             steps = tuple(id_ for table, id_ in ids if table == "step" and " " not in id_)
             questions = {id_: (0, 0) for table, id_ in ids if table == "answer"}
             yield LessonIds(name, steps=steps, questions=questions)
+
+
+def _checked(name: str, student_id: str) -> tuple[str, str]:
+    """Return a name and an optional id without extra spaces. Raises StudentNameError."""
+    name, student_id = " ".join(name.split()), normal_id(student_id)
+    if fault := name_fault(name) or (student_id and id_fault(student_id)):
+        raise StudentNameError(fault)
+    if is_unnamed(name):
+        raise StudentNameError(f"“{name}” isn't a name, so enter your own")
+    return name, student_id
+
+
+def _is_same(first: str, second: str) -> bool:
+    return spelling_key(first) == spelling_key(second)
+
+
+def _transfer(old: str, new: str, on_conflict: str) -> list[Statement]:
+    """Return the statements that give one student's rows to another."""
+    return [
+        (f"UPDATE OR {on_conflict} {table} SET student = ? WHERE student = ?", (new, old))
+        for table in STUDENT_TABLES
+    ]
 
 
 def _where(lesson: LessonIds, student: str) -> tuple[str, tuple[str, ...]]:

@@ -10,7 +10,12 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.menus.students import Students, visible_name
+
+_NAME_PX = 200
 
 
 class _Bar(QToolBar):
@@ -35,9 +40,11 @@ class _Bar(QToolBar):
 
 
 class HomeworkBar(_Bar):
-    """Names the open homework."""
+    """Names the open homework and the student who is working on it."""
 
-    def __init__(self, context: AppContext, close: Callable[[], object]) -> None:
+    def __init__(
+        self, context: AppContext, close: Callable[[], object], change_student: Callable[[], object]
+    ) -> None:
         super().__init__(context, "Homework")
         self.is_replaced = False
         """Whether the ``RunBar`` has taken its place."""
@@ -45,8 +52,17 @@ class HomeworkBar(_Bar):
         self.list = push_button("‹ Homework", listing.trigger, tip=listing.statusTip())
         self.hand_in = push_button("Hand in…", handing.trigger, tip=handing.statusTip())
         self.closing = link_button("Close homework", close, tip="Your work stays saved.")
-        self._fill(self.list, self.hand_in, self.closing)
+        self.student = link_button("", change_student, tip="Switch to another student.")
+        self._fill(self.list, self.student, self.hand_in, self.closing)
         context.get(ClassPlans).changed.connect(self.show)
+        context.get(LessonController).changed.connect(self._show_student)
+        self._show_student()
+
+    def _show_student(self) -> None:
+        students = self._context.get(Students)
+        name = visible_name(students.progress.student)
+        name = literal(self.fontMetrics().elidedText(name, Qt.TextElideMode.ElideRight, _NAME_PX))
+        self.student.setText(f"Student: {name}" if students.is_chosen else "Choose student…")
 
     @guarded
     def setVisible(self, visible: bool) -> None:  # noqa: ARG002, FBT001 - a method of Qt

@@ -6,7 +6,7 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QTimer
+from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz.core.reference.panel_titles import PanelId
@@ -14,6 +14,7 @@ from raftviz.files.document_kind import is_assignment_page
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.progress.student_progress import is_unnamed
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
@@ -22,6 +23,7 @@ from raftviz.ui.teaching.homework.bar import HomeworkBar
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem, open_steps
 from raftviz.ui.teaching.lessons.control.losses import Loss
+from raftviz.ui.teaching.lessons.menus.students import Students
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
@@ -43,8 +45,13 @@ class HomeworkController(QObject):
         self.assignment: Assignment | None = None
         self.bar: HomeworkBar | None = None
         self._student = self._lessons.progress.store.student
+        self._students = context.get(Students)
+        self._seen_lesson: Lesson | None = None
         self._path_at_start = self._preferences.homework
         self._lessons.changed.connect(self._follow_student)
+        self._lessons.changed.connect(self._ask_before_lesson)
+        # The file can be closed only after it has been opened completely.
+        self._lessons.lab.changed.connect(self._ask_before_code, Qt.ConnectionType.QueuedConnection)
         self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
         self._lessons.steps.follows_page = lambda: self._lessons.is_homework and self._is_page
         self._lessons.active.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
@@ -71,19 +78,8 @@ class HomeworkController(QObject):
         """Open an assignment, ask who works on it, and show its list."""
         if self._read(Path(name).absolute()):
             self._preferences.add_recent(self._preferences.homework)
-            if self._context.window.isVisible():
-                self._begin()
-            else:  # At startup, the window would cover the dialog.
-                QTimer.singleShot(0, self, self._begin)
-
-    def _begin(self) -> None:
-        from raftviz.ui.teaching.homework.identity_dialog import ask_at_start
-
-        assert self.assignment is not None
-        if self._lessons.progress.store.student_id():
-            self._list_items()
-        else:
-            ask_at_start(self._context, self.assignment, self._list_items)
+            self._students.is_chosen = False
+            self._ask_who(self._list_items)
 
     def _read(self, path: Path) -> bool:
         """Make this file the open assignment. If it has an error, say so and return False."""
@@ -152,7 +148,7 @@ class HomeworkController(QObject):
         return self.assignment
 
     def _show_bar(self, title: str) -> None:
-        self.bar = self.bar or HomeworkBar(self._context, self.close)
+        self.bar = self.bar or HomeworkBar(self._context, self.close, self.change_student)
         self._lessons.homework_title = title
         self.bar.title.show_text(title)
         self.bar.show()
@@ -168,6 +164,71 @@ class HomeworkController(QObject):
         if self.bar is not None:
             self.bar.hide()
 
+    # Ask who is at the computer
+
+    def change_student(self) -> None:
+        """Ask who is working on the open assignment, and show their list."""
+        self._students.is_chosen = False
+        self.show_list()
+
+    def _ask_who(self, then: Callable[[], object]) -> None:
+        """Ask who the user is. If they don't say, close the lesson, so that nobody else gets their answers."""
+        from raftviz.ui.teaching.homework.identity_dialog import WhoDialog
+
+        def go_on() -> None:
+            # ``_follow_student`` can't tell two students without a name apart.
+            if assignment:
+                self._assign(assignment)
+            then()
+
+        def give_up() -> None:
+            if self._own_lesson is not None:
+                self._lessons.close()
+
+        def ask() -> None:
+            dialog = WhoDialog(self._context, assignment, go_on)
+            dialog.rejected.connect(give_up)
+            self._context.open_dialog(dialog)
+
+        assignment = self._open_assignment()
+        if self._context.window.isVisible():
+            ask()
+        else:  # At startup, the window would cover the dialog.
+            QTimer.singleShot(0, self, ask)
+
+    def _ask_before_lesson(self) -> None:
+        """Ask who has opened a lesson, if it's homework or several students use this computer."""
+        lessons, lesson, path = self._lessons, self._own_lesson, self._lessons.path
+        is_new, self._seen_lesson = lesson is not self._seen_lesson, lesson
+        if self._students.is_chosen or lesson is None or not is_new:
+            return
+
+        def reopen() -> None:
+            if lessons.run is None and path is not None:  # It had the last student's work.
+                lessons.resume(str(path))
+
+        if self._is_shared or self._counted_steps(lesson):
+            self._ask_who(reopen)
+
+    def _ask_before_code(self) -> None:
+        """Ask who has opened a file in *Write Raft*, because its code would replace the last student's."""
+        lab, path = self._lessons.lab, self._lessons.lab.path
+        if self._students.is_chosen or path is None:
+            return
+
+        def reopen() -> None:
+            if lab.is_own(path):
+                lab.open_file(path)
+
+        if self._is_shared or self._preferences.homework:
+            lab.close_file()
+            self._ask_who(reopen)
+
+    @property
+    def _is_shared(self) -> bool:
+        students = self._lessons.progress.store.students()
+        return len([name for name in students if not is_unnamed(name)]) > 1
+
     # Show the list, and open its items
 
     def show_list(self) -> None:
@@ -180,13 +241,22 @@ class HomeworkController(QObject):
             dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
             dialog.fileSelected.connect(self.open)
             self._context.open_dialog(dialog)
-        elif self._read(Path(self._preferences.homework)):
-            self._list_items()
+        else:
+            self._with_student(self._list_items)
+
+    def _with_student(self, then: Callable[[], object]) -> None:
+        """Read the assignment again, and call ``then`` once the user has said who they are."""
+        if not self._read(Path(self._preferences.homework)):
+            return
+        if self._students.is_chosen:
+            then()
+        else:
+            self._ask_who(then)
 
     def _list_items(self) -> None:
         from raftviz.ui.teaching.homework.item_list import ItemList
 
-        create = partial(ItemList, self._context, self.open_item, self.hand_in)
+        create = partial(ItemList, self._context, self.open_item, self.hand_in, self.change_student)
         self._compute(lambda *parts: self._context.open_dialog(create(*parts)))
 
     def _compute(self, then: "Callable[[Assignment, list[ItemState]], object]") -> None:
@@ -329,8 +399,8 @@ class HomeworkController(QObject):
         """Ask for the student's name and id, and then for the name of the file to write."""
         from raftviz.ui.teaching.homework.identity_dialog import ask_to_hand_in
 
-        if self._read(Path(self._preferences.homework)):
-            self._compute(partial(ask_to_hand_in, self._context, self.show_list))
+        ask = partial(ask_to_hand_in, self._context, self.show_list)
+        self._with_student(partial(self._compute, ask))
 
     def grade(self, files: Sequence[str] = ()) -> None:
         """Ask which assignment and which files to grade. ``files`` is a suggestion."""

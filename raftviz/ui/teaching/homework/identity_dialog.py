@@ -1,106 +1,174 @@
-"""Asks for a student's name and id, when homework opens, before a test, and before handing in."""
+"""Asks who is at the computer: when homework opens, before a test, and before handing in.
+
+Entering a name never renames anyone, and work without a name goes only to a student who claims it.
+"""
 
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QFormLayout, QLineEdit
+from PySide6.QtWidgets import QFormLayout, QLineEdit, QRadioButton
 
 from raftviz.system.plurals import counted
-from raftviz.system.text_rules import LONGEST_NAME
+from raftviz.system.text_rules import LONGEST_NAME, id_fault, name_fault, normal_id
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
 from raftviz.teaching.homework.submission import SUFFIX, Submission, SubmissionError
-from raftviz.teaching.lessons.progress.student_progress import StudentNameError
+from raftviz.teaching.lessons.progress.student_progress import StudentNameError, is_unnamed
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.buttons import CheckBox, push_button
+from raftviz.ui.base.widgets.buttons import WrappingButton, link_button, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import order_focus
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.homework.model import ItemState, differences, summary
 from raftviz.ui.teaching.lessons.control.controller import LessonController
-from raftviz.ui.teaching.lessons.menus.students import Students
+from raftviz.ui.teaching.lessons.menus.students import Students, visible_name
 
-_OWN_WORK = (
-    "Count my answers so far",
-    (
-        "Turn this off only if another student has given these answers on this computer. Your file then tells "
-        "your teacher how many wrong answers were left out."
-    ),
-)
-_OTHER_WORK = (
-    "Also count the other answers on this computer",
-    "These answers were given before a name was entered. Turn this on only if they are yours.",
-)
+CORRECT_TEXT = "Correct name or id…"
 _CHECK_ID = "Your id determines your questions, so check it now."
-_OTHER_ID = (
-    "The id “{new}” gives other questions in tests and rounds than “{old}”. If “{new}” is your id, go back "
-    "and answer these questions. If “{old}” is your id, hand in with it again: your answers are still saved."
-)
 
 
-class IdentityDialog(ScrollingDialog):
-    """Stores the name and the id with the student's progress, and then calls ``then``."""
+class _NameDialog(ScrollingDialog):
+    """Has fields for a name and an id. Once a subclass has stored them, it calls ``then``."""
 
     def __init__(
         self, context: AppContext, title: str, about: str, word: str, then: Callable[[], object]
     ) -> None:
         super().__init__(title, context.window, width=480)
-        self._context, self._then = context, then
-        self._store = store = context.get(LessonController).progress.store
-        self.name = QLineEdit(store.student, maxLength=LONGEST_NAME)
+        self._then = then
+        self._lessons, self._students = context.get(LessonController), context.get(Students)
+        self._store = store = self._lessons.progress.store
+        self.needs_id = True
+        name = "" if is_unnamed(store.student) else store.student
+        self.name = QLineEdit(name, maxLength=LONGEST_NAME)
         self.student_id = QLineEdit(store.student_id(), maxLength=LONGEST_NAME)
-        form = QFormLayout()
+        self._form = form = QFormLayout()
         form.addRow(field_label("Name", self.name), self.name)
         form.addRow(field_label("Student id", self.student_id), self.student_id)
-        offer, advice = _OTHER_WORK if store.student else _OWN_WORK
-        self.takes_over, explanation = CheckBox(offer), text_label(advice, tone="muted")
-        # On a shared computer, the work without a name can be that of another student.
-        self.takes_over.setChecked(not store.student)
         self.error = text_label(tone="broken")
-        self.go_on = push_button(word, self._identify)
+        self.go_on = push_button(word, partial(self._finish, self._submit))
         self.go_on.setProperty("primary", "true")
         self.go_on.setDefault(True)
         self.cancel = push_button("Cancel", self.reject)
-        self.fill(
-            text_label(about),
-            form,
-            self.takes_over,
-            explanation,
-            self.error,
-            foot=(None, self.cancel, self.go_on),
-        )
-        for widget in (self.takes_over, explanation):
-            widget.setVisible("" in store.students())
-        (self.student_id if store.student else self.name).setFocus()
+        self.fill(text_label(about), form, self.error, foot=(None, self.cancel, self.go_on))
+        (self.student_id if name else self.name).setFocus()
 
-    def _identify(self) -> None:
-        takes_over = self.takes_over.isChecked()
-        keeps_work, old_id = takes_over or bool(self._store.student), self._store.student_id()
+    def _finish(self, find_student: Callable[[], str]) -> None:
+        """Go on as the student that the function returns, or show its error."""
         try:
-            name = self._store.identify(
-                self.name.text(), self.student_id.text(), takes_unnamed_work=takes_over
-            )
+            student = find_student()
         except StudentNameError as error:
             self.error.setText(as_sentence(str(error)))
             return
         self.accept()
-        if not keeps_work or old_id not in ("", self._store.student_id()):
-            self._context.get(LessonController).leave_to_next_student()
-        self._context.get(Students).choose(name)
+        self._students.choose(student)
         self._then()
 
+    def _submit(self) -> str:
+        name, student_id = self.name.text().strip(), normal_id(self.student_id.text())
+        if self.needs_id and (fault := name_fault(name) or id_fault(student_id)):
+            raise StudentNameError(fault)
+        return self._save(name, student_id)
 
-def ask_at_start(context: AppContext, assignment: Assignment, then: Callable[[], object]) -> None:
-    """Ask for the name and the id. Call ``then`` also without them, because a teacher has no id."""
-    about = f"Enter your name and your student id for “{assignment.title}”."
-    if any(item.is_personal_test for item in assignment.items):
-        about += f" {_CHECK_ID}"
-    dialog = IdentityDialog(context, "Who are you?", about, "Begin", then)
-    dialog.cancel.setText("Later")
-    dialog.rejected.connect(then)
-    context.open_dialog(dialog)
+    def _save(self, name: str, student_id: str) -> str:
+        """Store the name and the id, and return the stored name. Raises StudentNameError."""
+        raise NotImplementedError
+
+
+class CorrectionDialog(_NameDialog):
+    """Fixes a typo in the current student's name or id."""
+
+    def __init__(self, context: AppContext, then: Callable[[], object]) -> None:
+        about = (
+            "Fix a typo in your own name or id. You keep your answers, but another id can give you "
+            "other questions in tests and rounds."
+        )
+        super().__init__(context, "Correct your name or id", about, "Save", then)
+        self.needs_id = bool(self._store.student_id())
+
+    def _save(self, name: str, student_id: str) -> str:
+        old_id = self._store.student_id()
+        student = self._store.correct_student(name, student_id)
+        if old_id not in ("", student_id):
+            self._lessons.leave_to_next_student()  # An open test belongs to the old id.
+        return student
+
+
+class IdentityDialog(_NameDialog):
+    """Switches to the student who enters a name and an id, and asks whose the work without a name is."""
+
+    def __init__(
+        self, context: AppContext, title: str, about: str, word: str, then: Callable[[], object]
+    ) -> None:
+        super().__init__(context, title, about, word, then)
+        self.claims: dict[str | None, QRadioButton] = {}
+        """A button for each student without a name. The key None claims nothing."""
+        for student, answers in self._store.unnamed_work().items():
+            work = f"{visible_name(student)}, {counted(answers, 'answer')}"
+            self.claims[student] = QRadioButton(f"Yes, this work is mine: {work}")
+        if self.claims:
+            self.claims[None] = QRadioButton("No, that was someone else")
+            question = "Someone has worked on this computer without a name. Was that you?"
+            for widget in (text_label(question), *self.claims.values()):
+                self._form.addRow(widget)
+            if self._students.is_chosen and self._store.student_id():
+                self.claims[None].setChecked(True)
+
+    def _claimed(self) -> str | None:
+        """Return whose work the user claims. Either guess could cost someone points, so the user must say."""
+        checked = [student for student, button in self.claims.items() if button.isChecked()]
+        if self.claims and not checked:
+            raise StudentNameError("first say whether the work without a name is yours")
+        return checked[0] if checked else None
+
+    def _save(self, name: str, student_id: str) -> str:
+        student, claimed = self._store.find_student(name, student_id), self._claimed()
+        if self._store.student not in (student, claimed):
+            self._lessons.leave_to_next_student()
+        return self._store.identify(name, student_id, claimed=claimed)
+
+
+class WhoDialog(IdentityDialog):
+    """Asks a user who may not be the last one, so nothing is filled in. A teacher can go on without a name."""
+
+    def __init__(
+        self, context: AppContext, assignment: Assignment | None, then: Callable[[], object]
+    ) -> None:
+        about = "Several students use this computer. Enter your name, and your id if you have one."
+        if assignment is not None:
+            about = f"Enter your name and your student id for “{assignment.title}”."
+            if any(item.is_personal_test for item in assignment.items):
+                about += f" {_CHECK_ID}"
+        super().__init__(context, "Who are you?", about, "Begin", then)
+        self.needs_id = assignment is not None
+        self.name.clear()
+        self.student_id.clear()
+        self.known: dict[str, WrappingButton] = {}
+        for student in self._store.students():
+            if not is_unnamed(student):
+                label = visible_name(student, self._store.student_id(student))
+                button = self.known[student] = WrappingButton(f"Continue as {label}")
+                button.setProperty("choice", "true")
+                button.setAutoDefault(False)
+                button.clicked.connect(partial(self._continue_as, student))
+                self.column.addWidget(button)
+        without_name = partial(self._finish, self._stay_unnamed)
+        self.later = push_button("Later", without_name, tip="Work without a name for now.")
+        self.foot.insertWidget(0, self.later)
+        order_focus(self)
+        self.name.setFocus()
+
+    def _continue_as(self, student: str) -> None:
+        self._finish(lambda: student)
+
+    def _stay_unnamed(self) -> str:
+        claimed = self._claimed()
+        if claimed is None and "" in self.claims:
+            self._lessons.leave_to_next_student()
+            self._store.set_unnamed_work_aside()
+        return claimed or ""
 
 
 def ask_before_test(context: AppContext, item: AssignmentItem, then: Callable[[], object]) -> None:
@@ -116,22 +184,21 @@ def ask_to_hand_in(
 ) -> None:
     """Ask for the name, the id and a file. Then write the student's work to this file.
 
-    If the file gives other points than the dialog has shown, ask first.
+    If the file has another student's work or other points than the dialog has shown, ask first.
     """
     store, ask = context.get(LessonController).progress.store, context.get(DocumentController).ask
-    about, old_id = summary(states), store.student_id()
-    begun = [state.item for state in states if state.item.is_personal_test and state.score.answers]
-    if begun:
-        about += f" Your answers in tests and rounds count only with the student id “{old_id}”."
-    about += f"\n\n{assignment.file_rule}"
+    shown_student = store.student
+    shown_name = visible_name(shown_student, store.student_id())
 
     def check() -> None:
-        new_id = store.student_id()
-        submission = submission_of(store, assignment, store.student, new_id)
+        submission = submission_of(store, assignment, store.student, store.student_id())
         graded = expected_score(assignment, submission)
         notes = differences(states, graded)
-        if any(item.test_number(old_id) != item.test_number(new_id) for item in begun):
-            notes.append(_OTHER_ID.format(old=old_id, new=new_id))
+        if not is_unnamed(shown_student) and store.student != shown_student:
+            name = visible_name(store.student, store.student_id())
+            notes = [
+                f"You're handing in as {name}. {shown_name} is another student and keeps their own answers."
+            ]
         if store.file.lacks_stored_rows:
             notes.append(f"Your earlier work cannot be read, so the file lacks it. {store.problem}")
         save = partial(_ask_for_file, context, submission)
@@ -146,7 +213,15 @@ def ask_to_hand_in(
             ("close", "Close", nothing),
         )
 
-    context.open_dialog(IdentityDialog(context, "Hand in", about, "Save file…", check))
+    def correct() -> None:
+        dialog.reject()
+        context.open_dialog(CorrectionDialog(context, show_list))
+
+    about = f"{summary(states)}\n\n{assignment.file_rule}"
+    dialog = IdentityDialog(context, "Hand in", about, "Save file…", check)
+    if not is_unnamed(shown_student):
+        dialog.foot.insertWidget(0, link_button(CORRECT_TEXT, correct))
+    context.open_dialog(dialog)
 
 
 def _ask_for_file(context: AppContext, submission: Submission) -> None:

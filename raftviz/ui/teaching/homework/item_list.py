@@ -7,10 +7,12 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
 from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem
+from raftviz.teaching.lessons.progress.student_progress import is_unnamed
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.buttons import WrappingButton, push_button
+from raftviz.ui.base.widgets.buttons import WrappingButton, link_button, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.teaching.homework.identity_dialog import CORRECT_TEXT, CorrectionDialog
 from raftviz.ui.teaching.homework.model import ItemState, summary
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
@@ -28,6 +30,7 @@ class ItemList(ScrollingDialog):
         context: AppContext,
         open_item: Callable[[AssignmentItem], object],
         hand_in: Callable[[], object],
+        change_student: Callable[[], object],
         assignment: Assignment,
         states: Sequence[ItemState],
     ) -> None:
@@ -63,6 +66,10 @@ class ItemList(ScrollingDialog):
                 grid.addWidget(reason, row + 1, 0, 1, 3)
         self.hand_in = push_button("Hand in…", self._closing(hand_in))
         self.hand_in.setProperty("primary", "true")
+        self.change_student = link_button("Change student…", self._closing(change_student))
+        show_again = context.actions["homework"].trigger
+        correct = self._closing(lambda: context.open_dialog(CorrectionDialog(context, show_again)))
+        self.correct = link_button(CORRECT_TEXT, correct)
         who = " ".join(filter(None, (store.student, store.student_id())))
         self.summary = text_label(f"{who}: {summary(states)}" if who else summary(states))
         rules = PAGE_RULES if assignment.is_page else _RULES
@@ -73,8 +80,15 @@ class ItemList(ScrollingDialog):
             text_label(f"{rules}\n{assignment.file_rule}", tone="muted"),
             *([text_label(store.problem, tone="broken")] if store.problem else []),
             None,
-            foot=(None, push_button("Close", self.reject), self.hand_in),
+            foot=(
+                self.change_student,
+                self.correct,
+                None,
+                push_button("Close", self.reject),
+                self.hand_in,
+            ),
         )
+        self.correct.setHidden(is_unnamed(store.student))
         next(
             (self.buttons[state.item.id] for state in states if state.left), self.hand_in
         ).setFocus()

@@ -3,7 +3,7 @@
 raftviz runs only code from files that the user has confirmed as their own.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -87,6 +87,8 @@ class LabController(QObject):
             cluster.opened.connect(self._raise_panel)
         self.checks: extras_table.CheckController | None = None
         """Checks the user's own implementation. It is None until the user asks for a check."""
+        self.is_others_code: Callable[[str], bool] = lambda _text: False
+        """Returns whether the text of a file is the work of another student on this computer."""
         self._watched: Session | None = None
         self._last_verdict: RuleResult | None = None
         """The last result of the watched rule that the user has seen."""
@@ -117,9 +119,16 @@ class LabController(QObject):
 
     @property
     def last_file(self) -> Path | None:
-        """The file that the user opened last, if it still exists."""
+        """The file that the user opened last, if it still exists. Other students' files are skipped."""
         known = (Path(name) for name in self._context.preferences.own_code)
-        return next((path for path in known if path.is_file()), None)
+        return next((path for path in known if path.is_file() and self.is_own(path)), None)
+
+    def is_own(self, path: Path) -> bool:
+        """Return False if another student on this computer has earned points with this file."""
+        try:
+            return not self.is_others_code(read_rules(path))
+        except RuleFileError:
+            return True  # Opening the file reports the error.
 
     def show(self) -> None:
         """Begin *Write Raft*, and show its panel."""
@@ -205,6 +214,14 @@ class LabController(QObject):
         elif self._filing.lesson_session is None:  # otherwise, keep the lesson open
             self.cluster.show()
 
+    def close_file(self) -> None:
+        """Stop following the student's file, and forget its results."""
+        if self.path is not None:
+            self._try_rules("", ())
+            self._file_watcher.watch(None)
+            self.path, self.fault, self.editor_note = None, "", ""
+            self.changed.emit()
+
     # Write and edit rules
 
     def write_rule(self, rule: str, variant: str = "") -> None:
@@ -287,16 +304,16 @@ class LabController(QObject):
             self.changed.emit()
             return
         self.fault = ""
-        self.rules = {rule.name: rule for rule in rules}
-        self._try_rules(text)
+        self._try_rules(text, rules)
 
-    def _try_rules(self, text: str) -> None:
+    def _try_rules(self, text: str, rules: Iterable[WrittenRule]) -> None:
         """Test the rules in the student's file that have changed, or whose test has not ended."""
         from raftviz.ui.teaching.write_raft.trials import RuleTrials
 
         if self._trials is None:
             self._trials = RuleTrials(self)
             self._trials.changed.connect(self.changed)
+        self.rules = {rule.name: rule for rule in rules}
         unchanged = self.rules.keys() - changed_rules(self._text, text, self.rules)
         self._text = text
         assert self.path is not None

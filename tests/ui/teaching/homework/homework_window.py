@@ -10,7 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
+from raftviz.ui.teaching.homework.identity_dialog import CorrectionDialog, IdentityDialog, WhoDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from tests.ui.user import Person, open_window
 
@@ -57,9 +57,11 @@ def shown(person: Person, kind: type[Shown]) -> Shown:
 
 
 def postpone_name(person: Person) -> None:
-    """If the window asks a student without an id for the name, click “Later”."""
-    if not person.window.lessons.progress.store.student_id():
-        shown(person, IdentityDialog).cancel.click()
+    """Answer “Who are you?” as the student who was here last. Without a name, click “Later”."""
+    dialog, student = shown(person, WhoDialog), person.window.lessons.progress.store.student
+    if student in dialog.claims:
+        dialog.claims[student].click()
+    dialog.known.get(student, dialog.later).click()
 
 
 def open_item(person: Person, number: int) -> None:
@@ -75,8 +77,21 @@ def answer(person: Person, number: int, text: str) -> None:
     person.window.panels["lessons"].view.buttons.on.click()
 
 
-def identify(person: Person, name: str, student_id: str) -> None:
+def identify(person: Person, name: str, student_id: str, claimed: str | None = "") -> None:
+    """Enter a name and an id. If the dialog asks about work without a name, claim that of ``claimed``."""
     dialog = shown(person, IdentityDialog)
+    if claimed in dialog.claims:
+        dialog.claims[claimed].click()
+    _submit(dialog, name, student_id)
+
+
+def correct(person: Person, name: str, student_id: str) -> None:
+    """Fix a typo, starting from the list of the homework."""
+    shown(person, ItemList).correct.click()
+    _submit(shown(person, CorrectionDialog), name, student_id)
+
+
+def _submit(dialog: IdentityDialog | CorrectionDialog, name: str, student_id: str) -> None:
     dialog.name.setText(name)
     dialog.student_id.setText(student_id)
     dialog.go_on.click()

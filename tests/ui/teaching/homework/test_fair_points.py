@@ -14,11 +14,11 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.classes.console import note_of
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.questions.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_form import PageForm
 from tests.ui.teaching.homework.homework_window import (
+    correct,
     identify,
     open_item,
     postpone_name,
@@ -185,8 +185,7 @@ def test_answers_that_a_student_leaves_out_do_not_return(person: Person) -> None
     open_item(person, 1)
     lessons.steps.answer(0)
     person.window.homework.hand_in()
-    shown(person, IdentityDialog).takes_over.setChecked(False)
-    identify(person, "Bob", "8")
+    identify(person, "Bob", "8", claimed=None)
     shown(person, QFileDialog).reject()
     if lessons.run is not None:
         lessons.active.update()
@@ -199,14 +198,16 @@ def test_another_student_gets_no_handout_of_a_running_test(in_test: Person) -> N
 
 
 def test_another_id_gives_no_handout_of_a_running_test(in_test: Person) -> None:
-    in_test.window.homework.hand_in()
-    identify(in_test, "Ada", "8")
-    shown(in_test, QFileDialog).reject()
+    in_test.window.homework.show_list()
+    correct(in_test, "Ada", "8")
+    shown(in_test, ItemList).reject()
     assert not in_test.window.context.actions["handout"].isEnabled()
 
 
 def test_handing_in_keeps_the_running_test(in_test: Person) -> None:
-    in_test.window.homework.hand_in()
+    in_test.window.homework.show_list()
+    correct(in_test, "Ada Lovelace", "7")
+    shown(in_test, ItemList).hand_in.click()
     identify(in_test, "Ada Lovelace", "7")
     shown(in_test, QFileDialog).reject()
     assert in_test.window.lessons.run is not None
@@ -218,6 +219,7 @@ def test_another_assignment_gives_no_handout_of_a_running_test(
     other = tmp_path / "other.plan.md"
     other.write_text(ASSIGNMENT.replace("Week 3", "Week 4"), encoding="utf-8")
     in_test.drop(other)
+    postpone_name(in_test)
     shown(in_test, ItemList).reject()
     assert not in_test.window.context.actions["handout"].isEnabled()
 

@@ -17,7 +17,7 @@ from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
-from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
+from raftviz.ui.teaching.homework.identity_dialog import WhoDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from tests.ui.teaching.homework.homework_window import (
     ASSIGNMENT,
@@ -120,8 +120,7 @@ def test_work_without_a_name_is_taken_over_only_on_request(
     answer(person, 0, "Three")
     person.window.students.choose(student)
     shown(person, ItemList).hand_in.click()
-    shown(person, IdentityDialog).takes_over.setChecked(is_mine)
-    identify(person, "Ada", "7")
+    identify(person, "Ada", "7", claimed="" if is_mine else None)
     if is_mine == bool(student):  # The choice changes the points that the dialog has shown.
         person.answer("save")
     shown(person, QFileDialog).reject()
@@ -251,12 +250,15 @@ def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
 
 
 @pytest.mark.slow
-def test_opening_homework_asks_for_the_name_only_once(person: Person, tmp_path: Path) -> None:
+def test_opening_homework_again_needs_only_a_click_on_the_name(
+    person: Person, tmp_path: Path
+) -> None:
     shown(person, ItemList).reject()
     person.drop(tmp_path / "week.plan.md")
     identify(person, "Ada", "7")
     shown(person, ItemList).reject()
     person.drop(tmp_path / "week.plan.md")
+    shown(person, WhoDialog).known["Ada"].click()
     assert "Ada 7" in shown(person, ItemList).summary.text()
 
 

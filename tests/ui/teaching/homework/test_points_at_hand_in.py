@@ -14,7 +14,7 @@ from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
+from tests.ui.teaching.homework.homework_window import correct, identify, open_item, save_in, shown
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -61,27 +61,36 @@ def test_the_list_of_items_already_says_that_one_file_counts(person: Person) -> 
 
 
 @pytest.mark.long
-def test_another_id_names_the_affected_item_before_saving(person: Person) -> None:
+def test_another_id_under_the_same_name_saves_nothing(person: Person) -> None:
     identify(person, "Ada", "ab21")
-    assert all(word in person.question().details for word in ("Quiz", "ab12", "ab21"))
-    person.answer("close")
+    assert shown(person, IdentityDialog).error.text()
+    assert person.window.progress.student_id() == "ab12"
+    shown(person, IdentityDialog).reject()
+
+
+def back_to_list(person: Person) -> None:
+    shown(person, IdentityDialog).reject()
+    person.window.homework.show_list()
 
 
 def test_the_rounds_of_a_corrected_id_are_open(person: Person) -> None:
-    identify(person, "Ada", "ab21")
-    person.answer("list")
+    back_to_list(person)
+    correct(person, "Ada", "ab21")
     assert shown(person, ItemList).states[0].left
 
 
 def test_the_first_id_brings_its_rounds_back(person: Person, tmp_path: Path) -> None:
-    identify(person, "Ada", "ab21")
-    person.answer("close")
-    person.window.homework.hand_in()
+    back_to_list(person)
+    correct(person, "Ada", "ab21")
+    correct(person, "Ada", "ab12")
+    shown(person, ItemList).hand_in.click()
     identify(person, "Ada", "ab12")
-    person.answer("save")
     assert graded(person, tmp_path) == 4
 
 
 def test_another_name_and_case_keep_the_rounds(person: Person, tmp_path: Path) -> None:
+    back_to_list(person)
+    correct(person, "Ada Lovelace", "AB12")
+    shown(person, ItemList).hand_in.click()
     identify(person, "Ada Lovelace", "AB12")
     assert graded(person, tmp_path) == 4

@@ -72,6 +72,7 @@ class LessonController(QObject):
         self._filing = context.get(DocumentController)
         self.lab = context.get(LabController)
         """The controller of the exercises in which the student writes rules of Raft in Python."""
+        self.lab.is_others_code = lambda text: progress.evidence.is_others_code(text)  # noqa: PLW0108 - the student can change
         self.progress = ProgressRecorder(progress, context)
         self.active = active = ActiveLesson(context, self.progress, self)
         self.follower = SessionFollower(context.controller, active)
@@ -371,7 +372,8 @@ class LessonController(QObject):
             self.active.close()
 
     def leave_to_next_student(self) -> None:
-        """Close a test or a lesson with work, because this work would be stored for the next student."""
+        """Close a test, a lesson with work and the student's code, so that the next student can't get them."""
+        self.lab.close_file()
         self.active.save_place()
         self.active.forget_suspended()
         run = self.run

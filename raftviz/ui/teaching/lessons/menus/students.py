@@ -37,6 +37,8 @@ class Students:
     def __init__(self, context: AppContext, lessons: LessonController) -> None:
         self._context = context
         self._lessons = lessons
+        self.is_chosen = False
+        """Whether the user has said who they are. Until then, the current student is whoever was here last."""
 
     @property
     def progress(self) -> ProgressStore:
@@ -51,11 +53,12 @@ class Students:
         if add:
             dialog.name.setFocus()
 
-    def choose(self, name: str) -> None:
-        """Make a student the current student."""
+    def choose(self, name: str, *, is_chosen: bool = True) -> None:
+        """Make a student the current student. Without ``is_chosen``, the user is asked before they work."""
         if name != self.progress.student:
             self._lessons.leave_to_next_student()
         self.progress.student = self._context.preferences.student = name
+        self.is_chosen = is_chosen
         self._lessons.changed.emit()
         self._context.controller.show_status(f"Current student: {visible_name(name)}.")
 
@@ -65,7 +68,7 @@ class Students:
         def remove() -> None:
             self.progress.remove_student(name)
             if self.progress.student == name:
-                self.choose("")
+                self.choose("", is_chosen=False)
 
         self._ask(
             f"Remove the student “{visible_name(name)}”?",
