@@ -34,6 +34,8 @@ _FACTS = frozenset(FACTS) - {*IDENTITY, "other_name", "cluster", "error"}
 
 _PROCESS_EVENTS = ("start", "stop", "panic", "slow-disk")
 
+_LOSSES = (*WITHOUT_LEADER, "no-majority", "not-leader", "stop", "panic")
+
 _PAUSE_US = US_PER_S
 """A leader that writes nothing for this time after its successor has won was probably paused."""
 
@@ -79,6 +81,8 @@ class ClusterAccount:
         """The lines in which a leader learns of a newer term, each with the server that has this term."""
         self.lost_roles: list[CitedLine] = []
         """The lines in which a server says that it has lost the role of the leader."""
+        self.stray_victories: dict[int, CitedLine] = {}
+        """For some terms, the line in which an unknown server wins."""
         self.last_lines: dict[int, CitedLine] = {}
         """For each server, its last line about Raft."""
         self.shows_roles: set[int] = set()
@@ -128,12 +132,14 @@ class ClusterAccount:
         )
 
     def _read_strays(self) -> Generator[None, None, list[CitedLine]]:
-        """Note the problems in the lines whose writer is unknown. Return the last one without a leader, if any."""
+        """Note the problems in the lines whose writer is unknown. Return the last one that can end a leadership."""
         losses: list[CitedLine] = []
         for number, sight in enumerate(self.log.stray_sights()):
             line = self.evidence(sight)
-            self.causes.note(line._replace(is_certain=False), sight.facts)
-            if sight.facts.get("event") in WITHOUT_LEADER or sight.facts.get("role") == "candidate":
+            self.causes.note(line, sight.facts)
+            if sight.facts.get("role") == "leader" and "term" in sight.facts:
+                self.stray_victories[sight.facts["term"]] = line
+            if sight.facts.get("event") in _LOSSES or sight.facts.get("role") == "candidate":
                 losses = [line]
             if number % STEP == 0:
                 yield

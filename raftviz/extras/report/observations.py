@@ -53,7 +53,7 @@ class Sight:
     facts: Mapping[str, Any]
     is_timed: bool = True
     is_certain: bool = True
-    """Whether the line is certainly of this server and cluster."""
+    """Whether the line is certainly of this cluster."""
 
 
 class Observations:

@@ -7,8 +7,8 @@ from raftviz.extras.report.reading.log_source import LogSource
 from tests.extras.report.sample_logs import _patterns, _result
 
 
-def account_of(folder, program, *lines):
-    path = folder / "one.log"
+def account_of(folder, program, *lines, file="one.log"):
+    path = folder / file
     path.write_text("\n".join(lines) + "\n", encoding="utf-8")
     *_, file = read_log(LogSource.of(path), _patterns()[program])
     account = ClusterAccount(_result(clusters_in([file]))[-1])

@@ -8,7 +8,7 @@ from tests.extras.report.log_accounts import account_of, at
 
 @pytest.fixture
 def account(tmp_path):
-    return lambda *lines: account_of(tmp_path, "etcd", *lines)
+    return lambda *lines: account_of(tmp_path, "etcd", *lines, file="a1.log")
 
 
 @pytest.fixture

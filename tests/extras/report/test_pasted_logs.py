@@ -19,7 +19,7 @@ STARTS = ["==> Starting Consul agent...", "raft: initial configuration: index=0 
 
 def account(folder, *texts):
     lines = (f"2026-01-06T10:00:{2 * at:02}.000Z [WARN] {text}" for at, text in enumerate(texts))
-    return account_of(folder, "hashicorp-raft", *lines)
+    return account_of(folder, "hashicorp-raft", *lines, file="a.log")
 
 
 def problem(folder, *texts):

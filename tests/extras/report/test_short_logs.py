@@ -68,7 +68,7 @@ def account_after_step_down(folder, timeout="Heartbeat timeout reached"):
         "09:00:06 [INFO] raft: Node at a:1 [Candidate] entering Candidate state",
         "09:00:08 [WARN] raft: Election timeout reached, restarting election",
     )
-    return account_of(folder, "hashicorp-raft", *lines)
+    return account_of(folder, "hashicorp-raft", *lines, file="a.log")
 
 
 def test_the_time_as_a_silent_follower_is_not_proved_to_be_without_a_leader(tmp_path):
@@ -92,7 +92,7 @@ def test_the_list_of_programs_says_which_part_of_nats_is_read():
 
 def old_etcd_account(folder, *texts):
     lines = (f"2020-03-02 09:00:0{at}.000000 I | {text}" for at, text in enumerate(texts))
-    return account_of(folder, "etcd", *lines)
+    return account_of(folder, "etcd", *lines, file="a1.log")
 
 
 @pytest.mark.parametrize(

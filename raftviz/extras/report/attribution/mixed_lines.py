@@ -1,27 +1,32 @@
 """Divide lines among their servers if several servers wrote them without a prefix.
 
-A line that names its server is certain. So is the only timeout just before a server becomes a candidate, and the
-only victory just before it becomes the leader. Any other line is at best a guess from its neighbors.
+A line belongs to the server that it names as its writer. Some lines always come just before a new role, such as a
+timeout before a server becomes a candidate. If there's only one of them, it belongs to that server, too. The writer
+of any other line is unknown.
 """
 
 from array import array
 from collections import Counter, defaultdict
 from collections.abc import Generator, Sequence
+from itertools import groupby
 
 from raftviz.core.sim.units import US_PER_MS
-from raftviz.extras.report.attribution.log_parts import STEP, LogPart, Signature
+from raftviz.extras.report.attribution.log_parts import STEP, LogPart
 from raftviz.extras.report.attribution.server_names import ServerNames
 
-MOMENT_US = 2 * US_PER_MS
+_MOMENT_US = 2 * US_PER_MS
 """A server writes the lines about one event within this time."""
 
-_CAUSES = {"candidate": "timeout", "leader": "leader"}
+_CAUSES = {"candidate": "timeout", "leader": "leader", "follower": "no-majority"}
 """Roles, each with the event or the role in the line that a server writes just before."""
+
+_MOST_CAUSES = 9
+"""The number of such lines that are remembered. It keeps a flood of lines with one time from slowing the search."""
 
 _IMPOSSIBLE = (("leader", "candidate"), ("leader", "timeout"))
 """Roles, each with a role or an event that cannot follow at once."""
 
-_TWO_STARTS_US = 100 * US_PER_MS
+TWO_STARTS_US = 100 * US_PER_MS
 """One server does not start twice within this time."""
 
 
@@ -35,7 +40,7 @@ def has_impossible_roles(parts: Sequence[LogPart]) -> bool:
     for part in parts:
         role, role_us = "", 0
         for signature, time_us in zip(part.signatures, part.times, strict=True):
-            is_soon = part.is_timed and not is_doubled and time_us - role_us < _TWO_STARTS_US
+            is_soon = part.is_timed and not is_doubled and time_us - role_us < TWO_STARTS_US
             if role == signature.role == "follower" and is_soon:
                 return True
             if (role, signature.role or signature.event) in _IMPOSSIBLE:
@@ -60,94 +65,54 @@ def _is_doubled(part: LogPart) -> bool:
 
 
 def divide(parts: Sequence[LogPart], names: ServerNames) -> Generator[None, None, list[LogPart]]:
-    """Return parts that have one server each. The server "" has the lines without any guess."""
+    """Return parts that have one server each. The server "" has the lines whose writer is unknown."""
     found = []
     for part in parts:
-        places = yield from _places(part, names)
-        for (server, is_certain), own in places.items():
+        places: dict[str, array[int]] = defaultdict(lambda: array("I"))
+        for at, server in enumerate((yield from writers_of(part, names))):
+            if server or part.signatures[at].event != "boundary":
+                places[server].append(at)
+        for server, own in places.items():
             piece = part.chosen(own)
-            piece.server, piece.is_certain, piece.is_alone = server, is_certain, False
+            piece.server, piece.is_alone = server, False
             found.append(piece)
             yield
     return found
 
 
-def _places(
-    part: LogPart, names: ServerNames
-) -> Generator[None, None, dict[tuple[str, bool], "array[int]"]]:
-    """Return the places of the lines for each server and certainty. The server "" is unknown."""
-    servers = {
+def writers_of(part: LogPart, names: ServerNames) -> Generator[None, None, list[str]]:
+    """Return the key of the writer for each place in a part, or "" where the lines don't prove it."""
+    named = {
         signature: names.key_of((name for _, name in signature.own), part.end_us)
         for signature in part.first_us
     }
-    places: dict[tuple[str, bool], array[int]] = defaultdict(lambda: array("I"))
-    candidates: dict[int, set[str]] = defaultdict(set)
-    waiting: list[int] = []
-    before: int | None = None
-
-    def guess(after: int | None) -> None:
-        neighbors = [
-            (servers[part.signatures[at]], part.times[at])
-            for at in (before, after)
-            if at is not None
-        ]
-        for at in waiting:
-            signature, rivals = part.signatures[at], candidates[part.terms[at]]
-            if (
-                signature.role == "leader"
-                and part.is_timed
-                and part.terms[at] >= 0
-                and len(rivals) == 1
-            ):
-                places[min(rivals), False].append(at)  # an excerpt can lack the other candidates
-            else:
-                places[_guess(signature, part.times[at], neighbors, names), False].append(at)
-        waiting.clear()
-
-    for at, (signature, term) in enumerate(zip(part.signatures, part.terms, strict=True)):
-        if server := servers[signature]:
-            places[server, True].extend(_take_cause(part, waiting, at))
-            guess(at)
-            before = at
-            places[server, True].append(at)
-            if signature.role == "candidate":
-                candidates[term].add(server)
-        elif len(signature.about) == 1:
-            places[names.key_of(signature.about, part.end_us), True].append(at)
-        elif signature.event != "boundary":
-            waiting.append(at)
-        if at % STEP == 0:
-            yield
-    guess(None)
-    return places
+    writers: list[str] = []
+    causes: list[int] = []
+    observations = part.log.observations.chosen(part.numbers)
+    for _, line in groupby(enumerate(observations), lambda pair: pair[1].line):
+        places = [at for at, _ in line]
+        writer = max(named[part.signatures[at]] for at in places)
+        writers += [writer] * len(places)
+        for at in places:
+            signature = part.signatures[at]
+            causes = [early for early in causes if _is_just_before(part, early, at)]
+            if writer and signature.role in _CAUSES:
+                own = [early for early in causes if _kind(part, early) == _CAUSES[signature.role]]
+                if len(own) == 1:
+                    writers[own[0]] = writer
+                    causes.remove(own[0])
+            elif not writer and _kind(part, at) in _CAUSES.values():
+                causes = [*causes[-_MOST_CAUSES:], at]
+            if at % STEP == 0:
+                yield
+    return writers
 
 
-def _take_cause(part: LogPart, waiting: list[int], at: int) -> list[int]:
-    """Take the timeout or the victory that led to the role at this place from the waiting lines."""
-    role = part.signatures[at].role
-    if role not in _CAUSES:
-        return []
-    found = [
-        early
-        for early in waiting
-        if _CAUSES[role] in (part.signatures[early].event, part.signatures[early].role)
-        and (part.times[at] - part.times[early] <= MOMENT_US if part.is_timed else early == at - 1)
-    ]
-    if len(found) != 1:
-        return []
-    waiting.remove(found[0])
-    return found
+def _kind(part: LogPart, at: int) -> str:
+    return part.signatures[at].event or part.signatures[at].role
 
 
-def _guess(
-    signature: Signature, time_us: int, neighbors: Sequence[tuple[str, int]], names: ServerNames
-) -> str:
-    """Return the server that probably wrote a line, according to the lines before and after it, or ""."""
-    if signature.is_campaign or signature.event not in ("", "timeout"):
-        return ""  # a wrong guess would name a wrong winner, or stop a server that runs
-    others = {names.key(name, time_us) for name in signature.others}
-    possible = [(server, at_us) for server, at_us in neighbors if server not in others]
-    near = {server for server, at_us in possible if abs(at_us - time_us) <= MOMENT_US}
-    if len(near) == 1:
-        return near.pop()
-    return possible[0][0] if possible[1:] and possible[0][0] == possible[1][0] else ""
+def _is_just_before(part: LogPart, early: int, at: int) -> bool:
+    return (
+        abs(part.times[at] - part.times[early]) <= _MOMENT_US if part.is_timed else early == at - 1
+    )

@@ -9,6 +9,7 @@ import attrs
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
+from raftviz.extras.report.attribution.mixed_lines import TWO_STARTS_US
 from raftviz.extras.report.attribution.name_forms import is_server_file
 
 UNKNOWN_WRITER = "this server"
@@ -46,8 +47,9 @@ class OwnLog:
     @property
     def others(self) -> set[str]:
         """The names that certainly mean other servers."""
-        parts = (part for part in self.parts if part.is_certain)
-        return {name for part in parts for signature in part.first_us for name in signature.others}
+        return {
+            name for part in self.parts for signature in part.first_us for name in signature.others
+        }
 
     def overlaps(self, other: "OwnLog") -> bool:
         """Return whether two logs can cover the same time."""
@@ -68,6 +70,25 @@ class OwnLog:
             and self.start_us % US_PER_S == 0
             and self.start_us < earlier.end_us < self.start_us + US_PER_S
             and (exact_us is None or earlier.end_us < exact_us)
+        )
+
+    def shares_host(self, later: "OwnLog") -> bool:
+        """Return whether a later process on the same host can't be a restart, so that the host names no server."""
+        mine, theirs = self.stream.writer, later.stream.writer
+        if not mine.host or mine.pid == theirs.pid or mine._replace(pid=theirs.pid) != theirs:
+            return False
+        if self.is_restart_of(later) or later.is_restart_of(self):
+            return False
+        first, second = self.parts[0].signs, later.parts[0].signs
+        gap_us = (
+            second[0] + later.parts[0].log.precision_us - first[-1] if first and second else None
+        )
+        if gap_us is not None and gap_us < TWO_STARTS_US:
+            return True
+        # In one file, all lines of a process come before those of its restart.
+        return (
+            self.stream.file == later.stream.file
+            and self.parts[0].place[2] > later.parts[0].place[2]
         )
 
     def hashes(self, other: "OwnLog") -> set[int]:

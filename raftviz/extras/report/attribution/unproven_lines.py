@@ -1,34 +1,32 @@
 """Find the lines that another server can have written, in a log that seems to have only one writer.
 
 People join logs with ``cat`` or sort them by time. If the second server never names itself, the result looks like
-the log of one server. So in a file of unknown origin, a line without a name is certain only between two lines of
-a process that name its server, and only if all lines fit the sequence of one server.
-
-A line is also certain as part of the same event. If the file shows a second writer or no roles,
-only this counts. If no server is likely, the report still lists a problem, with an unknown server.
-If the roles fit no single server, it lists only problems, or else asks for headings.
+the log of one server. So a line without a name needs another proof: a prefix, a heading, a file for each server, or
+a log that is whole from its server's start on. Otherwise, it counts as a line in a common file (``mixed_lines``).
 """
 
-from collections.abc import Collection, Generator, Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from itertools import accumulate, pairwise
-from operator import attrgetter
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.attribution.log_parts import LineStream, LogPart, Signature
-from raftviz.extras.report.attribution.mixed_lines import MOMENT_US
+from raftviz.extras.report.attribution.mixed_lines import writers_of
 from raftviz.extras.report.attribution.name_forms import is_program_file, is_server_file
 from raftviz.extras.report.attribution.own_logs import OwnLog
 from raftviz.extras.report.attribution.server_names import ServerNames
 
-_SAME_EVENT = (("timeout", "candidate"), ("leader", "leader"), ("no-majority", "follower"))
-"""Events and roles, each with the role that the same server logs in its next line."""
-
 
 class UnprovenLines:
-    """Makes the lines of a cluster uncertain that nothing ties to the server of their log."""
+    """Finds the lines of a cluster that nothing ties to the server of their log."""
 
-    def __init__(self, streams: Mapping[LineStream, Sequence[LogPart]], names: ServerNames) -> None:
+    def __init__(
+        self,
+        streams: Mapping[LineStream, Sequence[LogPart]],
+        hints: Mapping[LineStream, str],
+        names: ServerNames,
+    ) -> None:
         self._streams, self._names = streams, names
+        self._has_several_sources = len({hints[stream] for stream in streams}) > 1
         lines = [pair for own in streams.values() for part in own for pair in part.first_us.items()]
         self._members = {
             names.key(name, at) for signature, at in lines for name in signature.members
@@ -37,37 +35,48 @@ class UnprovenLines:
             names.key(name, at) for signature, at in lines for name in signature.names
         } - {""}
 
-    def marking(self, log: OwnLog) -> Generator[None, None, bool]:
-        """Move the unproven lines of a log to uncertain parts, in small steps. Return whether there are any."""
+    def taking(self, log: OwnLog) -> Generator[None, None, list[LogPart]]:
+        """Take the unproven lines out of a log and return them. Work in small steps."""
         if self._has_known_writer(log):
-            return False
+            return []
         sections = [own for stream, own in self._streams.items() if stream.file == log.stream.file]
         is_joined, fits = len(sections) > 1, _fits_one_server(log.parts)
-        if fits and not is_joined and (is_program_file(log.hint) or len(self._streams) > 1):
-            return False  # the user has chosen one file for each server
+        if fits and not is_joined and self._has_several_sources:
+            return []  # the user has chosen one file for each server
         # If each server has a section, no server is left that can hide in the section of another one.
         is_complete = fits and bool(self._members) and len(self._servers) <= len(sections)
-        # In joined logs that each begin with a start, a further log would begin a new part.
-        are_whole = fits and is_joined and all(_begins_with_start(own[0]) for own in sections)
-        pieces: list[LogPart] = []
+        is_whole = fits and all(_begins_with_start(own[0]) for own in sections)
+        # Without any name, the statements call the writer after the file. But its next process can be another server.
+        is_nameless = fits and not is_joined and not self._names.names(log.server)
+        if is_nameless and (is_program_file(log.hint) or not _has_restart(log)):
+            return []
+        kept: list[LogPart] = []
+        unproven: list[LogPart] = []
         for part in log.parts:
-            yield
-            if is_complete or (
-                are_whole and any(signature.role and signature.own for signature in part.first_us)
-            ):
-                proven = set(range(len(part)))
-            else:
-                proven = self._proven(part, log, fits=fits, is_joined=is_joined)
-            if part is log.parts[0]:  # a log can also consist only of its banner
-                proven -= {*_first_banners(part)[: None if is_joined or log.stream.section else -1]}
-            if part is log.parts[-1] and is_joined:
+            is_last = part is log.parts[-1]
+            named = [at for at, signature in enumerate(part.signatures) if signature.own]
+            shows_roles = any(signature.role and signature.own for signature in part.first_us)
+            proven = set(range(len(part)))
+            if not (is_complete or (is_whole and shows_roles)):
+                writers = yield from writers_of(part, self._names)
+                proven = {at for at, writer in enumerate(writers) if writer}
+                proven |= {*self._leading_lines(part, log)}
+            elif is_last and not (is_complete or is_joined):
+                proven = set(range(named[-1] + 1))  # a later piece of another log can follow
+            if is_joined and part is log.parts[0]:
+                proven -= {*_first_banners(part)}
+            if is_joined and is_last:
                 proven -= {*_last_banners(part)}
-            pieces += _divide(part, proven)
-        if not any(signature.role for part in log.parts for signature in part.first_us):
-            for piece in pieces:  # without roles, no sequence shows a second writer
-                piece.is_alone &= is_complete
-        log.parts = pieces
-        return not all(piece.is_certain for piece in pieces)
+            own = part.chosen(sorted(proven))
+            others = part.chosen(at for at in range(len(part)) if at not in proven)
+            own.is_alone = is_complete or (
+                is_whole and not any(line.has_state for line in others.first_us)
+            )
+            kept.append(own)
+            unproven.append(others)
+            yield
+        log.parts = [part for part in kept if len(part)]
+        return [part for part in unproven if len(part)]
 
     def _has_known_writer(self, log: OwnLog) -> bool:
         """Return whether a prefix, the name of the file, or the pattern of a user tells the writer."""
@@ -80,33 +89,26 @@ class UnprovenLines:
             log.server
         )
 
-    def _proven(self, part: LogPart, log: OwnLog, *, fits: bool, is_joined: bool) -> set[int]:
-        """Return the places of the lines that are certainly of the server of their log."""
-        if any(log_part.own_names for log_part in log.parts):
-            spans = _named_spans(part)
-            # Without roles, no sequence can show a second writer between two names.
-            if fits and spans and any(signature.role for signature in part.first_us):
-                spans = [range(spans[0].start, spans[-1].stop)]
-        elif self._names.names(log.server):
-            spans = [span for span in _leaderships(part) if self._reaches_all(part, span, log)]
-        elif fits and not is_joined:
-            # The statements name only the file. But nothing shows that its next process is the same server.
-            is_restart = part is not log.parts[0] or not _begins_with_start(part)
-            lines = enumerate(part.signatures)
-            return {
-                at for at, signature in lines if not (is_restart and signature.event == "start")
-            }
-        else:
-            spans = list(_leaderships(part)) if fits else []
-        return {at for span in spans for at in span}
-
-    def _reaches_all(self, part: LogPart, span: range, log: OwnLog) -> bool:
-        """Return whether a leader contacts all members except the server of the log, and so is this server."""
+    def _leading_lines(self, part: LogPart, log: OwnLog) -> Iterator[int]:
+        """Yield the places of the lines in which a leader contacts all other members, and so is the last one."""
         names = self._names
-        others = {
-            names.key(name, part.times[at]) for at in span for name in part.signatures[at].others
-        }
-        return self._members - others == {names.key(log.server)}
+        for span in _leaderships(part) if not part.own_names else ():
+            others = {
+                names.key(name, part.times[at])
+                for at in span
+                for name in part.signatures[at].others
+            }
+            if self._members - others == {names.key(log.server)}:
+                yield from (at for at in span if _is_of_leader(part.signatures[at]))
+
+
+def _has_restart(log: OwnLog) -> bool:
+    first, *later = log.parts
+    return bool(later) or (first.has_event("start") and not _begins_with_start(first))
+
+
+def _is_of_leader(signature: Signature) -> bool:
+    return signature.is_campaign or signature.is_leading or signature.has_led
 
 
 def _begins_with_start(part: LogPart) -> bool:
@@ -114,15 +116,6 @@ def _begins_with_start(part: LogPart) -> bool:
         next((signature.event for signature in part.signatures if signature.has_state), "")
         == "start"
     )
-
-
-def _divide(part: LogPart, proven: Collection[int]) -> list[LogPart]:
-    """Return a part as its certain and its uncertain lines."""
-    others = part.chosen(at for at in range(len(part)) if at not in proven)
-    if not any(signature.has_state for signature in others.first_us):
-        return [part]
-    others.is_certain = False
-    return sorted(filter(len, (part.chosen(sorted(proven)), others)), key=attrgetter("place"))
 
 
 def _fits_one_server(parts: Sequence[LogPart]) -> bool:
@@ -222,41 +215,6 @@ def _first_banners(part: LogPart) -> list[int]:
         elif signature.has_state:
             return [] if signature.event == "start" else found  # this line confirms the start
     return found if part.is_timed else []
-
-
-def _named_spans(part: LogPart) -> list[range]:
-    """Return the lines that name their writer, each with the other lines of the same event."""
-    found: list[range] = []
-    signatures = part.signatures
-    for at, signature in enumerate(signatures):
-        if not signature.own:
-            continue
-        first, end, floor = at, at + 1, found[-1].stop if found else 0
-        is_start = not found and (signature.event == "start" or not signature.has_state)
-        while first > floor and (
-            (is_start and signatures[first - 1].event == "start")
-            or _is_same_event(part, first - 1, at)
-        ):
-            first -= 1
-        while end < len(part) and not signatures[end].own and _is_same_event(part, end, at):
-            end += 1
-        found.append(range(first, end))
-    return found
-
-
-def _is_same_event(part: LogPart, at: int, named: int) -> bool:
-    signature, other = part.signatures[at], part.signatures[named]
-    if at == named - 1 and (signature.event or signature.role, other.role) in _SAME_EVENT:
-        return True
-    is_failure = at > named and signature.event in ("panic", "lost-data")
-    if signature.event and not is_failure:  # another server can start or stop at the same moment
-        return part.line(at) == part.line(named)
-    return (
-        part.log.precision_us <= MOMENT_US
-        and abs(part.times[at] - part.times[named]) <= MOMENT_US
-        and part.has_time(at)
-        and part.has_time(named)
-    )
 
 
 def _leaderships(part: LogPart) -> Iterator[range]:

@@ -8,8 +8,6 @@ from collections import defaultdict
 from collections.abc import Generator, Iterable, Mapping, Sequence
 from itertools import combinations, pairwise
 
-import attrs
-
 from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
 from raftviz.extras.report.attribution.mixed_lines import divide, has_impossible_roles
 from raftviz.extras.report.attribution.name_forms import allowed_name, form_of, is_server_file
@@ -19,24 +17,18 @@ from raftviz.extras.report.attribution.unproven_lines import UnprovenLines
 from raftviz.extras.report.observations import Writer
 from raftviz.extras.report.reading.file_notes import FileNote, file_note
 
-MIXED = (
-    "Several servers wrote {file}, and some lines do not name their server. These lines prove nothing. To use "
-    "them, put a heading with its name above the log of each server."
+_HOW_TO_TELL = (
+    "To tell raftviz, keep each process's prefix, put a heading such as “# n1” above each server's lines, or give "
+    "each server its own file, such as n1.log."
 )
 
-NO_WRITERS = (
-    "this file contains lines of several servers, but they do not say which server wrote them. Open one file "
-    "for each server, or put a heading with its name above the log of each server."
-)
+UNKNOWN_WRITERS = f"raftviz doesn't know which server wrote some lines in {{file}}. {_HOW_TO_TELL}"
+
+NO_WRITERS = f"this file contains lines of several servers, but they don't say which server wrote them. {_HOW_TO_TELL}"
 
 OVERLAPPING = (
     "{} contain different lines of the same server at the same time. Perhaps a clock went back, or they are "
     "from different clusters. These lines prove nothing here."
-)
-
-UNPROVEN = (
-    "Some lines in {file} do not name their server, so statements about them are guesses. To avoid this, give "
-    "each server a file or a heading with its name."
 )
 
 ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wrote all lines, and calls it {}."
@@ -84,16 +76,17 @@ class Writers:
         yield from self._join_logs()
         for log in [log for log in self.logs if self._is_stray(log)]:
             self.logs.remove(log)
-            divided += [attrs.evolve(part, is_certain=False) for part in log.parts]
+            divided += log.parts
+        unproven = UnprovenLines(self._streams, self._hints, self.names)
+        for log in self.logs:
+            divided += yield from unproven.taking(log)
+        self.is_mixed |= not all(log.parts for log in self.logs)
+        self.logs = [log for log in self.logs if log.parts]
         self.parts = [part for part in divided if part.server]
         self.left_out = [part for part in divided if not part.server]
-        doubtful = (part for part in divided if not part.is_certain and _has_state(part))
-        self.notes += dict.fromkeys(file_note(MIXED, part.log.source.name) for part in doubtful)
-        unproven = UnprovenLines(self._streams, self.names)
+        files = (part.log.source.name for part in self.left_out if _has_state(part))
+        self.notes += dict.fromkeys(file_note(UNKNOWN_WRITERS, file) for file in files)
         for log in self.logs:
-            note = file_note(UNPROVEN, log.parts[0].log.source.name)
-            if (yield from unproven.marking(log)) and note not in self.notes:
-                self.notes.append(note)
             for part in log.parts:
                 part.server = log.server
             self.parts += log.parts
@@ -110,9 +103,9 @@ class Writers:
         )
 
     def _divide(self, parts: Sequence[LogPart]) -> Generator[None, None, list[LogPart]]:
-        """Return the lines of each server, unless no role has a certain server."""
+        """Return the lines of each server, unless no role has a known server."""
         found = yield from divide(parts, self.names)
-        has_role = any(part.is_certain and _has_roles(part) for part in found)
+        has_role = any(part.server and _has_roles(part) for part in found)
         return found if has_role or not any(map(_has_roles, parts)) else self._leave_out(parts)
 
     def _leave_out(self, parts: Sequence[LogPart]) -> list[LogPart]:
@@ -121,7 +114,7 @@ class Writers:
         if not any(signature.event in _GRAVE for part in every for signature in part.first_us):
             raise parts[0].log.error(NO_WRITERS)
         self.is_mixed = True
-        return [attrs.evolve(part, server="", is_certain=False, is_alone=False) for part in parts]
+        return list(parts)
 
     def _assumptions(self) -> list[str]:
         """Return a note if only the file makes its lines those of one server."""
@@ -233,16 +226,20 @@ class Writers:
                 if is_same_place and log.is_copy(other) and self._can_be(log.server, other.server):
                     self.names.join(log.server, other.server)
         self._join_restarts(logs)
+        shared = {log.hint for log, later in combinations(logs, 2) if log.shares_host(later)}
         for log in logs:
             yield
             neighbors = {
                 self.names.key(other.server)
                 for other in logs
-                if other.hint == log.hint and self._is_continued(log, other)
+                if other.hint == log.hint
+                and self._is_continued(log, other)
+                and (log.hint not in shared or log.stream.writer == other.stream.writer)
             }
             self._join_one_of(log, neighbors - {self.names.key(log.server)})
         for log in logs:
-            self._join_one_of(log, {self.names.named(log.hint)} - {""})
+            if log.hint not in shared:
+                self._join_one_of(log, {self.names.named(log.hint)} - {""})
         members = {
             name
             for parts in self._streams.values()
@@ -399,7 +396,7 @@ class Writers:
 
 
 def _has_state(part: LogPart) -> bool:
-    return any(signature.has_state and not signature.is_topic for signature in part.first_us)
+    return any(signature.has_state for signature in part.first_us)
 
 
 def _has_only_topics(log: OwnLog) -> bool:

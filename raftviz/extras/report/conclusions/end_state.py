@@ -2,7 +2,7 @@
 
 No line can show that a leader still runs after this line. So a leader is only the last one that the logs show.
 It counts as replaced if it lost its role, if a later term has begun, or if an outage lasts. It is doubtful if a
-server has lost contact after its last sign.
+server has lost contact after its last sign, or if a line whose writer is unknown can show its end.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,7 +16,7 @@ from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.periods import LeaderlessView, Leadership
 from raftviz.extras.report.conclusions.server_events import ServerEvent, is_long_before
 
-Doubt = Election | Outage | CitedLine | ServerEvent
+Doubt = Election | Outage | CitedLine | ServerEvent | Leadership
 
 
 @attrs.frozen
@@ -53,7 +53,7 @@ def end_state(
     events: Sequence[ServerEvent],
     stray_losses: Sequence[CitedLine],
 ) -> EndState:
-    """Return the state at the end of the logs. In ``stray_losses``, an unknown server knows no leader."""
+    """Return the state at the end of the logs. In ``stray_losses``, an unknown server ends or has no leader."""
     last = leaderships[-1] if leaderships else None
     lasting = next((outage for outage in outages[-1:] if outage.end is None), None)
     since_us = last.first.time_us if last else None
@@ -69,10 +69,8 @@ def end_state(
         *(outage for outage in outages[-1:] if outage.previous is last and outage.next is None),
         *(event for event in events if _is_against(event, last)),
         *_last_losses(log, views, stray_losses, last),
+        *(leadership for leadership in leaderships if _is_rival(log, leadership, last)),
     ]
-    if not last.term and any(_is_rival(leadership, last) for leadership in leaderships):
-        # Without a term, only the clocks say which of the two has replaced the other.
-        last = attrs.evolve(last, first=last.first._replace(is_certain=False))
     return EndState(last, lasting, without, doubts[0] if doubts else None)
 
 
@@ -88,12 +86,14 @@ def _last_losses(
             yield line
 
 
-def _is_rival(leadership: Leadership, last: Leadership) -> bool:
-    """Return whether the log of another server ends while this server is the leader."""
+def _is_rival(log: ClusterLog, leadership: Leadership, last: Leadership) -> bool:
+    """Return whether another server leads when its log ends, and only unchecked clocks say that it led earlier."""
     return (
-        leadership.is_own
+        not last.term
+        and leadership.is_own
         and not leadership.end
         and leadership.leader not in (last.leader, last.first.server)
+        and not log.are_clocks_checked(leadership.leader, last.first.server)
     )
 
 

@@ -24,7 +24,7 @@ class CitedLine(NamedTuple):
     is_timed: bool = True
     """Whether the time could be read. Otherwise, ``time_us`` only gives the order of the lines."""
     is_certain: bool = True
-    """Whether the meaning and the writer of the line are certain."""
+    """Whether the meaning of the line is certain."""
 
     def is_same(self, other: "CitedLine | None") -> bool:
         """Return whether another evidence is the same line."""

@@ -106,6 +106,8 @@ def _is_likely(problem: ServerProblem, loss: CitedLine, leader: int) -> bool:
     if problem.kind == "unreachable":
         ends = problem.line.server, problem.server
         return leader != loss.server and (problem.server == leader or ends == (leader, loss.server))
+    if not problem.server:
+        return False
     is_brief = problem.kind != "panic" and 0 < problem.length_us < _LONG_STALL_US
     # Only a leader sends heartbeats.
     is_leader = problem.server == leader if leader else problem.kind == "late_heartbeat"

@@ -28,7 +28,7 @@ MOST_FINDINGS = 200
 """The maximum number of violations, and of suspicions."""
 
 FREE_TEXT = "raftviz only guesses what these texts mean."
-UNCERTAIN = "It is not certain that the lines are about these servers and about one cluster."
+UNCERTAIN = "The lines may be from different clusters."
 EARLIER_TERM = "One of the lines does not contain its term, so the term is from an earlier line."
 HEARSAY = "One of the lines is not from the leader itself."
 UNKNOWN_ORDER = "The order of the lines is not certain."

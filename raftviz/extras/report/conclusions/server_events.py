@@ -157,8 +157,6 @@ class EventFinder:
         """When each server started."""
         self._restarts: list[tuple[ServerEvent, ServerEvent]] = []
         """The ends without a known cause, each with the start that followed."""
-        self._writers: dict[str, set[int]] = defaultdict(set)
-        """For each file, the servers that wrote it."""
         self._led: set[int] = set()
         """The servers that have known a leader, and so have stored a term."""
         self.closings: dict[int, list[CitedLine]] = defaultdict(list)
@@ -208,7 +206,6 @@ class EventFinder:
             )
         if timeout := facts.get("election_timeout"):
             self.timeout_us = max(self.timeout_us, read_duration(timeout) or 0)
-        self._writers[line.file].add(server)
         self._note_term(process, line, facts)
         self._note_members(process, line, facts)
         self._note_recovery(process, line, facts)
@@ -412,12 +409,13 @@ class EventFinder:
     def finish(self) -> list[ServerEvent]:
         """Return the events in the order of time."""
         stopped = {event.first.file for event in self._events if event.kind == "stopped"}
+        with_strays = {part.log.source.name for part in self._log.strays}
         is_short = len(self._log.files) == 1 and self._log.files[0].line_count < _EXCERPT_LINES
         for end, start in self._restarts:
             # A log with several lines about the start is not reduced to the lines of Raft.
             shows_stops = start.count > 1 or start.first.file in stopped
             # In a common file, the line about a shutdown can be among those whose writer is unknown.
-            is_mixed = self._log.notes and len(self._writers[start.first.file]) > 1
+            is_mixed = start.first.file in with_strays
             if end.kind == "crashed" or is_mixed or end.first.file != end.last.file:
                 continue
             closings = self.closings.get(end.server, [])

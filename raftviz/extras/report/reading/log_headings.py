@@ -118,7 +118,9 @@ def _servers(headings: Sequence[_Heading], lines: Sequence[str]) -> set[str]:
     """Return the names in some headings that mean servers."""
     roles = Counter(heading.name for heading in headings if heading.is_role)
     named = [heading for heading in headings if heading.name and roles[heading.name] < 2]
-    if len(headings) < 2 or not named:
+    # Only the heading that the report asks for is enough by itself. Any other one can be the title of a post.
+    is_asked_for = any(lines[heading.line - 1].strip() == f"# {heading.name}" for heading in named)
+    if not named or (len(headings) < 2 and not is_asked_for):
         return set()
     used = {"".join(groups) for line in lines for groups in _NAME_IN_LINE.findall(line[:_LONGEST])}
     servers = {heading.name for heading in named if heading.is_certain or heading.name in used}

@@ -48,6 +48,10 @@ _GREP_NUMBER = rb"\d{1,12}:(?!\d\d(?::\d\d(?!:\d)|[\ .,]))"
 _PREFIXES = tuple(
     (re.compile(form, re.VERBOSE), is_sure)
     for form, is_sure in (
+        # goreman and foreman, pm2, and the end-to-end tests of etcd
+        (rb"(?P<time>" + _CLOCK + rb")\ +" + _HOST + rb"\ +\|(?:\ |$)", True),
+        (rb"\d{1,4}\|" + _HOST + rb"\ *\|(?:\ |$)", True),
+        (rb"(?:[\w./-]{1,300}\ )?\(" + _HOST + rb"\)\ \((?P<pid>\d{1,10})\):(?:\ |$)", True),
         # docker compose logs, kubectl logs --prefix, and the files of Kubernetes
         (_HOST + rb"\ +\|(?:\ |$)(?:(?P<time>\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}Z)\ )?", True),
         (rb"\[pod/(?P<host>[^/\]]{1,300})/(?P<program>[^\]]{1,300})\]\ ", True),

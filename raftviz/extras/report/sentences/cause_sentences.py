@@ -21,8 +21,6 @@ LIKELY = "The likely cause: "
 
 POSSIBLE = "A possible cause: "
 
-GUESSED = "A guess at the cause: "
-
 _ENDINGS = {
     "stop": LEADER_STOPPED,
     "no-majority": "The leader {} gave up its role, because it could not reach a majority.",
@@ -90,16 +88,10 @@ class CauseSentences:
         return cause
 
     def _with_problem(self, cause: Cause, problem: ServerProblem, *, is_likely: bool) -> Cause:
-        """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
+        """Add a problem as the likely or as a possible cause."""
         text, lines = cause
-        if not problem.line.is_certain:
-            mark = GUESSED
-        elif is_likely:
-            mark = LIKELY
-        else:
-            mark = POSSIBLE
-        line = problem.line._replace(is_certain=True)
-        return f"{text} {mark}{self._problem(problem)}.".strip(), [line, *lines]
+        mark = LIKELY if is_likely else POSSIBLE
+        return f"{text} {mark}{self._problem(problem)}.".strip(), [problem.line, *lines]
 
     def _problem(self, problem: ServerProblem) -> str:
         words, when = self._words, self._words.when("at", problem.line)

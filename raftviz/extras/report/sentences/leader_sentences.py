@@ -25,6 +25,12 @@ from raftviz.system.plurals import counted
 
 UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
 
+UNKNOWN_WINNER = "A server won term {}, but the log doesn't say which one."
+
+UNKNOWN_LOSS = "Later, a server ended or had no leader, and the log doesn't say which server."
+
+RIVAL = "But {} also leads at the end of its log, and no term shows which of them is newer."
+
 UNKNOWN_CAUSES = "For {}, raftviz found no line with the cause."
 
 UNKNOWN_TERMS = (
@@ -121,8 +127,11 @@ class LeaderSentences:
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
         if isinstance(doubt, CitedLine):
-            name = self._name(doubt.server) if doubt.server else "a server"
-            return f"Later, {name} knew no leader.", [doubt]
+            if not doubt.server:
+                return UNKNOWN_LOSS, [doubt]
+            return f"Later, {self._name(doubt.server)} knew no leader.", [doubt]
+        if isinstance(doubt, Leadership):
+            return RIVAL.format(self._name(doubt.leader)), [doubt.first]
         assert isinstance(doubt, ServerEvent)
         if doubt.kind == "unreachable" or doubt.basis == "guess":
             return f"Later, {self._name(doubt.first.server)} lost its connection to it.", [
@@ -327,7 +336,8 @@ class LeaderSentences:
     def _election(self, election: Election) -> Iterator[Statement]:
         """Say who started an election, and how it ended."""
         names, server = self._words.names, election.first.server
-        if election.is_doubtful:
+        won = self._account.stray_victories.get(election.term)
+        if election.is_doubtful and not won:
             text = f"{names(election.candidates)} asked for votes or pre-votes for term {election.term}."
             text += " raftviz found no line that shows the outcome."
             yield Statement(text, "seen", election.lines, server)
@@ -336,6 +346,8 @@ class LeaderSentences:
             yield from self._candidacies(election)
         if election.victory:
             yield self._victory(election, election.victory)
+        elif won:
+            yield Statement(UNKNOWN_WINNER.format(election.term), "seen", [won])
         elif election.failure:
             text = f"No server won the election of term {election.term}.{self._votes(election)}"
             yield Statement(text, election.basis, election.lines, server)

@@ -17,7 +17,7 @@ from raftviz.extras.report.sentences.event_sentences import when_repeated
 from raftviz.extras.report.sentences.wording import ReportWording, span_text
 from raftviz.extras.report.times.log_times import read_duration
 
-WRITER_UNKNOWN = "The log does not say which server this is."
+WRITER_UNKNOWN = "The log doesn't say which server this is."
 
 _EVENTS = {
     "lost-data": LineTopic("A server reported missing data{when}."),
@@ -33,11 +33,14 @@ _EVENTS = {
     "stop": LineTopic("A server began its shutdown{when}."),
 }
 _VICTORY = LineTopic("A server won the election of term {subject}{when}.")
+_LEADS = LineTopic("A server was the leader{when}.")
+_LEADER = LineTopic("A server regarded {subject} as the leader{when}.")
+_REMOVAL = LineTopic("A server logged{when} that {subject} is no longer a member.")
 _NO_LEADER = LineTopic("A server knew no leader{when}.")
 _FAILURE = LineTopic("Requests of a server to {subject} failed{when}.")
 _REFUSAL = LineTopic("A server refused {subject} a vote or pre-vote{when}.")
 
-_STRAY = (*_EVENTS.values(), _VICTORY, _NO_LEADER, _FAILURE, _REFUSAL)
+_STRAY = (*_EVENTS.values(), _VICTORY, _LEADS, _LEADER, _REMOVAL, _NO_LEADER, _FAILURE, _REFUSAL)
 """What lines without a writer can say, the most serious first."""
 
 _MOST_ALIKE = 3
@@ -85,8 +88,9 @@ class LineSentences:
         self._current: dict[tuple[LineTopic, int, str], _Episode] = {}
         self._errors: dict[int, tuple[str, CitedLine]] = {}
         """For each server, its last fatal error. The line about the consequence often has no reason."""
-        self._won = {election.term for election in account.elections if election.leader}
+        self._won = {election.term for election in account.elections}
         self._told = {(event.kind, event.server) for event in account.events}
+        self._told |= {("leader", leadership.leader) for leadership in account.leaderships}
         for sight in log.sights(frozenset({"topic"})):
             self._note(sight, *self._topic_of(sight))
         for sight in log.stray_sights():
@@ -105,11 +109,17 @@ class LineSentences:
             return _EVENTS[event], facts.get("error", "") if event == "panic" else ""
         if facts.get("role") == "leader" and facts.get("term") and facts["term"] not in self._won:
             return _VICTORY, str(facts["term"])
+        if facts.get("role") == "leader" and not (
+            facts.get("term") or self._account.stray_victories
+        ):
+            return _LEADS, ""
         if event in ("timeout", "no-leader") and not (
             self._account.views or self._account.elections
         ):
             return _NO_LEADER, ""
         for topic, kind, other in (
+            (_LEADER, "leader", facts.get("leader") or facts.get("elected")),
+            (_REMOVAL, "removed", facts.get("removed")),
             (_FAILURE, "unreachable", facts.get("unreachable")),
             (_REFUSAL, "refused", facts.get("refused") or facts.get("pre_refused")),
         ):

@@ -12,6 +12,11 @@ def winners(log):
     return [(win.facts["term"], log.servers[win.server - 1]) for win in wins if "term" in win.facts]
 
 
+def unknown_lines(log):
+    """Return the numbers of the lines whose writer is unknown."""
+    return {sight.line for sight in log.stray_sights()}
+
+
 def hclog(*lines):
     return "".join(
         f"{START + timedelta(seconds=at):%Y-%m-%dT%H:%M:%S.%f}Z [INFO]  storage.raft: {text}\n"

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.extras.report.attribution.writers import ONE_WRITER
-from tests.extras.report.attribution.log_lines import campaign, follower, hclog
+from tests.extras.report.attribution.log_lines import campaign, follower, hclog, unknown_lines
 from tests.extras.report.sample_logs import cluster_logs
 
 LEADING = "failed to contact: server-id=b time=300ms"
@@ -27,11 +27,11 @@ def test_the_report_says_that_it_assumes_one_writer_in_a_file_without_names(tmp_
     assert log.notes.count(ONE_WRITER.format("paste.log", "paste")) == 1
 
 
-@pytest.mark.parametrize(("again", "is_certain"), [(1.3, False), (9, True)])
-def test_a_timeout_between_close_lines_of_a_leader_shows_two_writers(tmp_path, again, is_certain):
+@pytest.mark.parametrize(("again", "unknown"), [(1.3, {1, 2, 3}), (9, set())])
+def test_a_timeout_between_close_lines_of_a_leader_shows_two_writers(tmp_path, again, unknown):
     text = warning(1, LEADING) + warning(1.1, TIMEOUT) + warning(again, LEADING)
     (log,) = cluster_logs(tmp_path, n1=text)
-    assert {sight.is_certain for sight in log.sights()} == {is_certain}
+    assert unknown_lines(log) == unknown
 
 
 def test_a_restart_in_the_second_of_the_last_line_is_no_second_server(tmp_path):

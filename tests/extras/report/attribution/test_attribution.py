@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from raftviz.extras.report.attribution.writers import MIXED, NO_WRITERS, OVERLAPPING
+from raftviz.extras.report.attribution.writers import UNKNOWN_WRITERS, NO_WRITERS, OVERLAPPING
 from raftviz.extras.report.log_files import LogOpening
 from raftviz.extras.report.patterns.log_pattern import read_pattern
 from raftviz.extras.report.reading.file_notes import file_note
@@ -16,6 +16,7 @@ from tests.extras.report.attribution.log_lines import (
     library,
     members,
     pipelining,
+    unknown_lines,
     winners,
 )
 from tests.extras.report.sample_logs import ETCD, IDS, cluster_logs, etcd_lines, report
@@ -60,12 +61,15 @@ def test_lines_in_the_order_of_time_belong_to_the_servers_that_they_name(tmp_pat
     assert summary(cluster_logs(tmp_path, all=text)) == [(NAMES, WINNERS)]
 
 
-def test_a_line_without_a_name_among_several_servers_is_never_certain(tmp_path):
+def test_a_line_without_a_name_among_several_servers_has_no_writer(tmp_path):
     timeout = 3, "heartbeat timeout reached, starting election: last-leader="
     text = hclog(*campaign(1, "a:1", 2), timeout, follower(3, "b:1"), *campaign(4, "b:1", 3))
     (log,) = cluster_logs(tmp_path, all=text)
-    assert [sight.is_certain for sight in log.sights(frozenset({"event"}))] == [False]
-    assert (winners(log), log.notes) == ([(2, "a:1"), (3, "b:1")], [file_note(MIXED, "all.log")])
+    assert unknown_lines(log) == {4}
+    assert (winners(log), log.notes) == (
+        [(2, "a:1"), (3, "b:1")],
+        [file_note(UNKNOWN_WRITERS, "all.log")],
+    )
 
 
 def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):
@@ -73,12 +77,10 @@ def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):
     (log,) = cluster_logs(
         tmp_path, all=hclog(*campaign(1, "a:1", 2), timeout, *campaign(3, "b:1", 3))
     )
-    assert [(sight.server, sight.is_certain) for sight in log.sights(frozenset({"event"}))] == [
-        (2, True)
-    ]
+    assert [sight.server for sight in log.sights(frozenset({"event"}))] == [2]
 
 
-def test_a_shutdown_without_a_name_is_not_guessed(tmp_path):
+def test_a_shutdown_without_a_name_has_no_writer(tmp_path):
     text = library(
         (1, "1 became leader at term 2"),
         (1, "received signal; shutting down"),
@@ -87,7 +89,7 @@ def test_a_shutdown_without_a_name_is_not_guessed(tmp_path):
     assert not list(cluster_logs(tmp_path, all=text)[0].sights(frozenset({"event"})))
 
 
-def test_a_victory_is_not_guessed_if_two_servers_are_candidates(tmp_path):
+def test_a_victory_has_no_writer_if_two_servers_are_candidates(tmp_path):
     first, won, _ = campaign(1, "a:1", 2)
     (log,) = cluster_logs(tmp_path, all=hclog(first, campaign(1.01, "b:1", 2)[0], won))
     assert not any(sight.facts.get("role") == "leader" for sight in log.sights())

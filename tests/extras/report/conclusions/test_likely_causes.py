@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.extras.report.log_report import LogReport
+from raftviz.extras.report.sentences.cause_sentences import POSSIBLE
 from tests.extras.report.conclusions.log_lines import closed, etcd, start, victory
 from tests.extras.report.log_accounts import account_of, at
 
@@ -66,7 +67,7 @@ def test_an_error_is_the_cause_of_a_restart_before_the_election(tmp_path):
     assert "ended with an error" in cause(etcd(tmp_path, *ELECTIONS, *lines))
 
 
-def test_a_write_of_an_unknown_server_makes_only_the_cause_a_guess(tmp_path):
+def test_a_write_of_an_unknown_server_is_a_possible_cause_without_a_name(tmp_path):
     lines = (
         at(20, "b2 became candidate at term 8"),
         at(20, "a1 became follower at term 8"),
@@ -74,4 +75,4 @@ def test_a_write_of_an_unknown_server_makes_only_the_cause_a_guess(tmp_path):
         at(75, "sync duration of 1m, expected less than 1s", "wal"),
     )
     began = LogReport(account_of(tmp_path, "etcd", *lines)).sentences()[0]
-    assert ("guess" in began.text, began.basis) == (True, "concluded")
+    assert f"{POSSIBLE}a write to the disk of a server" in began.text

@@ -15,11 +15,11 @@ NO_VOTERS = "Completed transition to Unattached(epoch=4, voters=[], electionTime
 
 @pytest.fixture
 def read(tmp_path):
-    def report_about(form, lines):
+    def report_about(form, lines, file="paste.txt"):
         """``lines`` has the texts by their times in seconds."""
         texts = (form.format(f"{at // 60:02}:{at % 60:02}", text) for at, text in lines.items())
-        (tmp_path / "paste.txt").write_text("".join(texts))
-        return report(tmp_path / "paste.txt")
+        (tmp_path / file).write_text("".join(texts))
+        return report(tmp_path / file)
 
     return report_about
 
@@ -58,7 +58,8 @@ def test_a_rise_of_the_term_ends_before_the_term_with_a_leader(read):
 
 def test_a_candidate_had_begun_to_leave(read):
     candidate = "[INFO] raft: Node at 10.0.0.1:4647 [Candidate] entering Candidate state in term 8"
-    (problem,) = read(PLAIN, {1: "[INFO] nomad: server starting leave", 8: candidate}).problems()
+    lines = {1: "[INFO] nomad: server starting leave", 8: candidate}
+    (problem,) = read(PLAIN, lines, "n1.log").problems()
     assert "7 s" in problem.text
 
 

@@ -8,7 +8,10 @@ from tests.extras.report.log_accounts import account_of
 
 @pytest.fixture
 def report(tmp_path):
-    return lambda kind, *lines: "\n".join(LogReport(account_of(tmp_path, kind, *lines)).as_text())
+    def text(kind, *lines, file="one.log"):
+        return "\n".join(LogReport(account_of(tmp_path, kind, *lines, file=file)).as_text())
+
+    return text
 
 
 def rough(second, text):
@@ -72,6 +75,7 @@ def test_the_history_shows_that_a_leader_without_a_term_stepped_down(report):
         "hashicorp-raft",
         rough(1, "[INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state"),
         rough(7, "[ERR] raft: peer 10.0.0.2:8300 has newer term, stopping replication"),
+        file="n1.log",
     )
     assert any("10:00:07" in line and "no longer the leader" in line for line in text.splitlines())
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.extras.report.attribution.writers import UNKNOWN_WRITERS
 from raftviz.extras.report.log_files import LogOpening
 from raftviz.extras.report.patterns.log_pattern import read_pattern
 from raftviz.extras.report.sentences.cause_sentences import UNKNOWN_CAUSE
@@ -123,5 +124,6 @@ def test_a_client_that_only_quotes_an_error_is_no_server(log):
     server = log("2026-02-03 08:00:01 I | raft: a1 became follower at term 2", name="n1.log")
     client = log("2026-02-03 08:00:02 get failed: etcdserver: request timed out", name="api.log")
     found = report(server, client)
-    assert (list(found.account.log.servers), found.notes) == (["a1"], [])
+    assert list(found.account.log.servers) == ["a1"]
+    assert found.notes == [UNKNOWN_WRITERS.format(file="api.log")]
     assert "request timed out" in found.headlines()[0].text

@@ -117,5 +117,6 @@ def test_a_problem_is_reported_although_its_server_is_unknown(pasted, line, valu
 
 def test_a_panic_that_go_repeats_counts_once(pasted):
     error = "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"
-    found = pasted(ELECTION[0], f"2026-02-03 08:00:01.001000 C | raft: {error}", f"panic: {error}")
+    logged = f"2026-02-03 08:00:01.001000 C | raft: {error}"
+    found = pasted("# n1", ELECTION[0], logged, f"panic: {error}")
     assert [event.count for event in found.account.events if event.kind == "panic"] == [1]

@@ -116,7 +116,7 @@ OTHERS = {
 
 @pytest.mark.parametrize("text", OTHERS.values(), ids=OTHERS)
 def test_the_logs_of_other_programs_show_elections(tmp_path: Path, text: str) -> None:
-    (election,) = report(write(tmp_path, "x.log", text)).as_json()["elections"]
+    (election,) = report(write(tmp_path, "n1.log", text)).as_json()["elections"]
     assert (election["term"], bool(election["leader"])) == (7, True)
 
 
