@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Collection, Generator, Iterator, Mapping, Sequence
 from functools import partial
 from heapq import merge
 from itertools import combinations
@@ -33,6 +33,8 @@ MAY_BE_DOUBLES = "No line says whether these are other names of {1}: {0}."
 UNSET_CLOCK = (
     "Some times in {} are in the 1970s, because a clock was not set. raftviz does not use them."
 )
+
+NO_ZONE = "Times without a zone are shown as written, and the others in UTC."
 
 UNRELATED_CLOCKS = (
     "The clocks of {} cannot be compared, because {}. So the order of their lines is uncertain."
@@ -217,6 +219,11 @@ class ClusterLog:
     def correct_clocks(self) -> Iterator[None]:
         """Find out how much the clocks differ, and which ones were not set. Work in small steps."""
         yield from self._compare_clocks()
+        if not self.is_all_utc and set().union(*(file.zones for file in self.files)) == {
+            True,
+            False,
+        }:
+            self.notes.append(NO_ZONE)
         dated = [
             (part.log.source.name, part.end_us - self._offset_us(server) < SET_CLOCK_US)
             for server, parts in self._parts.items()
@@ -255,7 +262,9 @@ class ClusterLog:
         }
         have_zones = all(part.log.utc_offset_us is not None for part in parts)
         suspects = set() if have_zones else in_other_zones(spans)
-        self._clocks = Clocks(causes, sorted(timed), self.precision_us, suspects)
+        in_utc = [server for server in sorted(timed) if self._has_zone(server)]
+        local = timed.keys() - in_utc if in_utc else set()
+        self._clocks = Clocks(causes, sorted(timed), self.precision_us, suspects | local, in_utc)
         if self._clocks.is_ambiguous:
             self.notes.append(AMBIGUOUS_CLOCKS)
         if self._clocks.rests_on_terms:
@@ -263,11 +272,46 @@ class ClusterLog:
         pairs = [pair for pair in combinations(timed, 2) if self.clock_error_us(*pair) is None]
         if unrelated := sorted({server for pair in pairs for server in pair}):
             names = ", ".join(self.servers[server - 1] for server in unrelated)
-            if suspects:
+            if suspects or local:
                 why = "they can be in different time zones"
             else:
                 why = "at least one of them is wrong"
             self.notes.append(UNRELATED_CLOCKS.format(names, why))
+
+    def _has_zone(self, server: int) -> bool:
+        parts = self._parts[server] if server else self.strays
+        return {has_zone for part in parts for has_zone in part.log.zones} == {True}
+
+    def is_utc(self, server: int) -> bool:
+        """Return whether a server's times have a zone, or lines tie its clock to one that does. 0 is unknown."""
+        if not server or self._has_zone(server):
+            return self._has_zone(server)
+        return any(
+            self._has_zone(other) and self.are_clocks_checked(server, other)
+            for other in self._parts
+        )
+
+    @property
+    def is_all_utc(self) -> bool:
+        """Whether all times are known to be in UTC."""
+        timed = [
+            server
+            for server, parts in (*self._parts.items(), (0, self.strays))
+            if any(part.is_timed for part in parts)
+        ]
+        return bool(timed) and all(map(self.is_utc, timed))
+
+    def jumps_us(self, servers: Collection[int], start_us: int, end_us: int) -> list[int]:
+        """Return how far the clocks of some servers can have jumped in a period. A jump back is negative."""
+        jumps = {
+            jump
+            for server in servers
+            for part in self._parts.get(server, ())
+            for jump in part.log.jumps
+            if start_us <= jump.time_us - self._offset_us(server) <= end_us
+            and jump.size_us <= end_us - start_us
+        }
+        return [jump.size_us for jump in jumps]
 
     def clock_error_us(self, server: int, other: int) -> int | None:
         """Return how wrong the times of two servers can be relative to each other, or None if nothing limits this."""

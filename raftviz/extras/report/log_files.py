@@ -14,7 +14,7 @@ from raftviz.extras.report.log_recording import QuotingEvents, recording_of
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.patterns.log_pattern import LogPattern, pattern_in
 from raftviz.extras.report.reading.file_notes import FileNote
-from raftviz.extras.report.reading.log_file import LogFile, align_days, note_zones
+from raftviz.extras.report.reading.log_file import LogFile, align_days
 from raftviz.extras.report.reading.log_reader import read_logs
 from raftviz.extras.report.reading.source_names import inputs_title
 from raftviz.extras.report.reading.source_search import unreadable_text
@@ -87,7 +87,6 @@ class LogOpening:
         except StopIteration as end:
             files = choice.useful(end.value)
             align_days(files)
-            note_zones(files)
             self.notes = choice.notes()
             return files
         finally:

@@ -7,7 +7,7 @@ from raftviz.core.sim.time_display import clock_text
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.conclusions.elections import Election
-from raftviz.extras.report.conclusions.evidence import CitedLine, Statement, basis_of
+from raftviz.extras.report.conclusions.evidence import CitedLine, Statement, basis_of, jumps_between
 from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.server_events import ServerEvent
 from raftviz.extras.report.sentences.cause_sentences import UNKNOWN_CAUSE, CauseSentences
@@ -38,6 +38,8 @@ class JsonWriter:
         self._account, self._words = account, ReportWording(account)
         self._causes = CauseSentences(self._words)
         self._names = [None, *account.log.servers]
+        has_year = any(file.time_kind == "date" for file in account.log.files)
+        self._day_format = "%Y-%m-%d" if has_year else "--%m-%d"
 
     def account(self) -> Json:
         """Return all that the account contains."""
@@ -60,7 +62,7 @@ class JsonWriter:
         }
 
     def time(self, line: CitedLine | None) -> str | float | None:
-        """Return the time of a line: a date, or ms since the first line. Only a known zone gives a “Z”."""
+        """Return the time of a line: a date, or ms since the first line. An unknown year or zone is left out."""
         if line is None or not line.is_timed:
             return None
         precision_us = self._words.precision_us(line)
@@ -69,8 +71,9 @@ class JsonWriter:
                 line.time_us % precision_us if precision_us > US_PER_MS else 0
             )
             return max(0, time_us - self._account.start_us) / US_PER_MS
-        zone = "Z" if self._words.is_utc else ""
-        return f"{moment(line.time_us):%Y-%m-%d}T{clock_text(line.time_us, precision_us)}{zone}"
+        zone = "Z" if self._account.log.is_utc(line.server) else ""
+        day = moment(line.time_us).strftime(self._day_format)
+        return f"{day}T{clock_text(line.time_us, precision_us)}{zone}"
 
     def statement(self, statement: Statement) -> Json:
         """Return a statement with its basis and its lines."""
@@ -162,9 +165,9 @@ class JsonWriter:
             return None
         if outage.previous and not outage.previous.is_own and outage.sign.line != outage.first.line:
             return None  # without the log of the leader, only a closed connection is a sign of life
-        if (
-            self._account.log.clock_error_us(outage.sign.server, outage.end.server) or 0
-        ) > _EXACT_CLOCK_US:
+        log = self._account.log
+        error_us = log.clock_error_us(outage.sign.server, outage.end.server) or 0
+        if error_us > _EXACT_CLOCK_US or jumps_between(log, outage.sign, outage.end):
             return outage.duration.max_us
         precision_us = self._account.log.precision_us
         span_us = (

@@ -90,10 +90,15 @@ def line_at(log: ClusterLog, line: CitedLine, time_us: int) -> CitedLine:
     return line._replace(file=file, line=number, time_us=time_us)
 
 
+def jumps_between(log: ClusterLog, first: CitedLine, last: CitedLine) -> list[int]:
+    """Return how far the clocks of two lines can have jumped between them, in µs. A jump back is negative."""
+    return log.jumps_us({first.server, last.server}, first.time_us, last.time_us)
+
+
 def time_between(log: ClusterLog, first: CitedLine, last: CitedLine) -> Interval | None:
     """Return the time between two lines, or None if a time is unknown.
 
-    The limits include the precision of the times and the error of the clocks. If the clocks cannot be
+    The limits include the precision of the times, and the errors and jumps of the clocks. If the clocks cannot be
     compared, or if the times contradict the order of the lines, there is no upper limit.
     """
     if not (first.is_timed and last.is_timed):
@@ -104,5 +109,8 @@ def time_between(log: ClusterLog, first: CitedLine, last: CitedLine) -> Interval
     # All durations are whole microseconds, so a time with microseconds is exact.
     error_us = clocks_us + (log.precision_us if log.precision_us > 1 else 0)
     span_us = last.time_us - first.time_us
-    longest_us = span_us + error_us
-    return Interval(max(0, span_us - error_us), longest_us if longest_us >= 0 else None)
+    jumps_us = jumps_between(log, first, last)
+    shortest_us, longest_us = span_us - error_us - max([0, *jumps_us]), span_us + error_us
+    # The lines show only the least by which a clock went back.
+    is_limited = longest_us >= 0 and all(jump_us > 0 for jump_us in jumps_us)
+    return Interval(max(0, shortest_us), longest_us if is_limited else None)

@@ -26,7 +26,7 @@ from raftviz.extras.report.reading.log_lines import LogLines, RawLine
 from raftviz.extras.report.reading.log_source import LogSource
 from raftviz.extras.report.reading.shiviz_log import is_shiviz
 from raftviz.extras.report.reading.unknown_lines import UnknownLines
-from raftviz.extras.report.times.line_order import CLOCK_WENT_BACK, LineOrder
+from raftviz.extras.report.times.line_order import CLOCK_WENT_BACK, ClockJump, LineOrder
 from raftviz.extras.report.times.line_times import TIMED, LineTimes, in_year
 from raftviz.extras.report.times.log_times import DAY_US, HOUR_US, Stamp, TimeKind, day_of
 from raftviz.extras.report.times.zone_names import ZONE_HOURS, hours_by_season
@@ -35,11 +35,6 @@ from raftviz.system.input_errors import ScriptError
 NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of the lines, and no durations."
 
 SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
-
-NO_ZONE = (
-    "Some times have a zone, but times in {files} have none. raftviz assumes that these are in UTC, unless the "
-    "votes show that a clock differs."
-)
 
 UNKNOWN_ZONE = (
     "The times in {file} have several zones, and raftviz does not know which zone “{zone}” means."
@@ -127,6 +122,7 @@ class LogFile:
     """The zones in the lines, each with whether the program wrote it, and not a wrapper."""
     utc_offset_us: int | None = None
     """The zone of the first line, if the log shows it. Then the times are in UTC."""
+    jumps: list[ClockJump] = attrs.Factory(list)
     is_reversed: bool = False
     """Whether the newest line is first."""
     is_detailed: bool = False
@@ -192,6 +188,7 @@ def align_days(files: Sequence[LogFile]) -> None:
             shift_us = in_year(file.span_us[0], year) - file.span_us[0]
         if shift_us:
             file.observations.shift(shift_us)
+            file.jumps = [jump._replace(time_us=jump.time_us + shift_us) for jump in file.jumps]
             for times, _ in file.alive.values():
                 times[:] = array("q", (time + shift_us for time in times))
 
@@ -209,13 +206,6 @@ def zone_meanings(file: LogFile, files: Sequence[LogFile]) -> dict[str, int | No
         if name.isalpha() and name not in ZONE_HOURS and writers[is_own] > 1
     }
     return {**unusable, **hours_by_season({name for _, name in file.zone_names}, others)}
-
-
-def note_zones(files: Sequence[LogFile]) -> None:
-    """If only some times have a zone, say what raftviz assumes for the others."""
-    local = [file for file in files if False in file.zones]
-    if local and any(True in file.zones for file in files):
-        local[0].notes.append(NO_ZONE.format(files=", ".join(file.source.name for file in local)))
 
 
 def possible_patterns(source: LogSource) -> list[LogPattern]:
@@ -395,7 +385,7 @@ class _LineReader:
         for line, precision_us in rows.other_precisions():
             file.other_lines.append(line)
             file.other_precisions_us.append(precision_us)
-        file.boundaries = frozenset(order.boundaries)
+        file.boundaries, file.jumps = frozenset(order.boundaries), order.jumps
         for form, values in order.notes.items():
             self._note(form, **values)
         if unknown := [name for name, hours in self._zones.items() if hours is None]:

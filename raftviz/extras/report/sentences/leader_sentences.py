@@ -9,6 +9,7 @@ from raftviz.extras.report.conclusions.evidence import (
     CitedLine,
     Interval,
     Statement,
+    jumps_between,
     time_between,
 )
 from raftviz.extras.report.conclusions.outages import Outage
@@ -127,16 +128,17 @@ class LeaderSentences:
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
         if isinstance(doubt, CitedLine):
-            if not doubt.server:
-                return UNKNOWN_LOSS, [doubt]
-            return f"Later, {self._name(doubt.server)} knew no leader.", [doubt]
+            name = self._name(doubt.server) if doubt.server else ""
+            return f"Later, {name} knew no leader." if name else UNKNOWN_LOSS, [doubt]
         if isinstance(doubt, Leadership):
             return RIVAL.format(self._name(doubt.leader)), [doubt.first]
         assert isinstance(doubt, ServerEvent)
+        return self._event_against(doubt)
+
+    def _event_against(self, doubt: ServerEvent) -> Cause:
         if doubt.kind == "unreachable" or doubt.basis == "guess":
-            return f"Later, {self._name(doubt.first.server)} lost its connection to it.", [
-                doubt.first
-            ]
+            name = self._name(doubt.first.server)
+            return f"Later, {name} lost its connection to it.", [doubt.first]
         ending = "was removed" if doubt.kind == "removed" else "ended"
         return f"Later, it {ending}.", [doubt.first]
 
@@ -262,6 +264,8 @@ class LeaderSentences:
         """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
         most_us = outage.duration.max_us if outage.duration else None
         if outage.duration is None or most_us is None or 2 * outage.duration.min_us > most_us:
+            return "Then"
+        if jumps_between(self._account.log, outage.first, end):
             return "Then"
         span_us = end.time_us - outage.first.time_us
         if span_us < max(1_000, self._words.account.log.precision_us + 1):

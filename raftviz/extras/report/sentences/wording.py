@@ -103,8 +103,7 @@ class ReportWording:
         self._files: dict[str, list[LogFile]] = defaultdict(list)
         for file in account.log.files:
             self._files[file.source.name].append(file)
-        self.is_utc = any(True in file.zones for file in account.log.files)
-        """Whether some lines have a zone. Then all times are in UTC, and otherwise as the lines have them."""
+        self.is_utc = account.log.is_all_utc
 
     def names(self, servers: Iterable[int]) -> str:
         """Return the names of some servers."""

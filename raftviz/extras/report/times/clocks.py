@@ -45,8 +45,9 @@ class Clocks:
         servers: Sequence[int],
         precision_us: int,
         suspects: Iterable[int] = (),
+        in_utc: Sequence[int] = (),
     ) -> None:
-        """Compare the clocks. The times of the ``suspects`` can be those of another time zone."""
+        """Compare the clocks. The ``suspects`` can be in another time zone, and one of ``in_utc`` stays as it is."""
         self._servers, self._precision_us = servers, precision_us
         known: _Limits = defaultdict(lambda: inf)
         for server, other, most_us in causes.limits():
@@ -56,7 +57,7 @@ class Clocks:
         while (limits := _closed(known, servers, self._drift_us)) is None:
             self._drift_us = max(US_PER_MS, 2 * self._drift_us)
         self._limits = limits
-        choices = [self._offsets_from(root) for root in servers]
+        choices = [self._offsets_from(root) for root in in_utc or servers]
         self.offsets_us: Mapping[int, int] = min(
             choices, key=lambda offsets: sum(map(bool, offsets.values())), default={}
         )

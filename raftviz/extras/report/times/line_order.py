@@ -9,6 +9,7 @@ from array import array
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
 import attrs
 
@@ -33,12 +34,12 @@ SUMMER_TIME_ENDS = (
 
 SUMMER_TIME_BEGINS = (
     "In {file}, the clock may have gone forward by one hour at line {line}, as at the start of summer time. "
-    "Then durations across this line are one hour too long."
+    "Durations across this line allow for that."
 )
 
 CLOCK_WENT_BACK = (
     "In {file}, the clock went back by about {seconds:g} s at line {line}. The times are unknown until the "
-    "clock has caught up, and durations across this line are too short."
+    "clock has caught up."
 )
 
 _JITTER_US = 50 * US_PER_MS
@@ -49,6 +50,13 @@ _LATE_LINES = 8
 
 _HOURS_OF_CHANGE = (23, 0, 1, 2, 3)
 _MONTHS_OF_CHANGE = (3, 4, 9, 10, 11)
+
+
+class ClockJump(NamedTuple):
+    """A time at which a clock can have been set, and how far. A jump back is negative."""
+
+    time_us: int
+    size_us: int
 
 
 @attrs.define
@@ -74,6 +82,7 @@ class LineOrder:
         """The sections that begin with a line that announces another test or cluster."""
         self.notes: dict[str, dict[str, float]] = {}
         """The forms of sentences, with their values."""
+        self.jumps: list[ClockJump] = []
         self._starts: set[int] = set()
         """The rows at which the time jumps back because another log begins."""
 
@@ -195,6 +204,7 @@ class LineOrder:
                 latest_us = times[last]
                 values = {"line": line, "seconds": round(back_us / US_PER_S, 1)}
                 self.notes.setdefault(CLOCK_WENT_BACK, values)
+                self.jumps.append(ClockJump(latest_us, -back_us))
             else:
                 added_us, latest_us = 0, None
                 self._starts.add(first)
@@ -239,6 +249,7 @@ class LineOrder:
                 day, hour = day_of(times[row]), times[row] % DAY_US // HOUR_US
                 if (day.month, day.isoweekday()) == (3, 7) and hour in (2, 3, 4):
                     self.notes.setdefault(SUMMER_TIME_BEGINS, {"line": rows.lines[row]})
+                    self.jumps.append(ClockJump(times[row] - HOUR_US, HOUR_US))
 
     def _place_others(self, own: Sequence[int]) -> None:
         """Place the lines without a reliable time between their neighbors."""

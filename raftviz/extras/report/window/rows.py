@@ -10,6 +10,7 @@ from raftviz.extras.report.log_files import MAX_SHOWN
 from raftviz.extras.report.log_recording import QuotingEvent, line_place
 from raftviz.extras.report.log_report import SUSPICIONS, LogReport, marked
 from raftviz.extras.report.sentences.quotations import MOST_SHOWN, UNEXPLAINED, omission_notes
+from raftviz.system.text_rules import for_display
 
 TOO_LONG = (
     f"These logs contain more than {MAX_SHOWN:,} lines about Raft, so the window shows only this report. To see "
@@ -90,8 +91,16 @@ class ReportRows:
             place = line_place(line.file, line.line)
             if event := self._event(line):
                 yield ReportRow(event.quotation, place, event=event.number, is_quote=True)
+            elif text := self._text(line):  # a line without a known writer has no event
+                yield ReportRow(f"“{text}”", place, is_quote=True)
             else:
                 yield ReportRow(place)
+
+    def _text(self, line: CitedLine) -> str:
+        file = next(
+            file for file in self._report.account.log.files if file.source.name == line.file
+        )
+        return for_display(file.quotes.get(line.line, b"").decode("utf-8", "replace").strip())
 
     def _event(self, line: CitedLine) -> QuotingEvent | None:
         return self._report.events.get((line.file, line.line))

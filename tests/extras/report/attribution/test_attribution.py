@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from raftviz.extras.report.attribution.writers import UNKNOWN_WRITERS, NO_WRITERS, OVERLAPPING
+from raftviz.extras.report.attribution.writers import NO_WRITERS, OVERLAPPING, UNKNOWN_WRITERS
 from raftviz.extras.report.log_files import LogOpening
 from raftviz.extras.report.patterns.log_pattern import read_pattern
 from raftviz.extras.report.reading.file_notes import file_note

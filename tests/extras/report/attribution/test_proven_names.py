@@ -7,8 +7,9 @@ import pytest
 from raftviz.extras.report.attribution.writers import UNKNOWN_WRITERS
 from raftviz.extras.report.sentences.leader_sentences import RIVAL, UNKNOWN_LOSS, UNKNOWN_WINNER
 from raftviz.extras.report.sentences.line_sentences import WRITER_UNKNOWN
+from raftviz.extras.report.window.rows import ReportRows
 from tests.extras.report.attribution.log_lines import campaign, follower, hclog
-from tests.extras.report.sample_logs import report
+from tests.extras.report.sample_logs import opened, report
 
 WAITS = "W | etcdserver: waiting for ReadIndex response took too long, retrying"
 
@@ -138,3 +139,10 @@ def test_a_leader_without_a_name_or_a_term_is_reported(tmp_path):
     text = hclog(follower(0, "a:1"), follower(1, "b:1"), campaign(5, "[::]:8201", 2)[2])
     (told,) = report_about(tmp_path, text).problems()
     assert (told.server, told.lines[0].line) == (0, 3)
+
+
+def test_the_window_quotes_a_line_without_a_writer(tmp_path):
+    _, statements = waits(tmp_path, "")
+    opening = opened(tmp_path / "all.log")
+    rows = ReportRows(opening.report, opening.session.branch).lines(statements[2])
+    assert WAITS in next(rows).text

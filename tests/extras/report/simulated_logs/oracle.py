@@ -101,7 +101,8 @@ class Oracle:
         """Return the true times that a time in the report can mean. It may be that of any server's clock."""
         if not isinstance(time, str):
             return _EVER
-        told, origin = datetime.fromisoformat(time), self._logs.origin
+        origin = self._logs.origin
+        told = datetime.fromisoformat(re.sub("^--", f"{origin.year}-", time))
         told = told.replace(tzinfo=told.tzinfo or origin.tzinfo)  # the lines can lack a zone
         if self._logs.has_only_journal_times:  # they have no year
             told = told.replace(year=origin.year + (told.month < origin.month))

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.extras.report.cluster_log import NO_ZONE
 from raftviz.extras.report.log_report import LogReport
-from raftviz.extras.report.reading.log_file import NO_ZONE
 from raftviz.extras.report.sentences.wording import ReportWording
 from raftviz.files.scenario_files import UnreadableError
 from tests.extras.report.sample_logs import report
@@ -54,12 +54,12 @@ def test_a_time_with_a_zone_is_in_utc(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("zone", "is_noted"), [("Z", True), ("", False)])
-def test_the_report_says_what_it_assumes_for_a_missing_zone(
+def test_the_report_says_if_only_some_times_are_in_utc(
     tmp_path: Path, zone: str, *, is_noted: bool
 ) -> None:
     path = write(tmp_path / "n1.log", f"2026-03-04T10:00:00.100{zone}")
     two = write(tmp_path / "n2.log", "2026-03-04T10:00:00.200", server="b2")
-    assert (NO_ZONE.format(files="n2.log") in report(path, two).notes) is is_noted
+    assert (NO_ZONE in report(path, two).notes) is is_noted
 
 
 @pytest.mark.parametrize("control", ["\a", "\b", "\x01"])
