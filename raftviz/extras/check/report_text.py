@@ -262,11 +262,11 @@ def report_json(report: Report) -> dict[str, Any]:
 
 def _finding_json(finding: Finding) -> dict[str, Any]:
     return {
-        "rule": finding.rule,
+        "rule": finding.rule if finding.proves_rule else None,
         "severity": finding.severity.value,
         "sentence": plain(finding.sentence),
-        "rule_text": rule_text(finding),
-        "section": rule_section(finding),
+        "rule_text": rule_text(finding) if finding.proves_rule else None,
+        "section": rule_section(finding) if finding.proves_rule else None,
         "situation": finding.situation,
         "title": finding.title,
         "remark": finding.remark or None,

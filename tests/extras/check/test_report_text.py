@@ -97,3 +97,9 @@ def test_the_text_of_a_program_loses_its_control_characters(write):
     text = write(Report(CheckVerdict.FAULTS, (finding,), (problem,), omissions=(omission,)))
     assert text.count("red ]0;title    end") == 5
     assert "[31m" not in text
+
+
+def test_the_json_blames_no_rule_for_a_crash():
+    crash = attrs.evolve(finding_in("vote-twice"), is_stop=True)
+    (finding,) = report_json(Report(CheckVerdict.FAULTS, (crash,)))["findings"]
+    assert (finding["rule"], finding["rule_text"], finding["section"]) == (None, None, None)
