@@ -8,13 +8,12 @@ from collections.abc import Generator, Iterator, Sequence
 
 import attrs
 
-from raftviz.core.sim.units import US_PER_S
 from raftviz.extras.report.attribution.log_parts import STEP
 from raftviz.extras.report.cluster_log import ClusterLog
 from raftviz.extras.report.conclusions.circumstances import CircumstanceCollector
 from raftviz.extras.report.conclusions.elections import Election, ElectionFinder
 from raftviz.extras.report.conclusions.end_state import EndState, end_state
-from raftviz.extras.report.conclusions.evidence import CitedLine, line_at
+from raftviz.extras.report.conclusions.evidence import CitedLine
 from raftviz.extras.report.conclusions.leaders import WITHOUT_LEADER, LeaderFinder
 from raftviz.extras.report.conclusions.likely_causes import LikelyCauses
 from raftviz.extras.report.conclusions.mixed_groups import mixed_groups
@@ -35,9 +34,6 @@ _FACTS = frozenset(FACTS) - {*IDENTITY, "other_name", "cluster", "error"}
 _PROCESS_EVENTS = ("start", "stop", "panic", "slow-disk")
 
 _LOSSES = (*WITHOUT_LEADER, "no-majority", "not-leader", "stop", "panic")
-
-_PAUSE_US = US_PER_S
-"""A leader that writes nothing for this time after its successor has won was probably paused."""
 
 
 def spoken_name(name: str) -> str:
@@ -123,9 +119,8 @@ class ClusterAccount:
         by_term = {election.term: election for election in self.elections}
         finder = OutageFinder(log, by_term, self.views, events, self.members)
         self.outages = list(finder.outages(self.leaderships))
-        found = events.finish()
+        self.events = found = events.finish()
         self.causes.note_events(found)
-        self.events = sorted([*found, *self._pauses(found)], key=lambda event: event.first.time_us)
         stray_losses = yield from self._read_strays()
         self.state = end_state(
             log, self.leaderships, self.elections, self.outages, self.views, found, stray_losses
@@ -185,37 +180,10 @@ class ClusterAccount:
     def evidence(self, sight: Sight) -> CitedLine:
         """Return the line of a sight."""
         file = self.log.files[sight.file]
-        is_certain = sight.is_certain and file.pattern.trust == "exact"
+        is_certain = file.pattern.trust == "exact"
         return CitedLine(
             file.source.name, sight.line, sight.server, sight.time_us, sight.is_timed, is_certain
         )
-
-    def _pauses(self, events: Sequence[ServerEvent]) -> Iterator[ServerEvent]:
-        """Guess that a leader was paused if it noticed its successor late, and wrote nothing until then.
-
-        The port of a paused server stays open. So a server that refused connections probably did not run.
-        """
-        refusals = [
-            event for event in events if event.kind == "unreachable" and "refused" in event.details
-        ]
-        for outage in self.outages:
-            old, win = outage.previous, outage.end
-            if not (old and old.is_own and old.end and win and outage.next and win.is_timed):
-                continue
-            next_us = self.log.next_line_after(old.leader, outage.first.time_us)
-            if old.why in ("follower", "no-majority") and (next_us or 0) - win.time_us >= _PAUSE_US:
-                last_us = self.log.last_line_until(old.leader, outage.first.time_us)
-                first = line_at(self.log, old.last, last_us or old.last.time_us)
-                last = line_at(self.log, old.end, next_us or 0)
-                during = (
-                    event.first
-                    for event in refusals
-                    if event.server == old.leader
-                    and first.time_us < event.first.time_us < last.time_us
-                )
-                pause = ServerEvent("paused", old.leader, first, last, "guess")
-                pause.closing, pause.raft_line = next(during, None), old.last
-                yield pause
 
     @property
     def has_dates(self) -> bool:

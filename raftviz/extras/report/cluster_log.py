@@ -219,10 +219,8 @@ class ClusterLog:
     def correct_clocks(self) -> Iterator[None]:
         """Find out how much the clocks differ, and which ones were not set. Work in small steps."""
         yield from self._compare_clocks()
-        if not self.is_all_utc and set().union(*(file.zones for file in self.files)) == {
-            True,
-            False,
-        }:
+        zones = {has_zone for file in self.files for has_zone in file.zones}
+        if zones == {True, False} and not self.is_all_utc:
             self.notes.append(NO_ZONE)
         dated = [
             (part.log.source.name, part.end_us - self._offset_us(server) < SET_CLOCK_US)
@@ -252,7 +250,7 @@ class ClusterLog:
             return
         causes = Causes()
         for number, sight in enumerate(self.sights(CAUSE_FACTS)):
-            if sight.is_timed and sight.is_certain:
+            if sight.is_timed:
                 causes.note(sight)
             if number % STEP == 0:
                 yield
@@ -392,7 +390,7 @@ class ClusterLog:
                 self._facts(observation.facts, observation.time_us),
             )
             is_timed = observation.is_timed and self._is_set(time_us)
-            yield Sight(time_us, server, file, observation.line, facts, is_timed, part.is_certain)
+            yield Sight(time_us, server, file, observation.line, facts, is_timed)
 
     def _facts(self, told: Mapping[str, str], time_us: int) -> dict[str, Any]:
         """Return what a line says, with servers and other numbers as integers."""
@@ -438,6 +436,6 @@ def _signs(parts: Sequence[LogPart]) -> list[_SignsOfLife]:
                 before = found.pop()
                 signs = _SignsOfLife(signs.times, before.first, max(before.end, end))
             found += [signs] if signs.first < signs.end else []
-        elif part.is_certain:
+        else:
             found.append(_SignsOfLife(part.times, 0, len(part)))
     return found

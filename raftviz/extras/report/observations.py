@@ -52,8 +52,6 @@ class Sight:
     line: int
     facts: Mapping[str, Any]
     is_timed: bool = True
-    is_certain: bool = True
-    """Whether the line is certainly of this cluster."""
 
 
 class Observations:

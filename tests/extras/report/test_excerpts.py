@@ -74,7 +74,9 @@ def test_lines_that_are_left_out_can_contain_a_shutdown(account, between, kind):
         at(9, "etcd Version: 3.3.1", "etcdmain"),
         at(9, "restarting member a1 in cluster c0 at commit index 3", "etcdserver"),
     )
-    assert account(at(1, "a1 became leader at term 5"), between, *start).events[0].kind == kind
+    long_log = [at(0, "other work", "etcdserver")] * 200
+    found = account(*long_log, at(1, "a1 became leader at term 5"), between, *start)
+    assert found.events[0].kind == kind
 
 
 def test_a_removal_in_an_excerpt_can_be_an_old_one(report):

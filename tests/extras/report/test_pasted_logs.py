@@ -96,9 +96,9 @@ def test_a_line_of_the_program_shows_that_its_leader_is_gone(tmp_path, text):
     assert account(tmp_path, elected, text).state.leader is None
 
 
-def test_a_crash_in_an_excerpt_is_a_guess(tmp_path):
+def test_an_excerpt_proves_no_crash(tmp_path):
     events = account(tmp_path, *STARTS, LEADS, *STARTS).events
-    assert [event.basis for event in events if event.kind == "crashed"] == ["guess"]
+    assert [event.kind for event in events] == ["started", "ended", "started"]
 
 
 @pytest.mark.parametrize(

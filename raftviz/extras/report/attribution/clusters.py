@@ -203,7 +203,7 @@ def _oldest_first(found: list[list[LogPart]]) -> list[list[LogPart]]:
 
 def _wins(part: LogPart) -> Iterable[tuple[int, int]]:
     """Yield the terms that a part's server leads, each with the time of its first line as the leader."""
-    if not (part.is_certain and any(signature.role == "leader" for signature in part.first_us)):
+    if not any(signature.role == "leader" for signature in part.first_us):
         return
     won = -1
     for signature, term, time_us in zip(part.signatures, part.terms, part.times, strict=True):
@@ -265,7 +265,7 @@ def _keeps_term(parts: Sequence[LogPart], cut_us: int, won_again: int) -> bool:
     show_zero: set[str] = set()  # the servers whose lines show a start without data
     for part in parts:
         at = next((at for at, term in enumerate(part.terms) if term >= 0), None)
-        if at is None or not part.is_certain:
+        if at is None:
             continue
         term = part.terms[at]
         if part.start_us < cut_us:

@@ -128,8 +128,6 @@ class LogPart:
     """How many tests or clusters have begun in the file before."""
     server: str = ""
     """A name of the server that wrote the lines, as soon as it is known."""
-    is_certain: bool = True
-    """Whether the lines are certainly of this cluster."""
     is_alone: bool = True
     """Whether the same server also wrote the lines of the stream that are not about Raft."""
     is_timed: bool = False

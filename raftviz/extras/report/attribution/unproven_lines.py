@@ -46,10 +46,11 @@ class UnprovenLines:
         # If each server has a section, no server is left that can hide in the section of another one.
         is_complete = fits and bool(self._members) and len(self._servers) <= len(sections)
         is_whole = fits and all(_begins_with_start(own[0]) for own in sections)
-        # Without any name, the statements call the writer after the file. But its next process can be another server.
-        is_nameless = fits and not is_joined and not self._names.names(log.server)
-        if is_nameless and (is_program_file(log.hint) or not _has_restart(log)):
-            return []
+        if fits and not is_joined and not any(part.own_names for part in log.parts):
+            # Without any name, the writer is called after the file. But its next process can be another server.
+            is_nameless = not (self._names.names(log.server) or _has_restart(log))
+            if is_nameless or is_program_file(log.hint):
+                return []
         kept: list[LogPart] = []
         unproven: list[LogPart] = []
         for part in log.parts:
@@ -60,7 +61,6 @@ class UnprovenLines:
             if not (is_complete or (is_whole and shows_roles)):
                 writers = yield from writers_of(part, self._names)
                 proven = {at for at, writer in enumerate(writers) if writer}
-                proven |= {*self._leading_lines(part, log)}
             elif is_last and not (is_complete or is_joined):
                 proven = set(range(named[-1] + 1))  # a later piece of another log can follow
             if is_joined and part is log.parts[0]:
@@ -89,26 +89,10 @@ class UnprovenLines:
             log.server
         )
 
-    def _leading_lines(self, part: LogPart, log: OwnLog) -> Iterator[int]:
-        """Yield the places of the lines in which a leader contacts all other members, and so is the last one."""
-        names = self._names
-        for span in _leaderships(part) if not part.own_names else ():
-            others = {
-                names.key(name, part.times[at])
-                for at in span
-                for name in part.signatures[at].others
-            }
-            if self._members - others == {names.key(log.server)}:
-                yield from (at for at in span if _is_of_leader(part.signatures[at]))
-
 
 def _has_restart(log: OwnLog) -> bool:
     first, *later = log.parts
     return bool(later) or (first.has_event("start") and not _begins_with_start(first))
-
-
-def _is_of_leader(signature: Signature) -> bool:
-    return signature.is_campaign or signature.is_leading or signature.has_led
 
 
 def _begins_with_start(part: LogPart) -> bool:
@@ -215,21 +199,3 @@ def _first_banners(part: LogPart) -> list[int]:
         elif signature.has_state:
             return [] if signature.event == "start" else found  # this line confirms the start
     return found if part.is_timed else []
-
-
-def _leaderships(part: LogPart) -> Iterator[range]:
-    """Yield the lines from the start of each successful campaign to the end of the leadership."""
-    first, is_leader = 0, False
-    for at, signature in enumerate(part.signatures):
-        is_victory = signature.role == part.signatures[at - 1].role == "leader"  # it has two lines
-        if is_leader and not is_victory and (signature.role or signature.event):
-            yield range(first, at)
-            first, is_leader = at, False
-        if signature.role == "leader":
-            is_leader = True
-        elif not is_leader and signature.event == "timeout":
-            first = at
-        elif not is_leader and (signature.role == "follower" or signature.event == "start"):
-            first = at + 1
-    if is_leader:
-        yield range(first, len(part))

@@ -4,13 +4,19 @@ The names in the lines decide. Only if the lines do not name their writer, the p
 counts, and only as far as no line contradicts it. One server cannot write two different logs at the same time.
 """
 
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Generator, Iterable, Mapping, Sequence
 from itertools import combinations, pairwise
 
 from raftviz.extras.report.attribution.log_parts import LineStream, LogPart
 from raftviz.extras.report.attribution.mixed_lines import divide, has_impossible_roles
-from raftviz.extras.report.attribution.name_forms import allowed_name, form_of, is_server_file
+from raftviz.extras.report.attribution.name_forms import (
+    allowed_name,
+    form_of,
+    is_program_file,
+    is_server_file,
+)
 from raftviz.extras.report.attribution.own_logs import OwnLog
 from raftviz.extras.report.attribution.server_names import UNNAMED, ServerNames
 from raftviz.extras.report.attribution.unproven_lines import UnprovenLines
@@ -28,7 +34,7 @@ NO_WRITERS = f"this file contains lines of several servers, but they don't say w
 
 OVERLAPPING = (
     "{} contain different lines of the same server at the same time. Perhaps a clock went back, or they are "
-    "from different clusters. These lines prove nothing here."
+    "from different clusters. So raftviz names no server for these lines."
 )
 
 ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wrote all lines, and calls it {}."
@@ -249,7 +255,14 @@ class Writers:
         }
         for log in logs:
             yield
-            self._join_last_member(log, members)
+            # A single file of unknown origin can mix the lines of several members.
+            if (
+                logs[1:]
+                or any(log.stream.writer)
+                or is_server_file(log.hint)
+                or is_program_file(log.hint)
+            ):
+                self._join_last_member(log, members)
 
     def _join_restarts(self, logs: Sequence[OwnLog]) -> None:
         """Join the processes of a file that have only a number, if each one ends before the next one begins."""
@@ -352,7 +365,7 @@ class Writers:
     # The same lines in several streams
 
     def _remove_copies(self) -> Generator[None, None, None]:
-        """Keep each line once. Lines that contradict another log of their server become uncertain."""
+        """Keep each line once. Lines that contradict another log of their server are left out."""
         found: dict[str, dict[LineStream, list[LogPart]]] = defaultdict(lambda: defaultdict(list))
         for part in self.parts:
             found[part.server][part.stream].append(part.in_order())
@@ -391,8 +404,19 @@ class Writers:
                 " and ".join(files) if len(files) > 1 else f"Two parts of {min(files)}"
             )
             self.notes += [note] if note not in self.notes else []
-            for log, other in ((earlier, later), (later, earlier)):
-                log.parts = [log_part for part in log.parts for log_part in _doubt(part, other)]
+            self._leave_out_during(earlier, later)
+            self._leave_out_during(later, earlier)
+
+    def _leave_out_during(self, log: OwnLog, other: OwnLog) -> None:
+        kept = []
+        for part in log.parts:
+            during = range(
+                bisect_left(part.times, other.start_us), bisect_right(part.times, other.end_us)
+            )
+            self.left_out += [part.chosen(during)] if during else []
+            kept.append(part.chosen(at for at in range(len(part)) if at not in during))
+        log.parts = [part for part in kept if len(part)]
+        self.is_mixed |= not log.parts
 
 
 def _has_state(part: LogPart) -> bool:
@@ -405,16 +429,3 @@ def _has_only_topics(log: OwnLog) -> bool:
 
 def _has_roles(part: LogPart) -> bool:
     return any(signature.role for signature in part.first_us) or max(part.terms) >= 0
-
-
-def _doubt(part: LogPart, other: OwnLog) -> Iterable[LogPart]:
-    """Divide a part so that its lines in the time of the other log are uncertain."""
-    for is_certain in (True, False):
-        found = part.chosen(
-            at
-            for at, time_us in enumerate(part.times)
-            if (other.start_us <= time_us <= other.end_us) != is_certain
-        )
-        found.is_certain &= is_certain
-        if len(found):
-            yield found

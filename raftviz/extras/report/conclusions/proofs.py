@@ -28,7 +28,6 @@ MOST_FINDINGS = 200
 """The maximum number of violations, and of suspicions."""
 
 FREE_TEXT = "raftviz only guesses what these texts mean."
-UNCERTAIN = "The lines may be from different clusters."
 EARLIER_TERM = "One of the lines does not contain its term, so the term is from an earlier line."
 HEARSAY = "One of the lines is not from the leader itself."
 UNKNOWN_ORDER = "The order of the lines is not certain."
@@ -294,8 +293,6 @@ class ProofFinder:
             for line in (finding.first, finding.second)
         ):
             return FREE_TEXT
-        if not (finding.first.is_certain and finding.second.is_certain):
-            return UNCERTAIN
         if 0 < finding.term <= self._lost_term(finding):
             return LOST_DATA
         if finding.property is properties.ELECTION_SAFETY:

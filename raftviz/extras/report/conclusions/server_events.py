@@ -4,7 +4,7 @@ The rules, and why they hold:
 
 - A server that starts again has ended before, at some time after its last line. It *crashed* only if its log
   would show a shutdown. A filtered log, such as the output of grep, does not. An excerpt can lack any
-  line, so there a crash is at most a guess.
+  line, so there it only *ended*.
 - A server stores its term. If it starts again in term 0 after it has known a leader, it has lost its data.
 - A closed connection proves no crash: shutdowns, removals and networks also close connections.
 - A server that starts applies the earlier changes of the members again. These lines are no new changes.
@@ -30,7 +30,7 @@ from raftviz.extras.report.conclusions.evidence import (
 from raftviz.extras.report.times.log_times import read_duration
 
 EventKind = Literal[
-    "started", "stopped", "crashed", "ended", "paused", "added", "leaving", "removed",
+    "started", "stopped", "crashed", "ended", "added", "leaving", "removed",
     "unreachable", "slow_disk", "late_heartbeat", "lost_data", "panic", "refused",
 ]  # fmt: skip
 """A server “ended” if it crashed or was shut down. “refused” is about a candidate that was refused a vote."""
@@ -90,7 +90,7 @@ class ServerEvent:
     closing: CitedLine | None = None
     """For an end, the line in which another server first notices a closed or refused connection."""
     raft_line: CitedLine | None = None
-    """For an end or a pause, an earlier line about Raft, because ``first`` can be a line of any kind."""
+    """For an end, an earlier line about Raft, because ``first`` can be a line of any kind."""
     is_interrupted: bool = False
     """Whether the writer has heard from an unreachable server since the last line."""
     is_over: bool = False
@@ -304,7 +304,7 @@ class EventFinder:
             is_doubtful = (
                 self._replays and is_early and not process.is_ready and line.server not in self._led
             )
-            event = ServerEvent("added", added, line, line, "guess" if is_doubtful else "seen")
+            event = ServerEvent("added", added, line, line, "seen")
             event.can_be_old = can_be_old
             other, self._additions[line.server] = self._additions.get(line.server), event
             # Also a leader needs a round trip for each change, unless it only applies the first members.
@@ -321,7 +321,7 @@ class EventFinder:
                 and line.time_us - other.first.time_us < _STARTUP_US
             ):
                 other.count = event.count = 0  # Raft adds one server at a time
-            if is_new and not is_replay:
+            if is_new and not (is_replay or is_doubtful):
                 self._events.append(event)
             self._changes[added] = "added"
 
@@ -422,8 +422,8 @@ class EventFinder:
             is_excerpt = is_short and not any(
                 end.first.time_us <= evidence.time_us <= end.last.time_us for evidence in closings
             )
-            if shows_stops:
-                end.kind, end.kind_basis = "crashed", "guess" if is_excerpt else "concluded"
+            if shows_stops and not is_excerpt:
+                end.kind = "crashed"
         events = [event for event in self._events if event.count and not self._is_expected(event)]
         return sorted([*events, *self._silent_ends()], key=lambda event: event.first.time_us)
 
@@ -437,7 +437,7 @@ class EventFinder:
         )
 
     def _silent_ends(self) -> list[ServerEvent]:
-        """Guess that a server has ended if its log ends, and others then lose their connections to it."""
+        """Return where the log of a server ends, if others then lose their connections to it."""
         found = []
         for server, process in self._processes.items():
             last, closings = process.last, self.closings.get(server)
@@ -450,7 +450,7 @@ class EventFinder:
             closing = closings[-1]
             is_silent = self._log.next_line_after(server, closing.time_us) is None
             if is_silent and last.time_us <= closing.time_us:
-                found.append(ServerEvent("ended", server, closing, last, "guess"))
+                found.append(ServerEvent("ended", server, closing, last, "concluded"))
         return found
 
 

@@ -303,12 +303,8 @@ def history(words: ReportWording) -> Iterator[Statement]:
             text += (
                 ", at this time or earlier." if event.can_be_old and event.first.is_timed else "."
             )
-            lines = [
-                None if event.kind == "paused" else event.closing,
-                event.first,
-                event.raft_line,
-            ]
-            yield Statement(text, event.basis, [*lines, event.last, event.closing], event.server)
+            lines = [event.closing, event.first, event.raft_line, event.last]
+            yield Statement(text, event.basis, lines, event.server)
     if starts:
         yield _starts(words, starts)
 
@@ -344,14 +340,8 @@ def _starts(words: ReportWording, starts: Sequence[ServerEvent]) -> Statement:
 
 
 def _end(words: ReportWording, event: ServerEvent) -> str:
-    if event.kind == "paused":
-        length = words.elapsed(event.last.time_us - event.first.time_us)
-        why = "It was probably paused, overloaded or cut off"
-        if event.closing:
-            why = "It refused a connection in this time, so it probably ended and started again"
-        return f"wrote nothing for the next {length}. {why}"
     if event.first.server != event.server:
-        return f"probably ended here. Its log ends, and {words.name(event.first.server)} lost its connection"
+        return f"has no later line, and {words.name(event.first.server)} lost its connection to it"
     end = "crashed or was killed" if event.kind == "crashed" else "ended"
     after = words.when("after", event.first) or " after its last line"
     text = f"{end}{after} and before its next start{words.when('at', event.last)}"

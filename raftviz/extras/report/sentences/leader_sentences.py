@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+import attrs
+
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.extras.report.conclusions.elections import Election
 from raftviz.extras.report.conclusions.evidence import (
@@ -21,10 +23,11 @@ from raftviz.extras.report.conclusions.server_events import (
 )
 from raftviz.extras.report.sentences.cause_sentences import Cause, CauseSentences
 from raftviz.extras.report.sentences.wording import ReportWording, interval_text
-from raftviz.raft.quorum import majority
 from raftviz.system.plurals import counted
 
 UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
+
+MAY_BE_OVER = "The log doesn't show whether it found one later."
 
 UNKNOWN_WINNER = "A server won term {}, but the log doesn't say which one."
 
@@ -52,8 +55,6 @@ RESIGNATIONS = {
     "stop": ", because it was shut down",
     "no-majority": ", because it could not reach a majority",
 }
-
-_USUAL_SIZE = 3
 
 
 class LeaderSentences:
@@ -136,7 +137,7 @@ class LeaderSentences:
         return self._event_against(doubt)
 
     def _event_against(self, doubt: ServerEvent) -> Cause:
-        if doubt.kind == "unreachable" or doubt.basis == "guess":
+        if doubt.kind == "unreachable" or doubt.first.server != doubt.server:
             name = self._name(doubt.first.server)
             return f"Later, {name} lost its connection to it.", [doubt.first]
         ending = "was removed" if doubt.kind == "removed" else "ended"
@@ -158,11 +159,15 @@ class LeaderSentences:
             if length and duration:
                 text += f" All have known none for {interval_text(duration)}."
         else:
-            server = outage.view.server
-            text = f"At the end, {self._name(server)} has no leader"
+            server, last = outage.view.server, self._as_written(outage.view.last)
+            may_be_over = last != outage.view.last
+            text = f"{'In its last lines' if may_be_over else 'At the end'}, {self._name(server)} has no leader"
             text += f", and has had none{since}{length}." if since else "."
             if outage.view.has_pre_votes:
                 text += " It asked for pre-votes."
+            if may_be_over:
+                text += f" {MAY_BE_OVER}"
+                outage = attrs.evolve(outage, last=last, view=attrs.evolve(outage.view, last=last))
             if others := [view.server for view in views if view.server != server]:
                 text += f" The last lines of {words.names(others)} also show no leader."
         why, lines = self._causes.loss(outage)
@@ -171,58 +176,25 @@ class LeaderSentences:
         text = " ".join(filter(None, (text, why, longer)))
         yield Statement(text, "concluded", first, outage.first.server)
         if outage.view:
-            yield from self._others(outage.view)
+            yield self._others(outage.view)
 
-    def _others(self, view: LeaderlessView) -> Iterator[Statement]:
+    def _others(self, view: LeaderlessView) -> Statement:
         """Say what the view of one server means for the cluster."""
-        account = self._account
-        without = {leaderless_view.server for leaderless_view in account.state.views} | {
-            view.server
-        }
-        away = {
-            event.server: event.last
-            for event in account.events
-            if event.kind == "unreachable"
-            and not event.is_over
-            and event.last.time_us >= view.first.time_us
-        }
-        silent = {
-            server: line
-            for server, line in account.last_lines.items()
-            if account.log.has_own_log(server)
-            and line.file != view.first.file  # pasted pieces of logs end anywhere
-            and account.log.next_line_after(server, view.first.time_us) is None
-        }
-        members = {*(account.members or range(1, len(account.log.servers) + 1))}
-        rest = members - without - away.keys() - silent.keys()
-        # Without a list, the lines can name only some of the members.
-        is_known = len(members) >= (2 if account.members else _USUAL_SIZE)
-        is_minority = is_known and len(rest) < majority(len(members))
-        is_led = self._has_just_won(view, without | away.keys())
-        if is_minority and (silent or len(without) > 1) and not is_led:
-            text = "The whole cluster probably has no leader."
-            if quiet := silent.keys() & members - without:
-                text += f" The logs of {self._words.names(quiet)} end before that time."
-            yield Statement(text, "guess", [view.last, *silent.values(), *away.values()])
-        else:
-            text, lines = "Other servers can have a leader.", []
-            last = account.state.last
-            is_other = (
-                last and not last.is_own and without.isdisjoint((last.leader, last.last.server))
+        state = self._account.state
+        without, last = {other.server for other in (view, *state.views)}, state.last
+        text, lines = "Other servers can have a leader.", []
+        is_other = last and not last.is_own and without.isdisjoint((last.leader, last.last.server))
+        if last and is_other and last.last.is_timed and last.last.time_us >= view.first.time_us:
+            text = (
+                f"{self._name(last.last.server)} regarded {self._name(last.leader)} as the leader"
             )
-            if last and is_other and last.last.is_timed and last.last.time_us >= view.first.time_us:
-                text = f"{self._name(last.last.server)} regarded {self._name(last.leader)} as the leader"
-                text, lines = f"{text}{self._words.when('at', last.last)}.", [last.last]
-            text = f"This is the view of {self._words.names(without)}. {text}"
-            yield Statement(text, "concluded", [view.last, *lines], view.server)
+            text, lines = f"{text}{self._words.when('at', last.last)}.", [last.last]
+        text = f"This is the view of {self._words.names(without)}. {text}"
+        return Statement(text, "concluded", [self._as_written(view.last), *lines], view.server)
 
-    def _has_just_won(self, view: LeaderlessView, lost: set[int]) -> bool:
-        """Return whether the last leader can have won so recently that its silence means nothing."""
-        last = self._account.state.last
-        if last is None or last.end or last.leader in lost or 0 < last.term < view.asked_term - 1:
-            return False
-        age = time_between(self._account.log, last.first, view.last)
-        return age is None or age.min_us < US_PER_S
+    def _as_written(self, line: CitedLine) -> CitedLine:
+        """Return the last line of a view for a statement that doesn't claim that the view lasts."""
+        return line._replace(is_certain=self._account.log.files[0].pattern.trust == "exact")
 
     # Outages
 

@@ -6,9 +6,7 @@ from tests.extras.report.sample_logs import START
 
 
 def winners(log):
-    wins = (
-        sight for sight in log.sights() if sight.facts.get("role") == "leader" and sight.is_certain
-    )
+    wins = (sight for sight in log.sights() if sight.facts.get("role") == "leader")
     return [(win.facts["term"], log.servers[win.server - 1]) for win in wins if "term" in win.facts]
 
 

@@ -190,7 +190,7 @@ def test_a_server_that_replicates_to_all_other_members_is_the_last_one(tmp_path)
         pipelining(2, "x", "x:1"),
         pipelining(2, "z", "z:1"),
     )
-    assert summary(cluster_logs(tmp_path, incident=text)) == [(["x", "y", "z"], [(2, "y")])]
+    assert summary(cluster_logs(tmp_path, vault=text)) == [(["x", "y", "z"], [(2, "y")])]
 
 
 def test_a_leader_that_may_have_removed_itself_is_not_the_last_member(tmp_path):
@@ -199,7 +199,7 @@ def test_a_leader_that_may_have_removed_itself_is_not_the_last_member(tmp_path):
         "initial configuration: index=1", "updating configuration: command=RemoveServer server-id=z"
     )
     text = hclog(*campaign(1, "[::]:8201", 2), pipelining(2, "x", "x:1"), (3, change))
-    assert winners(cluster_logs(tmp_path, incident=text)[0]) == [(2, "incident")]
+    assert winners(cluster_logs(tmp_path, vault=text)[0]) == [(2, "vault")]
 
 
 def test_the_name_of_a_file_does_not_beat_the_name_in_its_lines(tmp_path):

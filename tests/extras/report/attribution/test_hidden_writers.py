@@ -99,7 +99,8 @@ def test_the_name_in_a_cut_start_is_not_that_of_the_previous_server(tmp_path):
     assert winners(log) == [(2, "b:1")]
 
 
-def test_only_a_leader_that_contacts_all_other_members_is_certainly_the_last_one(tmp_path):
+@pytest.mark.parametrize(("file", "name"), [("all", "all"), ("vault", "y")])
+def test_only_the_file_of_one_server_can_be_that_of_the_last_member(tmp_path, file, name):
     text = hclog(
         members(0, x="x:1", y="y:1", z="z:1"),
         *campaign(1, "[::]:8201", 2),
@@ -109,7 +110,7 @@ def test_only_a_leader_that_contacts_all_other_members_is_certainly_the_last_one
         *campaign(4, "[::]:8201", 3),
         pipelining(5, "z", "z:1"),
     )
-    assert winners(cluster_logs(tmp_path, all=text)[0]) == [(2, "y")]
+    assert winners(cluster_logs(tmp_path, **{file: text})[0]) == [(2, name), (3, name)]
 
 
 def test_a_banner_between_two_joined_logs_can_belong_to_either(tmp_path):

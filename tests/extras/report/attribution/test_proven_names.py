@@ -5,7 +5,12 @@ import re
 import pytest
 
 from raftviz.extras.report.attribution.writers import UNKNOWN_WRITERS
-from raftviz.extras.report.sentences.leader_sentences import RIVAL, UNKNOWN_LOSS, UNKNOWN_WINNER
+from raftviz.extras.report.sentences.leader_sentences import (
+    MAY_BE_OVER,
+    RIVAL,
+    UNKNOWN_LOSS,
+    UNKNOWN_WINNER,
+)
 from raftviz.extras.report.sentences.line_sentences import WRITER_UNKNOWN
 from raftviz.extras.report.window.rows import ReportRows
 from tests.extras.report.attribution.log_lines import campaign, follower, hclog
@@ -146,3 +151,10 @@ def test_the_window_quotes_a_line_without_a_writer(tmp_path):
     opening = opened(tmp_path / "all.log")
     rows = ReportRows(opening.report, opening.session.branch).lines(statements[2])
     assert WAITS in next(rows).text
+
+
+def test_the_report_does_not_guess_that_a_server_still_has_no_leader(tmp_path):
+    lines = LINES[0][1], LINES[2][1], f"2025-06-03 14:20:10.100000 {WAITS}"
+    headlines = report_about(tmp_path, "\n".join(lines), "n1.log").headlines()
+    assert MAY_BE_OVER in headlines[0].text
+    assert {told.basis for told in headlines} == {"concluded"}

@@ -6,7 +6,7 @@ from datetime import datetime
 import pytest
 
 from raftviz.extras.report.conclusions.evidence import CitedLine, Interval, Statement
-from raftviz.extras.report.log_report import GUESS
+from raftviz.extras.report.log_report import GUESS, marked
 from raftviz.extras.report.sentences.advice import LEVEL_HIDES
 from raftviz.extras.report.sentences.cause_sentences import NO_LEADER_YET
 from raftviz.extras.report.sentences.event_sentences import HOW
@@ -47,7 +47,7 @@ class TestTypes:
 
     def test_an_uncertain_line_makes_a_guess(self):
         line = CitedLine("n1.log", 1, 1, 0, is_certain=False)
-        assert Statement("n1 won.", "seen", [line]).basis == "guess"
+        assert marked(Statement("n1 won.", "seen", [line])) == f"{GUESS}n1 won."
 
     @pytest.mark.parametrize("limits", [(-1, None), (810, 7)])
     def test_an_interval_cannot_be_empty_or_negative(self, limits):
@@ -187,9 +187,9 @@ class TestEvents:
     def test_a_start_in_term_0_shows_lost_data(self, tmp_path):
         assert (B, "lost_data") in self.kinds(tmp_path, *A_LEADS, *start(9, "B", 0))
 
-    def test_the_text_marks_a_guess(self, tmp_path):
-        lines = etcd(tmp_path, *A_LEADS, closed(4, "B", "A")).as_text()
-        assert any(GUESS in line and A in line for line in lines)
+    def test_the_end_of_a_log_is_stated_without_a_guess(self, tmp_path):
+        last = etcd(tmp_path, *A_LEADS, closed(4, "B", "A")).sentences()[-1]
+        assert (last.text.startswith(A), last.basis) == (True, "concluded")
 
     def test_a_start_without_a_stop_shows_a_crash(self, tmp_path):
         assert self.kinds(tmp_path, *A_LEADS, *start(9, "A", 5)) == [(A, "crashed"), (A, "started")]

@@ -86,14 +86,9 @@ def test_an_end_is_at_the_first_failed_connection(report):
 SILENT = [*wins(1, "n1", 2), (3, "other work"), (20, "other work"), (21, FOLLOWS.format("n1"))]
 
 
-def test_a_silence_names_the_lines_around_it(report):
-    silence = statement(report(n1=SILENT, n2=wins(9, "n2", 3)), "probably paused")
-    assert [line.line for line in silence.lines] == [4, 3, 5]
-
-
-def test_a_server_that_refuses_connections_is_not_paused(report):
-    found = report(n1=SILENT, n2=[*wins(9, "n2", 3), (10, refused("n1"))])
-    assert "probably ended" in statement(found, "wrote nothing").text
+def test_a_silent_leader_is_not_said_to_be_paused(report):
+    found = report(n1=SILENT, n2=wins(9, "n2", 3))
+    assert {told.basis for told in found.sentences()} <= {"seen", "concluded"}
 
 
 def test_one_line_has_no_span(report):

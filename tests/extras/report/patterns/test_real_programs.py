@@ -134,7 +134,7 @@ RESTARTS = {
 
 @pytest.mark.parametrize("lines", RESTARTS.values(), ids=RESTARTS)
 def test_the_first_line_after_a_crash_belongs_to_the_restart(tmp_path, lines):
-    assert outages(tmp_path, lines) == [("crashed", 1)]
+    assert outages(tmp_path, lines) == [("ended", 1)]
 
 
 def test_json_without_the_names_of_nodes(tmp_path):
