@@ -61,7 +61,7 @@ class UnprovenLines:
             if not (is_complete or (is_whole and shows_roles)):
                 writers = yield from writers_of(part, self._names)
                 proven = {at for at, writer in enumerate(writers) if writer}
-            elif is_last and not (is_complete or is_joined):
+            elif is_last and not is_complete:
                 proven = set(range(named[-1] + 1))  # a later piece of another log can follow
             if is_joined and part is log.parts[0]:
                 proven -= {*_first_banners(part)}

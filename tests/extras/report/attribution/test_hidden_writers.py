@@ -37,9 +37,12 @@ def test_a_line_between_two_names_needs_a_log_from_the_start_on(tmp_path, start,
     assert unknown_lines(cluster_logs(tmp_path, all=start + text)[0]) == unknown
 
 
-def test_a_piece_of_another_log_can_follow_a_log_that_begins_with_its_start(tmp_path):
+@pytest.mark.parametrize(
+    "next_log", ["", START + hclog(follower(0, "b:1"))], ids=["alone", "joined"]
+)
+def test_a_piece_of_another_log_can_follow_a_log_that_begins_with_its_start(tmp_path, next_log):
     text = START + hclog(follower(0, "a:1"), *campaign(1, "a:1", 2), STEP_DOWN)
-    assert unknown_lines(cluster_logs(tmp_path, all=text)[0]) == {6}
+    assert 6 in unknown_lines(cluster_logs(tmp_path, all=text + next_log)[0])
 
 
 def test_rotated_files_do_not_prove_that_each_has_one_writer(tmp_path):

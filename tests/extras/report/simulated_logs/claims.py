@@ -45,7 +45,7 @@ def _had(kind):
 
 
 CLAIMS = {
-    rf"(?P<names>{_NAME}) (?:became|was) the leader(?: of term (?P<term>\d+))?": _won,
+    rf"(?<![\w.:-])(?!server )(?P<names>{_NAME}) (?:became|was) the leader(?: of term (?P<term>\d+))?": _won,
     rf"so (?P<names>{_NAME}) won term (?P<term>\d+)": _won,
     rf"(?:leader is|they show is) (?P<names>{_NAME})(?: \(term (?P<term>\d+)\))?": _won,
     rf"(?:from the leader|leader before was|regarded|last leader of {_NAME} was) (?P<names>{_NAME})": _led,
