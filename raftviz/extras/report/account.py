@@ -132,9 +132,10 @@ class ClusterAccount:
         for number, sight in enumerate(self.log.stray_sights()):
             line = self.evidence(sight)
             self.causes.note(line, sight.facts)
-            if sight.facts.get("role") == "leader" and "term" in sight.facts:
+            role = sight.facts.get("role")
+            if role == "leader" and "term" in sight.facts:
                 self.stray_victories[sight.facts["term"]] = line
-            if sight.facts.get("event") in _LOSSES or sight.facts.get("role") == "candidate":
+            if sight.facts.get("event") in _LOSSES or role in ("candidate", "leader"):
                 losses = [line]
             if number % STEP == 0:
                 yield

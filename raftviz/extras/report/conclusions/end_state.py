@@ -53,7 +53,7 @@ def end_state(
     events: Sequence[ServerEvent],
     stray_losses: Sequence[CitedLine],
 ) -> EndState:
-    """Return the state at the end of the logs. In ``stray_losses``, an unknown server ends or has no leader."""
+    """Return the state at the end of the logs. In ``stray_losses``, an unknown server may end a leadership."""
     last = leaderships[-1] if leaderships else None
     lasting = next((outage for outage in outages[-1:] if outage.end is None), None)
     since_us = last.first.time_us if last else None

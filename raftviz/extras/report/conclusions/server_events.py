@@ -304,7 +304,7 @@ class EventFinder:
             is_doubtful = (
                 self._replays and is_early and not process.is_ready and line.server not in self._led
             )
-            event = ServerEvent("added", added, line, line, "seen")
+            event = ServerEvent("added", added, line, line)
             event.can_be_old = can_be_old
             other, self._additions[line.server] = self._additions.get(line.server), event
             # Also a leader needs a round trip for each change, unless it only applies the first members.

@@ -31,7 +31,7 @@ MAY_BE_OVER = "The log doesn't show whether it found one later."
 
 UNKNOWN_WINNER = "A server won term {}, but the log doesn't say which one."
 
-UNKNOWN_LOSS = "Later, a server ended or had no leader, and the log doesn't say which server."
+UNKNOWN_LOSS = "A later line may show that it lost its role, but that line doesn't name its server."
 
 RIVAL = "But {} also leads at the end of its log, and no term shows which of them is newer."
 

@@ -88,7 +88,7 @@ class LineSentences:
         self._current: dict[tuple[LineTopic, int, str], _Episode] = {}
         self._errors: dict[int, tuple[str, CitedLine]] = {}
         """For each server, its last fatal error. The line about the consequence often has no reason."""
-        self._won = {election.term for election in account.elections}
+        self._won = {election.term for election in account.elections if election.leader}
         self._told: set[tuple[str, int]] = {(event.kind, event.server) for event in account.events}
         self._told |= {("leader", leadership.leader) for leadership in account.leaderships}
         for sight in log.sights(frozenset({"topic"})):

@@ -85,8 +85,11 @@ def test_a_line_of_another_server_does_not_hand_a_timeout_to_the_wrong_candidate
     assert not [*report_about(tmp_path, text).account.log.sights(frozenset({"event"}))]
 
 
-def test_a_leader_is_in_doubt_after_an_unknown_server_has_stepped_down(tmp_path):
-    text = hclog(*campaign(1, "a:1", 2), (2, "failed to contact quorum of nodes, stepping down"))
+@pytest.mark.parametrize(
+    "line", ["failed to contact quorum of nodes, stepping down", "election won: term=3 tally=2"]
+)
+def test_a_leader_is_in_doubt_after_an_unknown_server_steps_down_or_wins(tmp_path, line):
+    text = hclog(*campaign(1, "a:1", 2), (2, line))
     found = report_about(tmp_path, text)
     assert found.as_json()["state"]["leader"] is None
     assert UNKNOWN_LOSS in found.headlines()[0].text
