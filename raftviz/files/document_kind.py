@@ -18,7 +18,8 @@ _HEAD = 1 << 16
 
 _FIRST_RECORD = 1 << 13
 
-_SCENARIO = re.compile(r"(?:\s*#.*\n)*\s*raft\s+\d", re.IGNORECASE)
+_SCENARIO = re.compile(r"(?:\s*#.*\n)*\s*raft\s+\d(?!\d{3}[/-])", re.IGNORECASE)
+"""A scenario begins with its version. In etcd's log files, a date follows the word instead."""
 
 _SCENARIO_LINE = re.compile(
     r"^\W{0,8}(?:raft|cluster) +\d+(?![\w./:-])", re.IGNORECASE | re.MULTILINE

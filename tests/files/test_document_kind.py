@@ -39,6 +39,7 @@ def test_a_file_is_recognized_by_its_content(
     [
         '{"level":"info","ts":"2026-05-06T07:08:09.123Z","msg":"became leader"}\n',
         "[S1] 12.5 becomes leader\n",
+        "raft 2025/06/03 14:20:08 INFO: a1 became leader at term 2\n",
         "2026/05/06 07:08:09 [INFO] raft: Node at 1.2.3.4:1 [Leader] entering Leader state\n",
     ],
 )
