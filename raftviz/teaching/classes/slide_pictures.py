@@ -1,7 +1,7 @@
 """Read the pictures that slides show: pages of PDF files, and PNG or JPEG files.
 
-These files can come from a stranger. PDFium only draws their pages: raftviz never starts its forms, which
-could run scripts. A file is open only during one call, so that a teacher can replace it at any time.
+These files can come from a stranger. PDFium only draws their pages and form fields, and runs no
+scripts. A file is open only during one call, so that a teacher can replace it at any time.
 
 PDFium runs in the process of the window and has no time limit, so an extremely complex page can make the
 window wait.
@@ -87,7 +87,7 @@ class SlidePicture:
             page = document[self.page - 1]
             # PDFium rounds the size up. The scale also limits the memory for a huge page.
             scale = min((size[0] - 0.01) / page.get_width(), (size[1] - 0.01) / page.get_height())
-            with closing(page.render(scale, may_draw_forms=False)) as bitmap:
+            with closing(page.render(scale)) as bitmap:
                 image: Image = bitmap.to_pil().convert("RGB")
                 return image
 
@@ -212,6 +212,8 @@ def _opened(path: Path) -> Iterator[Any]:
 
         try:
             with _PDFIUM, path.open("rb") as file, closing(pypdfium2.PdfDocument(file)) as document:
+                # These settings provide no JavaScript platform, even if PDFium was built with one.
+                document.init_forms(pypdfium2.raw.FPDF_FORMFILLINFO(version=2, xfa_disabled=True))
                 yield document
         except (pypdfium2.PdfiumError, UnicodeError) as error:
             locks = pypdfium2.raw.FPDF_ERR_PASSWORD, pypdfium2.raw.FPDF_ERR_SECURITY

@@ -19,6 +19,8 @@ from raftviz.teaching.homework.assignment import read_assignment
 from tests.cli.command_line import raftviz
 from tests.teaching.classes.sample_decks import COLORS, ENCRYPTED, write_deck
 
+TEXT_FIELD = "/FT /Tx /DA (/F 400 Tf 0 g)"
+
 
 def plan_of(text: str) -> bytes:
     return f"---\ntitle: Class\n---\n\n{text}\n".encode()
@@ -164,6 +166,15 @@ class TestPages:
     def test_any_page_fits(self, tmp_path: Path, size: tuple[int, int]) -> None:
         write_deck(tmp_path / "a.pdf", size=size)
         assert max(shown("a.pdf", tmp_path).size) == 64
+
+    def test_a_form_field_shows_its_value(self, tmp_path: Path) -> None:
+        write_deck(tmp_path / "a.pdf", [""], field=f"{TEXT_FIELD} /V (42)")
+        assert shown("a.pdf", tmp_path).getchannel("R").getextrema()[0] < 128
+
+    def test_the_script_of_a_form_field_does_not_run(self, tmp_path: Path) -> None:
+        script = '/AA << /F << /S /JavaScript /JS (event.value = "42") >> >>'
+        write_deck(tmp_path / "a.pdf", [""], field=f"{TEXT_FIELD} /V () {script}")
+        assert [color for _, color in shown("a.pdf", tmp_path).getcolors()] == [COLORS[0]]
 
     def test_the_title_is_the_largest_text_or_else_the_number(self, tmp_path: Path) -> None:
         deck = write_deck(tmp_path / "a.pdf", ["Elections", "", "Two) Tj 0 -50 Td (lines"])
