@@ -4,10 +4,12 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
+import attrs
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
 
 from raftviz.core.session.session import Session, is_fresh
+from raftviz.core.sim.units import US_PER_MS
 from raftviz.files.scenario_files import SUFFIX, file_name_for
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
@@ -18,6 +20,7 @@ if TYPE_CHECKING:
     from raftviz.files.session_file import SessionFile
 
 EXPORT_CANCELED = "You canceled the export. No file was changed."
+ONLY_LATEST_EVENTS = "It has only the latest events, because the history became too long."
 KEPT = "Your previous run is kept. You can restore it from File › Recent files."
 
 # Imports inside functions make the window open faster.
@@ -35,6 +38,16 @@ UNTITLED = "New cluster"
 
 def nothing() -> None:
     """Do nothing. This is the default value of arguments of type ``Then``."""
+
+
+@attrs.frozen
+class _SavedRecording:
+    """The last recording that was saved of a real cluster. It has ``count`` events, from ``begins_us`` on."""
+
+    session: Session
+    path: Path
+    begins_us: int
+    count: int
 
 
 class OpenDraft(Protocol):
@@ -105,8 +118,7 @@ class DocumentController(QObject):
         self.autosave = SessionCopies()
         self.draft: OpenDraft | None = None
         self._is_discarded = False
-        self._recording: tuple[Session, Path, int] | None = None
-        """The last saved recording of a real cluster: its session, its file and its number of events."""
+        self._recording: _SavedRecording | None = None
         self._question: QObject | None = None
         self._controller.session_changed.connect(self._session_changed)
         self._controller.edited.connect(self._update_modified)
@@ -220,9 +232,16 @@ class DocumentController(QObject):
         session = self.session
         if not session.is_real_cluster or self._is_discarded:
             return False
-        saved = self._recording
-        has_all_events = saved and saved[0] is session and saved[2] == len(session.branch)
-        return session.history.is_live or not has_all_events
+        saved = self._replaceable_recording
+        return session.history.is_live or saved is None or saved.count != len(session.branch)
+
+    @property
+    def _replaceable_recording(self) -> _SavedRecording | None:
+        """The session's saved recording, unless it has events that the history has dropped since."""
+        saved, session = self._recording, self.session
+        if saved and saved.session is session and saved.begins_us == session.branch.begins_us:
+            return saved
+        return None
 
     def _ask_to_close_cluster(self, then: Then) -> None:
         is_live = self.session.history.is_live
@@ -276,9 +295,8 @@ class DocumentController(QObject):
         If the session has no file yet, ask the user for a file name. For a real cluster, save a
         recording.
         """
-        saved = self._recording
-        if saved is not None and saved[0] is self.session:
-            self.write_recording(saved[1], then)
+        if saved := self._replaceable_recording:
+            self.write_recording(saved.path, then)
             return
         path = self.filed.path
         if path is None or self.session.history.needs_own_rules:
@@ -310,8 +328,12 @@ class DocumentController(QObject):
     def _ask_for_recording(
         self, title: str, kinds: str, then: Then = nothing, suffix: str = ".jsonl"
     ) -> None:
-        name = file_name_for(self.session.title) + suffix
-        self._ask_for_file(title, kinds, name, lambda path: self.write_recording(path, then))
+        name = file_name_for(self.session.title)
+        if self.session.is_real_cluster and (begins_us := self.session.branch.begins_us):
+            name += f"-from-{begins_us // US_PER_MS}-ms"
+        self._ask_for_file(
+            title, kinds, name + suffix, lambda path: self.write_recording(path, then)
+        )
 
     def _ask_for_file(
         self, title: str, kinds: str, name: str, write: Callable[[Path], object]
@@ -387,7 +409,8 @@ class DocumentController(QObject):
         from raftviz.files.trace_files import Export, format_of
 
         session, form = self.session, format_of(path) or "jsonl"
-        count = len(session.branch)
+        saved = _SavedRecording(session, path, session.branch.begins_us, len(session.branch))
+        is_shortened = session.is_real_cluster and saved.begins_us > 0
         # Without a title, the window later shows the name of the file.
         title = "" if session.is_real_cluster else session.title
         writing = Export(session.history, title, path, form)
@@ -395,8 +418,8 @@ class DocumentController(QObject):
 
         def done() -> None:
             if session.is_real_cluster and form == "jsonl":
-                self._recording = session, path, count
-            self._controller.show_saved_file(path)
+                self._recording = saved
+            self._controller.show_saved_file(path, ONLY_LATEST_EVENTS if is_shortened else "")
             then()
 
         self._context.run_task(

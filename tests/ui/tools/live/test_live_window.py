@@ -21,6 +21,7 @@ from raftviz.live import background_cluster, event_file
 from raftviz.live import session as live_session
 from raftviz.live.folder import FolderError
 from raftviz.live.session import IN_THE_PAST, NOT_ON_A_REAL_CLUSTER
+from raftviz.ui.base.files.controller import ONLY_LATEST_EVENTS
 from raftviz.ui.panels.history.branch_controller import ONLY_IN_SIMULATIONS
 from raftviz.ui.tools.live.commands import COMMANDS
 from raftviz.ui.tools.live.controller import LiveController
@@ -211,6 +212,54 @@ def test_save_writes_a_recording_that_raftviz_can_open(person: Person, tmp_path:
     assert opened.title == "election"
     opened.go_to_end()
     assert leader_of(opened.moment.state.hosts) is not None
+
+
+def shorten_history(person: Person, cluster: LocalCluster) -> None:
+    """Send commands until the window drops the first events."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(live_session, "KEPT_EVENTS", 50)
+        patch.setattr(live_session, "MAX_EVENTS", 100)
+        for serial in range(1, 100):
+            cluster.request(2, "x=1", serial)
+            person.window.context.get(LiveController)._read_events()
+            if person.session.branch.begins_us:
+                return
+    pytest.fail("the history still has its first events")
+
+
+@pytest.mark.slow
+def test_saving_again_adds_the_new_events_to_the_recording(
+    person: Person, cluster: LocalCluster, qtbot: QtBot, tmp_path: Path
+) -> None:
+    person.window.filing.write_recording(path := tmp_path / "run.jsonl")
+    count = len(person.session.branch)
+    cluster.request(2, "x=1", 1)
+    qtbot.waitUntil(lambda: len(person.session.branch) > count)
+    person.window.command_actions["save"].trigger()
+    qtbot.waitUntil(lambda: len(open_recording(str(path)).branch) > count)
+
+
+@pytest.mark.slow
+def test_saving_again_keeps_a_recording_whose_events_the_history_has_dropped(
+    person: Person, cluster: LocalCluster, tmp_path: Path
+) -> None:
+    person.window.filing.write_recording(path := tmp_path / "run.jsonl")
+    first_events = path.read_bytes()
+    shorten_history(person, cluster)
+    person.window.command_actions["save"].trigger()
+    assert path.read_bytes() == first_events
+    dialog = person.window.findChild(QFileDialog)
+    assert "-from-" in Path(dialog.selectedFiles()[0]).name
+    dialog.reject()
+
+
+@pytest.mark.slow
+def test_saving_says_that_the_first_events_are_missing(
+    person: Person, cluster: LocalCluster, qtbot: QtBot, tmp_path: Path
+) -> None:
+    shorten_history(person, cluster)
+    person.window.filing.write_recording(tmp_path / "run.jsonl")
+    qtbot.waitUntil(lambda: ONLY_LATEST_EVENTS in person.status)
 
 
 @pytest.mark.slow
