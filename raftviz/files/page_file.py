@@ -215,6 +215,7 @@ class RunsOpening:
                 self.notice = self.notice or self._opening.notice
             sessions.append(_showing(self._opening.session, shown))
         self.session = sessions[0]
+        self.session.notice = self.session.notice or self.notice
         if len(sessions) > 1:
             self.session.compared, self.session.is_right = sessions[1], False
 

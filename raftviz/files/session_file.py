@@ -75,6 +75,7 @@ class SessionLoader:
             for branch in player.history.branches:
                 branch.scripted_count = len(branch)
         self.session = Session.of_player(player, checker)
+        self.session.notice = self.notice
         self.writer = SessionWriter(player.history)
         yield from self.writer.writing(outline_of(self.session))
         self.is_lossless = self.writer.text.splitlines() == unmarked_run(self.text).splitlines()

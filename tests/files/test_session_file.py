@@ -1,6 +1,7 @@
 """Tests of opening a session file in small steps."""
 
 from itertools import pairwise
+from pathlib import Path
 
 import pytest
 
@@ -11,9 +12,11 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
+from raftviz.files.page_file import RunsOpening
 from raftviz.files.session_file import SessionFile, SessionLoader
 from raftviz.files.session_writer import outline_of
 from raftviz.system.input_errors import ScriptError
+from tests.cli.command_line import raftviz
 from tests.core.session.random_editor import RandomEditor
 from tests.files.session_files import written
 
@@ -65,6 +68,29 @@ def test_a_session_that_replays_differently_opens_with_a_warning() -> None:
     assert REPLAYS_DIFFERENTLY in opening.notice.lower()
     assert opening.notice.endswith("3ms.")
     assert len(opening.session.branch) > 500
+
+
+def test_a_page_that_replays_differently_opens_with_a_warning() -> None:
+    text = written(long_session()).replace("crash S2", "crash S3")
+    opening = RunsOpening("a.html", [(text, [])])
+    for _ in opening.working():
+        pass
+    assert REPLAYS_DIFFERENTLY in opening.session.notice.lower()
+
+
+@pytest.mark.long
+def test_the_export_of_a_session_that_replays_differently_warns(tmp_path: Path) -> None:
+    text = written(long_session()).replace("crash S2", "crash S3")
+    (path := tmp_path / "a.raft").write_text(text, encoding="utf-8")
+    result = raftviz("export", str(path), str(tmp_path / "a.svg"))
+    assert result.stderr.lower().count(REPLAYS_DIFFERENTLY) == 1
+
+
+def test_saving_asks_before_it_replaces_a_session_that_replays_differently(tmp_path: Path) -> None:
+    text = written(long_session()).replace("crash S2", "crash S3")
+    (path := tmp_path / "a.raft").write_text(text, encoding="utf-8")
+    opening = opened(text)
+    assert SessionFile(opening.session, opening, path).overwrite_warning()
 
 
 @pytest.mark.slow

@@ -78,7 +78,7 @@ class Session(HistoryCursor):
         super().__init__(history, checker)
         self.title = title
         self.notice = ""
-        """A warning about the recording from which the session was read, or an empty text."""
+        """A warning about the file from which the session was read, or an empty text."""
         self.playback = Playback()
         self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self, with_auto_pauses=True),)
         """The limits that make playback slow at notable events, if its speed is *Auto*.

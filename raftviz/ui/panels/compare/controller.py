@@ -131,9 +131,13 @@ class CompareController(QObject):
         except UnreadableError as error:
             self._controller.show_open_failure(f"The file was not opened: {error}.")
             return
-        self._context.get(SessionOpener).read(
-            loader, path, lambda: self._comparing.start(loader.session.branch, loader.session)
-        )
+
+        def done() -> None:
+            self._comparing.start(loader.session.branch, loader.session)
+            if loader.notice:
+                self._controller.show_status(loader.notice)
+
+        self._context.get(SessionOpener).read(loader, path, done)
 
     def _changed(self) -> None:
         beside = self._comparing.beside

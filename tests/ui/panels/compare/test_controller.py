@@ -423,6 +423,12 @@ class TestTwoSessions:
         assert [sides.cursor(kind) for kind in (Side.LEFT, Side.RIGHT)] == [home, guest]
         assert branches(person) == [home.branch, old]
 
+    @pytest.mark.slow
+    def test_a_problem_of_the_file_is_reported(self, person: Person, tmp_path: Path) -> None:
+        (path := tmp_path / "a.raft").write_text("raft 1\ncluster 3\nexpect leaders == 2\n")
+        person.window.compare.compare_with_file(str(path))
+        assert "leaders == 2" in person.status
+
     def test_an_unreadable_file_changes_nothing(self, person: Person, tmp_path: object) -> None:
         person.window.compare.compare_with_file("/nowhere/at-all.raft")
         assert not person.window.compare.showing
