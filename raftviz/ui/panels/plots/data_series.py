@@ -1,6 +1,6 @@
 """The data of the plots: terms, commit indexes, last log indexes, messages and commits over time."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from itertools import compress
 from statistics import median
 
@@ -302,9 +302,10 @@ def value_at(steps: Steps, time_us: int) -> int | None:
 def csv(measures: Measures, until_us: int) -> str:
     """Return all plotted data as CSV text, with one row per change of a value."""
     lines = ["time_ms,measure,server,value"]
+    recorded = [measure for measure in MEASURES if measure in measures.told]
     for server, own in measures.servers.items():
         times = own.column("time").tolist()
-        for measure in MEASURES:
+        for measure in recorded:
             values = own.column(measure).tolist()
             pairs = zip(times, values, [None, *values], strict=False)
             lines += [f"{t / 1000},{measure},S{server},{v}" for t, v, was in pairs if v != was]
@@ -447,10 +448,8 @@ def _last_commit(measures: Measures, time_us: int) -> str:
 
 def summary(measures: Measures, time_us: int, *, hides_terms: bool = False) -> str:
     """Describe the plotted values at a time in one line, for screen readers."""
-    steps: list[tuple[str, Callable[[], Steps]]] = [
-        ("term", lambda: measures.highest("term")),
-        ("commitIndex", lambda: measures.highest("commit_index")),
-        ("last index", lambda: measures.highest("last_index")),
-        ("messages in flight", measures.in_flight),
-    ]
-    return ", ".join(f"{words} {value_at(of(), time_us)}" for words, of in steps[hides_terms:])
+    names = {"term": "term", "commit_index": "commitIndex", "last_index": "last index"}
+    shown = measures.told - {"term"} if hides_terms else measures.told
+    steps = {name: measures.highest(measure) for measure, name in names.items() if measure in shown}
+    steps["messages in flight"] = measures.in_flight()
+    return ", ".join(f"{name} {value_at(values, time_us)}" for name, values in steps.items())

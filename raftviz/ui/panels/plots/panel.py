@@ -155,9 +155,9 @@ class PlotsView(IndexedPage[Measures]):
         self.file_saved.emit(path)
 
     def _write_csv(self, path: Path) -> None:
-        moment = self._moment
-        if moment is None:
+        if self._moment is None:
             return
+        moment = self._without_hidden_events(self._moment)
         measures = self._indexes.of(moment.branch)
         until = max(moment.time_us, moment.branch.time_at(len(moment.branch)))
         write_atomically(path, csv(measures, until).encode())

@@ -234,6 +234,17 @@ def test_the_csv_table_can_be_read_again() -> None:
     assert all(float(row["time_ms"]) >= 0 for row in rows)
 
 
+@pytest.mark.parametrize("describe", [csv, summary])
+def test_a_text_omits_the_values_that_a_recording_lacks(describe) -> None:
+    history = open_recording(str(asset_path("traces") / "two-leaders.jsonl")).history
+    measures = Measures(history, history.root, None)
+    measures.extend()
+
+    text = describe(measures, 100_000)
+    assert "term" in text
+    assert "index" not in text.lower()
+
+
 def test_values_missing_in_a_recording_are_not_shown_as_zero() -> None:
     history = open_recording(str(asset_path("traces") / "two-leaders.jsonl")).history
     measures = Measures(history, history.root, None)

@@ -131,6 +131,14 @@ def test_a_chart_has_no_later_events(person: Person, panel: str, part: str) -> N
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("shared_plots")
+def test_the_table_of_the_plots_has_no_later_events(person: Person, tmp_path: Path) -> None:
+    person.window.context.open_panel("plots").export(path := tmp_path / "plots.csv")
+    rows = path.read_text(encoding="utf-8").splitlines()
+    assert {row.rpartition(",")[2] for row in rows if ",term," in row} == {"0", "1"}
+
+
+@pytest.mark.long
 def test_no_tooltip_of_the_timeline_describes_a_later_event(person: Person) -> None:
     timeline = person.window.timeline
     timeline.fit_all()
