@@ -312,6 +312,7 @@ class MainWindow(WindowParts):
         self._connect_views(self.canvas, self.logs)
         timeline = self.timeline
         timeline.seek_wanted.connect(controller.seek)
+        timeline.return_wanted.connect(controller.return_to)
         timeline.message_picked.connect(controller.select_drawn_message)
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)

@@ -47,6 +47,7 @@ class PanelRow:
         view, controller = self.create(context), context.controller
         view.event_wanted.connect(controller.seek_event)
         view.seek_wanted.connect(controller.seek)
+        view.return_wanted.connect(controller.return_to)
         view.picked.connect(controller.select)
         view.rule_wanted.connect(lambda rule: context.show_in_panel(PanelId.RULES, rule))
         view.word_wanted.connect(lambda word: context.show_in_panel(PanelId.GLOSSARY, word))

@@ -493,6 +493,10 @@ class SessionController(SessionSelector):
         """Go to a simulated time in µs."""
         self.travel(lambda: self.session.seek(time_us))
 
+    def return_to(self, moment: Moment) -> None:
+        """Go back to a moment of the shown branch, even if other events have the same time."""
+        self.go(self.session.branch, moment.count, moment.time_us)
+
     def seek_event(self, number: int) -> None:
         """Show the state after the event with this number."""
         self.travel(lambda: self.session.seek_event(number))

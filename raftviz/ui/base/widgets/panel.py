@@ -24,6 +24,8 @@ class View(QWidget):
     """Emitted with the number of an event to which the user wants to go."""
     seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # times in µs can exceed 32 bits
     """Emitted with a time in µs to which the user wants to go."""
+    return_wanted = Signal(object)
+    """Emitted with a ``Moment`` of the shown branch to which the user wants to go back."""
     picked = Signal(object)
     """Emitted with an object that the user selects, such as a message."""
     rule_wanted = Signal(str)

@@ -3,6 +3,7 @@
 from PySide6.QtCore import QPointF, Qt, QTimer, Signal
 from PySide6.QtGui import QMouseEvent, QResizeEvent, QWheelEvent
 
+from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.wheel import NOTCH, is_momentum, is_sideways, main_angle
@@ -26,6 +27,8 @@ class TimeChart(PaintedArea):
 
     seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # a time in µs needs 64 bits
     """Emitted when the user chooses a time, with this time in µs."""
+    return_wanted = Signal(object)
+    """Emitted with the ``Moment`` before a double-click, whose first click has changed the time."""
 
     def __init__(
         self, first_us_per_px: float = FIRST_US_PER_PX, first_span_us: float = 0.0
@@ -34,6 +37,8 @@ class TimeChart(PaintedArea):
         self._first_zoom = first_us_per_px, first_span_us
         self._style = Style.of(self._theme, self.font())
         self._window = VisibleTimeRange(1000.0, *self._first_zoom)
+        self._moment: Moment | None = None
+        self._moment_before_click: Moment | None = None
         self._pressed: QPointF | None = None
         """The position where the left button was pressed, or None."""
         self._scrubbed = QPointF()
@@ -61,6 +66,13 @@ class TimeChart(PaintedArea):
         self._window.fit()
         self._window_changed()
 
+    def _fit_after_double_click(self) -> None:
+        """Take back what the first click did to the time, and show the whole time range."""
+        if self._moment_before_click is not None:
+            self.return_wanted.emit(self._moment_before_click)
+            self._moment_before_click = None
+        self.fit_all()
+
     def _reset_window(self) -> None:
         self._window = VisibleTimeRange(self._window.scale.width, *self._first_zoom)
 
@@ -81,7 +93,7 @@ class TimeChart(PaintedArea):
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """If the mouse is not over an object, move the time cursor to the mouse position."""
         if event.button() == Qt.MouseButton.LeftButton:
-            self._pressed = event.position()
+            self._pressed, self._moment_before_click = event.position(), self._moment
             if self._is_free(event.position()):
                 self._scrub_to(event.position())
 

@@ -66,7 +66,6 @@ class ClientsChart(TimeChart):
     def __init__(self) -> None:
         super().__init__(first_span_us=_FIRST_SPAN_US)
         self._operations: Operations | None = None
-        self._moment: Moment | None = None
         self.naming = STANDARD_NAMING
         self._chart: OperationsLayout | None = None
         self._made_of: tuple[object, ...] = ()
@@ -191,7 +190,7 @@ class ClientsChart(TimeChart):
         """
         operation = self.operation_at(event.position())
         if operation is None:
-            self.fit_all()
+            self._fit_after_double_click()
         else:
             self.event_wanted.emit(operation.call)
 
@@ -290,6 +289,7 @@ class ClientsView(IndexedPage[Operations]):
         self.verdict = text_label()
         self._fill()
         self.chart.seek_wanted.connect(self.seek_wanted)
+        self.chart.return_wanted.connect(self.return_wanted)
         self.chart.event_wanted.connect(self.event_wanted)
         self.chart.selected.connect(self._show_steps)
         self.steps.itemActivated.connect(self._go)

@@ -47,6 +47,7 @@ class PlotsView(IndexedPage[Measures]):
         buttons = QWidget()
         self.canvas = PlotGrid(buttons)
         self.canvas.seek_wanted.connect(self.seek_wanted)
+        self.canvas.return_wanted.connect(self.return_wanted)
         tip = native_keys("Save the plots as an image or a CSV table   Shift+F6")
         self.button = tool_button("Export…", tip=tip, name="Export the plots")
         self.button.setProperty("compact", "true")
@@ -127,10 +128,7 @@ class PlotsView(IndexedPage[Measures]):
         if not len(moment.branch):
             return
         cursor_only = self._playing and self._frame % _FRAMES_PER_REDRAW != 0
-        head = moment.branch.time_at(len(moment.branch))
-        self.canvas.show_measures(
-            measures, moment.time_us, head, self._server, cursor_only=cursor_only
-        )
+        self.canvas.show_measures(measures, moment, self._server, cursor_only=cursor_only)
         if not self._playing:
             self.canvas.setAccessibleDescription(
                 summary(measures, moment.time_us, hides_terms=hides_terms)

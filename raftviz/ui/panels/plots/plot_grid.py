@@ -18,6 +18,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.int_columns import Floats
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Naming
 from raftviz.ui.base.qt.hover import show_tooltip
@@ -61,6 +62,8 @@ class PlotGrid(pg.GraphicsLayoutWidget):
 
     seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # times in µs can exceed 32 bits
     """Emitted when the user wants to go to another time. The argument is this time in µs."""
+    return_wanted = Signal(object)
+    """Emitted with the ``Moment`` before a double-click, whose first click has changed the time."""
 
     def __init__(self, buttons: QWidget) -> None:
         """Create the plots. They leave room for ``buttons`` in the lower right corner."""
@@ -75,6 +78,8 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window: VisibleTimeRange | None = None
         self.shown: dict[Plot, Panel] = {}
         self._pressed = False
+        self._moment: Moment | None = None
+        self._moment_before_click: Moment | None = None
         self.panels: dict[Plot, Panel] = {}
         """Each plot is created when it is first shown."""
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
@@ -99,17 +104,18 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._style_plots()
 
     def show_measures(
-        self, measures: Measures, now_us: int, head_us: int, server: int, *, cursor_only: bool
+        self, measures: Measures, moment: Moment, server: int, *, cursor_only: bool
     ) -> None:
-        """Show the plots of a branch, with a vertical line at the current time ``now_us``.
+        """Show the plots of a branch, with a vertical line at the time of ``moment``.
 
         If ``cursor_only`` is True, move only this vertical line. The plots are then redrawn later.
         """
-        self._now_us, self._head_us, self._server = now_us, max(head_us, now_us), server
+        self._moment, self._now_us, self._server = moment, moment.time_us, server
+        self._head_us = max(moment.branch.time_at(len(moment.branch)), moment.time_us)
         self._begins_us = measures.branch.begins_us
         drawn = (measures, measures.read, server, self._begins_us, self._head_us)
         if self._window is not None:
-            self._window.show(now_us, self._head_us)
+            self._window.show(self._now_us, self._head_us)
         if self._measures is not measures or not cursor_only:
             self._measures, self._drawn = measures, drawn
             self._look()
@@ -226,7 +232,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Go to the time at the mouse position."""
         if event.button() is Qt.MouseButton.LeftButton:
-            self._pressed = True
+            self._pressed, self._moment_before_click = True, self._moment
             self._seek(event.position())
 
     @guarded
@@ -242,7 +248,10 @@ class PlotGrid(pg.GraphicsLayoutWidget):
 
     @guarded
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:  # noqa: ARG002
-        """Zoom out until the whole simulated time is visible."""
+        """Take back what the first click did to the time, and show the whole simulated time."""
+        if self._moment_before_click is not None:
+            self.return_wanted.emit(self._moment_before_click)
+            self._moment_before_click = None
         self.fit_all()
 
     @guarded

@@ -82,7 +82,6 @@ class TimelineView(TimeChart):
         """How many events have been read. If all events have been read, this text is empty."""
         self._next_slice = QTimer(self, singleShot=True)
         self._next_slice.timeout.connect(self._read_on)
-        self._moment: Moment | None = None
         self._ready = self._is_playing = False
         self._is_opening = False
         """Whether the timeline still has to scroll to the last thing that happened."""
@@ -319,7 +318,7 @@ class TimelineView(TimeChart):
         """If the user double-clicks an empty area, zoom out to show the whole branch."""
         found = self._found(event.position())
         if event.button() == Qt.MouseButton.LeftButton and not isinstance(found, FlagSign):
-            self.fit_all()
+            self._fit_after_double_click()
 
     @guarded
     def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
