@@ -1,6 +1,8 @@
 """Find errors in a class plan: in its links, slide runs, sliders and pictures."""
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cache
 from pathlib import Path
 
 from raftviz.core.sim.settings import MAX_SERVERS
@@ -8,7 +10,7 @@ from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide, lesson_directive, read_plan, read_plan_bytes
 from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.classes.slide_pictures import SlidePicture
+from raftviz.teaching.classes.slide_pictures import SlidePicture, moved_page_warning, page_titles
 from raftviz.teaching.classes.slide_runs import parse_slide_question, question_in, reading_slide_run
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.lessons.authoring.checker import check_file
@@ -77,8 +79,13 @@ def picture_warnings(path: Path) -> Iterator[LessonFault]:
 
     The plan must have no errors.
     """
+    titles_of = cache(lambda deck: [*page_titles(deck)])
     for slide in read_plan(read_plan_bytes(path)).slides:
         yield from _unreadable_pictures([slide], path.parent)
+        with suppress(SlideError):
+            found = SlidePicture.find(slide.picture, path.parent)
+            if moved := moved_page_warning(slide.title, found.page, titles_of(found.path)):
+                yield LessonFault(slide.line, moved)
         yield from (LessonFault(warning.line, warning.message) for warning in slide.warnings)
         # The slide's own link shows a removed step from the archives.
         in_note = (link for link in slide.links if link != f"lesson:{slide.lesson}")

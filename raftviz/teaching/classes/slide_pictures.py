@@ -10,7 +10,7 @@ window wait.
 import re
 import sys
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from io import BytesIO
 from itertools import islice
@@ -136,6 +136,16 @@ def page_titles(path: Path) -> Iterator[str]:
         words = "".join(filter(str.isprintable, " ".join((title or "").split())))
         fallback = f"{path.stem}, page {at + 1}" if count > 1 else path.stem
         yield words[:_TITLE_LENGTH] or fallback
+
+
+def moved_page_warning(title: str, page: int, titles: Sequence[str]) -> str:
+    """Return a warning if a slide's title belongs to another of the ``page_titles`` than its page, or else ""."""
+    if title not in titles or title in titles[page - 1 : page]:
+        return ""
+    return (
+        f"the slide shows page {page} of its file, but “{title}” is on page {titles.index(title) + 1}. "
+        "If the pages have moved, correct “#page=” in the plan's file; otherwise, rename the slide"
+    )
 
 
 def _outline(document: Any) -> dict[int, str]:

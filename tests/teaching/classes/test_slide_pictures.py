@@ -12,7 +12,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes import class_plan, slide_pictures
 from raftviz.teaching.classes.class_plan import MAX_SLIDES, Slide, read_plan
 from raftviz.teaching.classes.needed_files import place_in
-from raftviz.teaching.classes.plan_check import check_plan
+from raftviz.teaching.classes.plan_check import check_plan, picture_warnings
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles, picture_link
 from raftviz.teaching.homework.assignment import read_assignment
@@ -68,6 +68,17 @@ class TestThePlan:
     def test_a_slide_with_a_run_keeps_it(self, rest: str) -> None:
         slide = slide_of(f"- 2 min: ![A](a.png){rest}")
         assert (slide.picture, bool(slide.lesson or slide.directives)) == ("", True)
+
+    @pytest.mark.parametrize(
+        ("headings", "lines"),
+        [(["A", "New", "Logs"], [5]), (["A", "Reworded"], []), (["Logs", "Logs"], [])],
+    )
+    def test_the_check_warns_only_about_a_page_that_has_moved(
+        self, tmp_path: Path, headings: list[str], lines: list[int]
+    ) -> None:
+        write_deck(tmp_path / "a.pdf", headings)
+        (plan := tmp_path / "a.plan.md").write_bytes(plan_of("- 1 min: ![Logs](a.pdf#page=2)"))
+        assert [warning.line for warning in picture_warnings(plan)] == lines
 
     def test_the_check_names_the_line_of_a_missing_page(self, tmp_path: Path) -> None:
         write_deck(tmp_path / "a.pdf")

@@ -1,6 +1,7 @@
 """Prepares the slides of a class plan in the background, so that they open at once."""
 
 from collections.abc import Callable, Generator, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from PySide6.QtCore import QObject, QSize, Qt, Signal
@@ -13,7 +14,7 @@ from raftviz.core.session.session import Session
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
-from raftviz.teaching.classes.slide_pictures import SlidePicture
+from raftviz.teaching.classes.slide_pictures import SlidePicture, moved_page_warning, page_titles
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -53,6 +54,8 @@ class SlideCache(QObject):
         self._slides: Sequence[Slide] = ()
         self.previews: dict[Content, QPixmap] = {}
         self.pictures: dict[Content, SlidePicture] = {}
+        self._titles: dict[tuple[Path, tuple[int, int]], list[str]] = {}
+        """The titles of the pages, for each version of a file."""
         self.faults: dict[Content, str] = {}
         """For each slide that cannot be shown, a sentence that says why."""
         self.omissions: dict[Content, str] = {}
@@ -78,7 +81,16 @@ class SlideCache(QObject):
         """Return why a slide cannot be shown, or what it omits, or an empty text."""
         warnings = (f"Line {warning.line}: {warning.message}." for warning in slide.warnings)
         key = slide.content
-        return self.faults.get(key) or self.omissions.get(key) or next(warnings, "")
+        problem = self.faults.get(key) or self.omissions.get(key) or self.moved_page(slide)
+        return problem or next(warnings, "")
+
+    def moved_page(self, slide: Slide) -> str:
+        """Return a warning if the slide's page seems to have moved in its file, or an empty text."""
+        if (picture := self.pictures.get(slide.content)) is None:
+            return ""
+        titles = self._titles.get((picture.path, picture.version), ())
+        warning = moved_page_warning(slide.title, picture.page, titles)
+        return warning and as_sentence(warning)
 
     def renew(self, content: Content) -> None:
         """Prepare a slide again, because the teacher has changed its run."""
@@ -164,9 +176,21 @@ class SlideCache(QObject):
             self.pictures[key] = picture
             problems.pop(key, None)
 
+    def _reading_titles(self, picture: SlidePicture) -> Generator[None, None, None]:
+        if (picture.path, picture.version) in self._titles:
+            return
+        titles = []
+        with suppress(SlideError):  # For example, the file has more pages than a plan can have.
+            for title in page_titles(picture.path):
+                titles.append(title)
+                yield
+        self._titles[picture.path, picture.version] = titles
+
     def _preparing_all(self) -> Generator[None, None, None]:
         for slide in self._slides:
             yield from self.preparing(slide)
+            if picture := self.pictures.get(slide.content):
+                yield from self._reading_titles(picture)
             yield
             prepared = self._prepared.get(slide.content)
             has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)

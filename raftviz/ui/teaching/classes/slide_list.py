@@ -173,7 +173,7 @@ class SlideList(QToolBar):
         )
         about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
         if cache.problem_of(slide) and not fault:
-            about += " · ⚠ incomplete"
+            about += " · ⚠ wrong page?" if cache.moved_page(slide) else " · ⚠ incomplete"
         item.setText(f"{number} · {about}\n{slide.title[:70]}")
         item.setToolTip(cache.problem_of(slide) or slide.title)
         if item.data(Qt.ItemDataRole.UserRole) != preview.cacheKey():

@@ -7,6 +7,7 @@ from PIL import Image
 from PySide6.QtCore import QEvent, QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDropEvent
 from PySide6.QtWidgets import QApplication, QFileDialog, QWidget
+from pytestqt.qtbot import QtBot
 
 from raftviz.cli.run_source import RunSource
 from raftviz.teaching.classes.class_plan import Slide
@@ -161,6 +162,16 @@ class TestAdding:
         show.cache.previews.clear()
         show.ticked.emit()
         assert slides.currentRow() == 2
+
+    def test_the_list_marks_the_slides_whose_pages_have_moved(
+        self, person: Person, deck: Path, tmp_path: Path, qtbot: QtBot
+    ) -> None:
+        person.drop(deck)
+        write_deck(tmp_path / deck.name, ["Elections", "Terms", "Logs", "Safety"])
+        person.window.class_plans.show.open(0)
+        slides = slide_list(person).list
+        qtbot.waitUntil(lambda: "⚠" in slides.item(2).text())
+        assert ["⚠" in slides.item(row).text() for row in range(3)] == [False, True, True]
 
     def test_a_page_keeps_its_picture_with_a_note(self, person: Person, deck: Path) -> None:
         person.drop(deck)
