@@ -17,6 +17,9 @@ result. A comb omits the other responses, such as the late one of S3::
              ╲      ╱                │
     S3 ───────(yes)─────────      ───╰─(yes)────────
 
+A counted response that arrived before the diagram begins isn't drawn again. A *stub* into the result stands
+for it: “S2 answered earlier”.
+
 Folding must not change the story. So a message keeps its arrow if it was delayed or duplicated, or if
 the comb would move it past a result, a fault or another event of its receiver. A response keeps its arrow
 if it was lost, is still on its way, or does more than add to a count. Among rival candidates, only the

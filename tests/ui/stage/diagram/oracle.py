@@ -2,7 +2,7 @@
 
 import re
 from itertools import combinations, pairwise
-from math import isclose
+from math import dist, isclose
 
 import attrs
 
@@ -14,6 +14,7 @@ from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, SHORTFALL, TILE_FORMS
+from tests.ui.stage.diagram.picture import words_in
 from tests.ui.stage.diagram.sheets import labels_of
 
 _NUMBER = r"(\d+ old and )?\d+( (new )?[a-z-]+)?"
@@ -28,6 +29,7 @@ def check_sheet(sheet):
         check_positions(panel.places)
         check_covering(panel.places)
         check_mixed_tokens(panel.places)
+        check_earlier_responses(sheet, panel.places)
     check_labels(sheet)
 
 
@@ -428,11 +430,29 @@ def _check_implied(arrow, diagram):
         assert f"S{source}" in re.findall(r"S\d+", whom), arrow
 
 
+def check_earlier_responses(sheet, places):
+    """Check that a response that arrived before the diagram has a stub with its name, and no line from its lane."""
+    diagram, font = places.diagram, sheet.sizes.font
+    assert all(link.arrival[0] >= diagram.since for link in places.links), "an arrow is drawn twice"
+    labels = [it for it in labels_of(sheet) if it.text.endswith(" answered earlier")]
+    for placed in places.marks:
+        mark, stub = placed.mark, places.stubs.get(placed.mark.spot)
+        earlier = {lane for at, lane in mark.counted if at < diagram.since and lane in places.ys}
+        assert bool(stub) == bool(earlier), mark
+        if stub:
+            words = words_in(stub.label, labels)
+            named = {*map(int, re.findall(r"S(\d+)", words))}
+            assert named == earlier or words.startswith(f"{len(earlier)} servers"), (words, mark)
+            assert placed.box.contains(*stub.path[-1]), mark
+            assert dist(*stub.path) < 2 * font, mark
+
+
 def check_covering(places):
     """Check that no note, sign or cross covers another one, and no note or sign covers a counted response."""
     marks, radius = (*places.starts, *places.marks), 0.25 * places.sizes.font
     parts = [pair for placed in marks for pair in placed.signs]
     parts += [pair for placed in (*marks, *places.arrows) for pair in placed.notes]
+    parts += [("stub", stub.label) for stub in places.stubs.values()]
     _check_counted_lines(places)
     lost = (placed for placed in places.arrows if placed.arrow.fate == "lost")
     parts += [("cross", Box.around(*placed.path[-1], radius, radius)) for placed in lost]
@@ -461,7 +481,8 @@ def _check_counted_lines(places):
     counted = {arrival for placed in marks for arrival in placed.mark.counted}
     paths = [placed.path for placed in places.arrows if placed.arrow.arrival in counted]
     notes = [pair for placed in (*marks, *places.arrows) for pair in placed.notes]
-    for path in (*paths, *(link.path for link in places.links)):
+    notes += [("stub", stub.label) for stub in places.stubs.values()]
+    for path in (*paths, *(line.path for line in (*places.links, *places.stubs.values()))):
         passed = (it for it in marks if not any(it.box.contains(*path[end]) for end in (0, -1)))
         for part, box in (*notes, *(pair for placed in passed for pair in placed.signs)):
             assert not any(box.meets(*line) for line in pairwise(path)), (part, path)

@@ -1,12 +1,13 @@
 """What the eye sees of a diagram: signs, notes, lines and positions. It has no records, messages or event numbers."""
 
+import re
 from bisect import bisect
 
 import attrs
 
 from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitives import Figure
+from raftviz.ui.base.theme.primitives import Figure, Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import counted_arrow, sheet_drawing
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
@@ -52,7 +53,7 @@ class SeenLine:
 
 @attrs.frozen
 class SeenLink:
-    """A thick line that begins on the lane ``source``: at the tip of an arrow, or else at the lane's start."""
+    """A thick line that begins on the lane ``source``: at the tip of an arrow."""
 
     source: int
     target: int
@@ -69,6 +70,8 @@ class Picture:
     columns: range
     ends: dict
     links: list
+    stubs: list
+    """The words and the tip of each thick stub."""
 
     def senders_into(self, mark):
         """Return the lanes from which thick arrows lead into a mark."""
@@ -77,7 +80,12 @@ class Picture:
         return {
             *(line.source for line in self.lines_into(mark) if line.is_thick),
             *(thick[link.start] for link in links if link.start in thick),
-            *(link.source for link in links if link.source != link.target),
+            *(
+                int(number)
+                for words, tip in self.stubs
+                if mark.box.contains(*tip)
+                for number in re.findall(r"S(\d+)", words)
+            ),
         }
 
     def lines_into(self, mark):
@@ -98,6 +106,12 @@ def notes_of(places, placed):
     joined = (it.note for bar in places.bars for it in bar.xs if it.spot == placed.mark.spot)
     forms = {note.form for note in placed.mark.notes}
     return (*(note for note, _ in placed.notes), *(it for it in joined if it.form in forms))
+
+
+def words_in(box, drawing):
+    return " ".join(
+        it.text for it in drawing if isinstance(it, Label) and box.contains(it.x + 1, it.y)
+    )
 
 
 def _words_above(sheet, side, placed):
@@ -135,7 +149,8 @@ def _token_above(sheet, side, placed):
 
 def picture_of(sheet, side=0):
     places, columns = sheet.panels[side].places, sheet.log_columns
-    drawn, font = {*outlines(sheet_drawing(sheet, LIGHT))}, sheet.sizes.font
+    drawing = [*sheet_drawing(sheet, LIGHT)]
+    drawn, font = {*outlines(drawing)}, sheet.sizes.font
 
     def lane_at(y):
         return min(places.ys, key=lambda lane: abs(places.ys[lane] - y))
@@ -181,4 +196,9 @@ def picture_of(sheet, side=0):
         columns,
         {lane: end_of(lane) for lane in places.ys},
         [seen_link(link.path) for link in places.links if is_thick(link.path)],
+        [
+            (words_in(it.label, drawing), it.path[-1])
+            for it in places.stubs.values()
+            if is_thick(it.path)
+        ],
     )

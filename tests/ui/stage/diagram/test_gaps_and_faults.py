@@ -14,7 +14,7 @@ from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.events.tiles import starting_tiles
 from raftviz.ui.teaching.share.diagram_picture import exported_sheet
 from tests.ui.stage.diagram import oracle
-from tests.ui.stage.diagram.sheets import after_script, scope_of, sheet_of
+from tests.ui.stage.diagram.sheets import after_script, labels_of, scope_of, sheet_of
 
 LED = "timeout S1\nrun 30ms\n"
 
@@ -158,13 +158,25 @@ def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_bef
     assert [it.lanes for it in arrows if it.note == "sent before"] == [(1, 2)]
 
 
-def test_the_line_of_an_earlier_response_arrives_before_a_later_partition():
-    start = "whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2\n"
-    first = scope_after(start, "5 no_op=off").end.count
-    scope = scope_after(f"{start}partition S1 S3\ncopy S1 -> S3", "5 no_op=off")
-    (panel,) = sheet_of(attrs.evolve(scope, first=first)).panels
-    (link,), (partition, *_) = panel.places.links, panel.places.marks
-    assert (partition.mark.lane, link.path[1][0] < partition.box.x) == (NETWORK, True)
+@pytest.mark.parametrize(
+    ("servers", "earlier", "later", "words"),
+    [
+        (5, "S2", "S3", "S2 answered earlier"),
+        (7, "S2 S3", "S4", "S2 and S3 answered earlier"),
+        (7, "S2", "S3 S7", "S2 answered earlier"),
+        (11, "S2 S3 S4 S7", "S6", "4 servers answered earlier"),
+    ],
+)
+@pytest.mark.parametrize("fault", ["", "partition S5 {later}"])
+def test_a_response_that_arrived_earlier_is_a_stub(servers, earlier, later, words, fault):
+    start = (
+        f"whiteboard on\nelect S5 with {earlier} {later}\nrequest x=1 to S5\ncopy S5 -> {earlier}\n"
+    )
+    first = scope_after(start, f"{servers} no_op=off").end.count
+    script = f"{start}{fault.format(later=later)}\ncopy S5 -> {later}"
+    sheet = sheet_of(scope_after(script, f"{servers} no_op=off", first=first))
+    assert words in [label.text for label in labels_of(sheet)]
+    oracle.check_sheet(sheet)
 
 
 def test_with_the_clock_a_message_on_its_way_reaches_the_last_event():

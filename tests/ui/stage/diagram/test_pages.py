@@ -82,6 +82,7 @@ def read_pages(end, sheets):
     for sheet in sheets:
         places, reader = sheet.panels[0].places, DiagramReader(picture_of(sheet))
         oracle.check_covering(places)
+        oracle.check_earlier_responses(sheet, places)
         checked += reader.checked
         drawn.update({it.mark.number for it in places.marks if it.signs})
         for placed in places.marks:

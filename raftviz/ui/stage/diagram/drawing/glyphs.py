@@ -30,6 +30,7 @@ from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH, EndDrawing
 from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
+from raftviz.ui.stage.diagram.events.counts import earlier_note, earlier_senders
 from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, MessageArrow
 from raftviz.ui.stage.diagram.events.twins import is_fault, mark_content
@@ -249,17 +250,23 @@ class _LaneDrawing(PanelDrawing):
         """Draw thick arrows for the responses that counted toward the shown results."""
         paths = {placed.arrow.arrival: placed.path for placed in arrows}
         links = {(link.result, link.arrival): link.path for link in self._places.links}
-        shared = {it.arrival for it in self._places.diagram.arrows if self._is_shared(it)}
+        diagram = self._places.diagram
+        shared = {it.arrival for it in diagram.arrows if self._is_shared(it)}
         for mark in (placed.mark for placed in marks if placed.mark.counted):
             state = lane_state(self.now, mark.lane, mark.number + 1)
             own = line_color(state.term if state else 0, self._theme)
             # Where lines converge, the colored ones lie on top.
             for arrival in sorted(mark.counted, key=lambda it: it not in shared):
-                is_past = self._other and arrival[0] < self._places.diagram.since
-                is_gray = arrival in shared or (is_past and arrival[0] < (self._scope.fork or 0))
-                color = self._theme.faint if is_gray else own
+                color = self._theme.faint if arrival in shared else own
                 for path in filter(None, (paths.pop(arrival, ()), links.get((mark.spot, arrival)))):
                     yield from counted_arrow(path, color, self._font)
+            senders = earlier_senders(mark, diagram)
+            if senders and (stub := self._places.stubs.get(mark.spot)):
+                note = earlier_note(senders, self._scope)
+                is_shared = self._other and diagram.since <= (self._scope.fork or 0)
+                color, ink = (self._theme.faint, self._theme.muted) if is_shared else (own, own)
+                yield from symbols.note_drawing(note, stub.label, self._theme, self._sizes, ink)
+                yield from counted_arrow(stub.path, color, self._font)
 
     def _gap(self, placed: PlacedMark) -> Drawing:
         """Draw a band with torn edges. A lane whose term changes in the gap has its new term there."""

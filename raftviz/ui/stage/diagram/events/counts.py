@@ -1,6 +1,6 @@
 """Find the votes or copies that a server has counted, and label them, as in “2 copies, needs 3”."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import attrs
 from msgspec.structs import replace
@@ -21,13 +21,15 @@ from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 from raftviz.ui.stage.diagram.events.messages import ended_flight
-from raftviz.ui.stage.diagram.events.model import EventMark, Spot
+from raftviz.ui.stage.diagram.events.model import Diagram, EventMark, LaneNote, Spot
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import entry_label
 from raftviz.ui.stage.diagram.events.visibility import shows_message
 
 _LONGEST_NAMES = 32
 """If the names of the counted servers need more characters, the label gives only their number."""
+
+_MOST_EARLIER_NAMES = 3
 
 UNCONFIRMED = "no confirmation"
 
@@ -167,6 +169,21 @@ def with_counted(scope: DiagramScope, mark: EventMark, since: int) -> EventMark:
         or (what is Counted.VOTES and _is_drawn(scope, arrival[0]))
     }
     return attrs.evolve(mark, counted=tuple(sorted(arrivals)))
+
+
+def earlier_senders(mark: EventMark, diagram: Diagram) -> list[int]:
+    """Return the lanes whose responses count for a result but arrived before the diagram begins."""
+    return sorted(
+        {lane for number, lane in mark.counted if number < diagram.since and lane in diagram.starts}
+    )
+
+
+def earlier_note(senders: Sequence[int], scope: DiagramScope) -> LaneNote:
+    """Return the label of a stub, such as “S5 answered earlier”."""
+    who = listed([*map(scope.end.naming.name, senders)])
+    if len(senders) > _MOST_EARLIER_NAMES:
+        who = counted(len(senders), "server")
+    return LaneNote("words", f"{who} answered earlier")
 
 
 def _is_drawn(scope: DiagramScope, number: int) -> bool:

@@ -11,7 +11,7 @@ from math import copysign, cos, radians, sin
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Point
-from raftviz.ui.stage.diagram.layout.sizes import SIGN_HEIGHT
+from raftviz.ui.stage.diagram.layout.sizes import NOTE_DISTANCE, SIGN_HEIGHT
 
 Route = tuple[Point, ...]
 
@@ -29,6 +29,9 @@ _DEPTHS = (0.38, 0.62, 0.28, 0.5)
 
 _STRAIGHTENING = 2.4
 """A result moves to the right if this many text sizes more make an arrow into it straight."""
+
+_STUB_RUN, _STUB_ANGLE = 1.1, radians(65)
+"""How many text sizes before its result a stub begins, and where it meets the result's outline."""
 
 
 def covers(box: Box, routes: Iterable[Route]) -> bool:
@@ -117,15 +120,15 @@ def continuation(route: Route, result: Box, font: float) -> Route:
     return (x, y), (x, margin), (max(x, tip[0] - 0.6 * font), margin), tip
 
 
-def arriving_before(x: float, route: Route, result: Box, font: float) -> Route:
-    """Return the route of a response that arrived before the diagram begins.
+def stub_into(sign: Box, room: Box, side: int, font: float) -> tuple[Box, Route]:
+    """Return the label and the short arrow for responses that arrived before the diagram begins.
 
-    The route reaches the receiver's lane before the fault at ``x``, so that it does not seem to
-    cross the fault.
+    ``room`` is the label's size. ``side`` is -1 for the row above the lane, or 1 for the row below.
     """
-    start = route[0]
-    _, *along = continuation(((max(start[0], x - font / 2), start[1]),), result, font)
-    return start, *along
+    right, middle = sign.x - _STUB_RUN * font, sign.at(0, 0.5)[1]
+    y, radius = middle + side * NOTE_DISTANCE * font, 0.49 * sign.h
+    tip = sign.x + sign.h / 2 - radius * sin(_STUB_ANGLE), middle + side * radius * cos(_STUB_ANGLE)
+    return room.moved(right - room.w / 2 - 0.3 * font, y), ((right, y), tip)
 
 
 def routes_into(

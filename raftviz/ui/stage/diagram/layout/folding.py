@@ -32,8 +32,8 @@ class Station:
     incoming: MessageArrow | None = None
     outgoing: list[MessageArrow] = attrs.Factory(list)
     tokens: dict[MessageArrow, LaneNote] = attrs.Factory(dict)
-    counted: dict[int, MessageArrow | None] = attrs.Factory(dict)
-    """The counted responses that end here, by sender. A response before the diagram is None."""
+    counted: dict[int, MessageArrow] = attrs.Factory(dict)
+    """The counted responses that end here, by sender."""
     is_refusal: bool = False
     """Whether it refuses a rival, whose request has no arrow."""
 
@@ -144,10 +144,6 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
         has_sign = head and arrow.start in answers and start and start.mark
         if start is None or arrow.note or (not has_sign and _needs_token(arrow, evident, diagram)):
             _add_token(arrow, start or goal, diagram.since)
-    for mark in diagram.marks:
-        for number, lane in mark.counted:
-            if number < diagram.since and lane in diagram.starts:
-                stations[mark.spot].counted.setdefault(lane, None)
     return (it for it in stations.values() if it.mark or it.incoming or it.outgoing)
 
 

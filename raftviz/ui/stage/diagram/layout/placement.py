@@ -17,17 +17,12 @@ from raftviz.ui.stage.diagram.events.model import (
     MessageArrow,
     Spot,
 )
-from raftviz.ui.stage.diagram.layout.counted_lines import (
-    Route,
-    arches,
-    arriving_before,
-    continuation,
-    covers,
-)
+from raftviz.ui.stage.diagram.layout.counted_lines import Route, arches, continuation, covers
 from raftviz.ui.stage.diagram.layout.folding import content_of
 from raftviz.ui.stage.diagram.layout.sizes import ROOMY_PITCH, SIGN_HEIGHT, DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
     CROSS_WIDTH,
+    EARLIER,
     STUB_WIDTH,
     PlacedStation,
     Track,
@@ -83,6 +78,14 @@ class CountLink:
     path: Route
 
 
+@attrs.frozen
+class CountStub:
+    """A short arrow into a result, for the counted responses that arrived before the diagram begins."""
+
+    label: Box
+    path: Route
+
+
 PlacedItem = PlacedMark | PlacedArrow
 
 
@@ -125,12 +128,16 @@ class Placement:
             arrow: placed.routes[lane]
             for placed in events
             for lane, arrow in placed.station.counted.items()
-            if arrow
         }
         self._paths: dict[MessageArrow, tuple[Point, ...]] = {}
         for arrow in (it for it in self.diagram.arrows if it in drawn):
             self._paths[arrow] = self._counted.get(arrow) or self._path(arrow)
         self.links = [*self._links(events)]
+        self.stubs = {
+            placed.station.spot: CountStub(placed.notes[EARLIER], placed.routes[EARLIER])
+            for placed in events
+            if EARLIER in placed.routes
+        }
         self._uncover_crosses()
         self._routes = [route for placed in events for route in placed.routes.values()]
         self._routes += (link.path for link in self.links)
@@ -163,17 +170,12 @@ class Placement:
 
     def _links(self, events: list[PlacedStation]) -> Iterator[CountLink]:
         routes = {arrow.arrival: route for arrow, route in self._counted.items()}
-        fault = next((it for it in events if it.station.spot[1] == NETWORK), None)
         for placed in events:
             spot, mark = placed.station.spot, placed.station.mark
             for number, lane in mark.counted if mark else ():
-                route, own = routes.get((number, lane)), placed.routes.get(lane)
-                path = self._continued(route, placed, events) if route else own
-                if own and not route and fault and fault.station.spot < spot:
-                    early = arriving_before(fault.box.x, own, placed.signs[0], self.sizes.font)
-                    path = own if _is_covered(early, placed, events) else early
-                if path and not (route and route is own):
-                    yield CountLink(spot, (number, lane), path)
+                route = routes.get((number, lane))
+                if route and route is not placed.routes.get(lane):
+                    yield CountLink(spot, (number, lane), self._continued(route, placed, events))
 
     def _continued(self, route: Route, result: PlacedStation, events: list[PlacedStation]) -> Route:
         """Return the way from a response's arrival to its result. It must not seem to come from a sign."""
@@ -229,7 +231,7 @@ class Placement:
         """Return whether a cross at a point would seem to stop a message that is not lost."""
         radius = CROSS_WIDTH * self.sizes.font / 2
         others = (path for arrow, path in self._paths.items() if arrow.fate != "lost")
-        paths = (*others, *(link.path for link in self.links))
+        paths = (*others, *(it.path for it in self.links), *(it.path for it in self.stubs.values()))
         return covers(Box.around(*point, radius, radius), paths)
 
     def _uncover_crosses(self) -> None:

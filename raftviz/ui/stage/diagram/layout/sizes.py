@@ -16,6 +16,9 @@ FONT_PX, SLIDE_FONT_PX = 13, 18
 SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _TICK, _PADDING, _PADLOCK = 0.6, 1.1, 0.7, 0.85
 
+NOTE_DISTANCE = (SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04
+"""The distance between a lane and the middle of its notes."""
+
 LEAST_PITCH, ROOMY_PITCH = (SIGN_HEIGHT + rows * NOTE_HEIGHT + 0.1 for rows in (1, 2))
 """The distances between two lanes at which one row of notes fits, and at which two rows fit."""
 

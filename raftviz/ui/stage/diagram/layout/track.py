@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Point
+from raftviz.ui.stage.diagram.events.counts import earlier_note, earlier_senders
 from raftviz.ui.stage.diagram.events.model import (
     DOT,
     NETWORK,
@@ -21,10 +22,11 @@ from raftviz.ui.stage.diagram.events.model import (
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.client_track import ClientTrack
-from raftviz.ui.stage.diagram.layout.counted_lines import Route, covers, routes_into
+from raftviz.ui.stage.diagram.layout.counted_lines import Route, covers, routes_into, stub_into
 from raftviz.ui.stage.diagram.layout.folding import Column, Station, content_of
 from raftviz.ui.stage.diagram.layout.sizes import (
     LEAST_PITCH,
+    NOTE_DISTANCE,
     NOTE_HEIGHT,
     ROOMY_PITCH,
     SIGN_HEIGHT,
@@ -43,6 +45,9 @@ _TWO_ROWS = SIGN_HEIGHT + 3.5 * NOTE_HEIGHT
 
 STUB_WIDTH, CROSS_WIDTH = 1.6, 0.7
 
+EARLIER = -1
+"""The key of the stub for responses that arrived earlier, in a station's notes and routes."""
+
 
 @attrs.define(eq=False)
 class PlacedStation:
@@ -51,7 +56,7 @@ class PlacedStation:
     station: Station
     signs: list[Box]
     notes: dict[int | MessageArrow, Box] = attrs.Factory(dict)
-    """The keys are the indexes of the mark's notes, and the arrows."""
+    """The keys are the indexes of the mark's notes, the arrows, and ``EARLIER``."""
     trunk: float | None = None
     """For a branch of a comb, the position of the trunk."""
     routes: dict[int, Route] = attrs.Factory(dict)
@@ -77,7 +82,7 @@ def note_places(
 ) -> Iterator[Box]:
     """Yield the places above and below a station at which a note of this size still touches it."""
     box, lane, out, mark = placed.box, placed.station.spot[1], placed.out, placed.station.mark
-    away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
+    away, half = NOTE_DISTANCE * font, room.w / 2
     if lane == NETWORK:
         named = mark.named_lanes if mark else ()
         own = [ys[it] for it in named if it in ys] or [*ys.values()]
@@ -230,20 +235,44 @@ class Track:
 
     def _add_routes(self, head: PlacedStation) -> bool:
         """Route the counted responses to ``head``. Return False if it must move to the right."""
+        if not self._add_stub(head):
+            return False
         origins = {}
         for lane, arrow in head.station.counted.items():
-            is_drawn = arrow and arrow.origin >= self.diagram.since
-            origin = self.placed.get(
-                arrow.start if arrow and is_drawn else (self.diagram.since - 1, lane)
-            )
+            is_drawn = arrow.origin >= self.diagram.since
+            origin = self.placed.get(arrow.start if is_drawn else (self.diagram.since - 1, lane))
             origins[lane] = box = origin.box if origin else Box(self.edge, self._ys[lane], 0, 0)
             if origin and is_drawn and self.diagram.is_crowded:
                 origins[lane] = box._replace(w=origin.out - box.x + _GAP * self._font)
+        # A stub's label moves with its result, so more room wouldn't straighten an arrow that passes it.
+        taken, is_tight = [*self._taken, *head.notes.values()], self._is_tight or bool(head.notes)
         routes = routes_into(
-            head.signs[0], origins, self._taken, self._font, self._pitch, is_tight=self._is_tight
+            head.signs[0], origins, taken, self._font, self._pitch, is_tight=is_tight
         )
-        head.routes = routes or {}
+        head.routes |= routes or {}
         return routes is not None
+
+    def _add_stub(self, head: PlacedStation) -> bool:
+        """Add a stub if ``head`` counts earlier responses. Return False if it must move to the right."""
+        mark, ys = head.station.mark, self._ys
+        if not (mark and (senders := earlier_senders(mark, self.diagram))):
+            return True
+
+        def side_of(lane: int) -> int:
+            return 1 if ys[lane] > ys[mark.lane] else -1
+
+        own, arrow_sides = side_of(senders[0]), {*map(side_of, head.station.counted)}
+        side = -own if arrow_sides == {own} else own
+        room = self._sizes.note(earlier_note(senders, self.diagram.scope))
+        label, route = stub_into(head.signs[0], room, side, self._font)
+        head.notes[EARLIER], head.routes[EARLIER] = label, route
+        whole = label._replace(w=route[-1][0] - label.x)
+        return (
+            label.x >= self._left
+            and not any(map(whole.touches, self._notes))
+            and not covers(whole.grown(2, 0), self._routes)
+            and not any(covers(box, [route]) for box in self._taken)
+        )
 
     def put(self, column: list[PlacedStation]) -> None:
         """Add a column that ``attempt`` has returned."""
@@ -411,7 +440,7 @@ class Track:
         """Yield boxes for a counted response's label near its sender, where there is room."""
         if arrow in placed.station.counted.values():
             (x, y), *_, (_, goal_y) = placed.routes[arrow.flight.source]
-            row = y + copysign(((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * self._font, goal_y - y)
+            row = y + copysign(NOTE_DISTANCE * self._font, goal_y - y)
             for shift in (-_GAP, _BRANCH, _BAND):
                 box = room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
                 if not any(map(box.touches, self._taken)):
@@ -422,7 +451,9 @@ def _is_token(station: Station, key: int | MessageArrow) -> bool:
     """Return whether the note with this key names a message."""
     if isinstance(key, MessageArrow):
         return True
-    return station.mark is not None and station.mark.notes[key].form in ("token", "request")
+    if key == EARLIER or station.mark is None:
+        return False
+    return station.mark.notes[key].form in ("token", "request")
 
 
 def _after(taken: list[Box], box: Box) -> Box:
