@@ -14,7 +14,7 @@ from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, SHORTFALL, TILE_FORMS
-from tests.ui.stage.diagram.picture import words_in
+from tests.ui.stage.diagram.picture import tears_and_tints, words_in
 from tests.ui.stage.diagram.sheets import labels_of
 
 _NUMBER = r"(\d+ old and )?\d+( (new )?[a-z-]+)?"
@@ -30,6 +30,7 @@ def check_sheet(sheet):
         check_covering(panel.places)
         check_mixed_tokens(panel.places)
         check_earlier_responses(sheet, panel.places)
+        check_partitions(sheet, panel.places)
     check_labels(sheet)
 
 
@@ -445,6 +446,24 @@ def check_earlier_responses(sheet, places):
             assert named == earlier or words.startswith(f"{len(earlier)} servers"), (words, mark)
             assert placed.box.contains(*stub.path[-1]), mark
             assert dist(*stub.path) < 2 * font, mark
+
+
+def check_partitions(sheet, places):
+    """Check at each mark that the drawn tears or tints group the lanes as the network does."""
+    tears, tints = tears_and_tints(sheet)
+    end, ys = places.diagram.scope.end, {lane: y for lane, y in places.ys.items() if lane > 0}
+    for placed in (it for it in places.marks if it.mark.lane != NETWORK and it.signs):
+        network = end.history.network_at(end.branch, placed.mark.number + 1)
+        x = placed.box.x + min(placed.box.w, placed.box.h) / 2 + 0.1
+        walls = [y for left, right, y in tears if left <= x < right]
+        colors = {lane: [it for box, it in tints if box.contains(x, y)] for lane, y in ys.items()}
+        for upper, lower in combinations(ys, 2):
+            is_torn = any(ys[upper] < y < ys[lower] for y in walls)
+            if network.groups and network.is_parted(upper, lower):
+                assert is_torn or colors[upper] != colors[lower], ("no partition", placed.mark)
+            else:
+                assert not is_torn, ("a tear splits a side", placed.mark)
+                assert colors[upper] == colors[lower], ("a side has two tints", placed.mark)
 
 
 def check_covering(places):

@@ -2,12 +2,13 @@
 
 import re
 from bisect import bisect
+from math import isclose
 
 import attrs
 
 from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitives import Figure, Label
+from raftviz.ui.base.theme.primitives import Figure, Label, round_stroke
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import counted_arrow, sheet_drawing
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
@@ -106,6 +107,20 @@ def notes_of(places, placed):
     joined = (it.note for bar in places.bars for it in bar.xs if it.spot == placed.mark.spot)
     forms = {note.form for note in placed.mark.notes}
     return (*(note for note, _ in placed.notes), *(it for it in joined if it.form in forms))
+
+
+def tears_and_tints(sheet):
+    """Return the left end, right end and height of each zigzag, and each area in a side's color."""
+    tears, tints, side_colors = [], [], {LIGHT.side(number) for number in range(1, 10)}
+    for figure in (it for it in sheet_drawing(sheet, LIGHT) if isinstance(it, Figure)):
+        if figure.fill in side_colors:
+            tints.append((Box(*figure.contour[0][1:5]), figure.fill))
+        elif figure.stroke == round_stroke(LIGHT.faint, 1.0):
+            numbers = [it for part in figure.contour for it in part[1:]]
+            xs, ys = numbers[::2], numbers[1::2]
+            if isclose(max(ys) - min(ys), 4):
+                tears.append((min(xs), max(xs), min(ys) + 2))
+    return tears, tints
 
 
 def words_in(box, drawing):

@@ -14,6 +14,7 @@ from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.events.tiles import starting_tiles
 from raftviz.ui.teaching.share.diagram_picture import exported_sheet
 from tests.ui.stage.diagram import oracle
+from tests.ui.stage.diagram.picture import tears_and_tints
 from tests.ui.stage.diagram.sheets import after_script, labels_of, scope_of, sheet_of
 
 LED = "timeout S1\nrun 30ms\n"
@@ -177,6 +178,29 @@ def test_a_response_that_arrived_earlier_is_a_stub(servers, earlier, later, word
     sheet = sheet_of(scope_after(script, f"{servers} no_op=off", first=first))
     assert words in [label.text for label in labels_of(sheet)]
     oracle.check_sheet(sheet)
+
+
+@pytest.mark.parametrize(
+    ("servers", "sides", "torn", "tinted"),
+    [
+        (5, ["S1 S3"], 1, 0),
+        (5, ["S1 S3", "S3", "S2 S5"], 3, 0),
+        (7, ["S1 S4", "S4", "S1 S4 S7", "S1"], 3, 1),
+        (9, ["S2", "S2 S5", "S9", "S9 S3"], 4, 0),
+        (5, ["S1 S2", "S1 S3"], 1, 1),
+        (3, ["S1", "S2", "S3"], 2, 1),
+    ],
+)
+def test_sides_are_tinted_only_if_their_lanes_cannot_be_neighbors(servers, sides, torn, tinted):
+    script = "".join(f"partition {side}\ncrash S1\nrestart S1\n" for side in sides)
+    sheet = sheet_of(scope_after(script, str(servers)))
+    tears, tints = tears_and_tints(sheet)
+    assert (len(tears), len(tints)) == (torn, tinted * servers)
+    oracle.check_sheet(sheet)
+
+
+def test_a_server_created_during_a_partition_splits_no_side():
+    oracle.check_sheet(sheet_of(scope_after("partition S2\nnew-server\ntimeout S1\nrun 30ms")))
 
 
 def test_with_the_clock_a_message_on_its_way_reaches_the_last_event():

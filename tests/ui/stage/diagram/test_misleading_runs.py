@@ -38,6 +38,7 @@ def signs_of(name):
         ("election-after-refused-prevote", "election after pre-votes"),
         ("commit-before-ack", "ticket"),
         ("old-leader-diagram", "step down"),
+        ("crossing-partitions", "ticket"),
         pytest.param("no-events", "win", marks=pytest.mark.slow),
     ],
 )

@@ -83,6 +83,7 @@ def read_pages(end, sheets):
         places, reader = sheet.panels[0].places, DiagramReader(picture_of(sheet))
         oracle.check_covering(places)
         oracle.check_earlier_responses(sheet, places)
+        oracle.check_partitions(sheet, places)
         checked += reader.checked
         drawn.update({it.mark.number for it in places.marks if it.signs})
         for placed in places.marks:

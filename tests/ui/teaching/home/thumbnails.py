@@ -15,7 +15,12 @@ from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.base.theme.cluster_symbols import CROWN
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.events.lanes import lane_state, lanes_in_order
+from raftviz.ui.stage.diagram.events.lanes import (
+    are_neighbors,
+    lane_state,
+    lanes_in_order,
+    sides_of,
+)
 from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram, EventMark
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.teaching.home.thumbnail import HEIGHT, WIDTH, thumbnail_path
@@ -117,6 +122,9 @@ class ThumbnailDrawing:
     def _tears(self, upper: int, lower: int) -> Iterator[str]:
         history, branch = self._end.history, self._end.branch
         networks = {at: history.network_at(branch, at + 1) for at in self._xs}
+        assert all(are_neighbors(sides_of([*self._ys], it)) for it in networks.values()), (
+            "a tear would split a side; choose a period with fewer partitions"
+        )
         parted = {at: bool(it.groups) and it.is_parted(upper, lower) for at, it in networks.items()}
         y = (self._ys[upper] + self._ys[lower]) / 2
         for event, left, right in self._periods([*parted.values()]):

@@ -31,7 +31,7 @@ from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.drawing.roll_glyphs import line_drawing
 from raftviz.ui.stage.diagram.events.counts import earlier_note, earlier_senders
-from raftviz.ui.stage.diagram.events.lanes import lane_state
+from raftviz.ui.stage.diagram.events.lanes import are_neighbors, lane_state, sides_of
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, MessageArrow
 from raftviz.ui.stage.diagram.events.twins import is_fault, mark_content
 from raftviz.ui.stage.diagram.layout.counted_lines import Route
@@ -48,6 +48,9 @@ ONLY_THE_END = "earlier events are left out"
 _TOOTH = 5
 """The distance in pixels between the corners of a tear."""
 
+_TINT_HEIGHT = 2.3
+"""The height of a lane's tint, in text sizes. The tints don't touch, because their border would look like a wall."""
+
 _State = TypeVar("_State")
 
 
@@ -58,6 +61,12 @@ def counted_arrow(path: Route, color: str, font: float) -> Drawing:
     yield Figure(polylines((*path[:-1], neck)), round_stroke(color, 0.22 * font))
     corners = (0, 0), (-dx - 0.45 * dy, -dy + 0.45 * dx), (-dx + 0.45 * dy, -dy - 0.45 * dx)
     yield Figure(polygon(corners, 0.7 * font, (x, y)), fill=color)
+
+
+def _tear(left: float, right: float, y: float, theme: Theme) -> Figure:
+    teeth = [*(left + _TOOTH * tooth for tooth in range(int((right - left) / _TOOTH) + 1)), right]
+    corners = ((x, y + 4 * (at % 2) - 2) for at, x in enumerate(teeth))
+    return Figure(polylines(corners), round_stroke(theme.faint, 1.0))
 
 
 def _clear_of(sign: Box, detours: list[Route], font: float) -> Box:
@@ -93,9 +102,9 @@ def sheet_drawing(
             continue
         items = shown_items(panel.places, now)
         yield from frame.sections(marked_section)
+        yield from lanes.partitions()
         yield from ClientDrawing(sheet, panel, theme, now).clients()
         yield from lanes.lanes()
-        yield from lanes.tears()
         yield from lanes.events(items, selected)
         if not sheet.is_narrow:
             yield from EndDrawing(sheet, panel, theme, now).ends()
@@ -197,22 +206,24 @@ class _LaneDrawing(PanelDrawing):
                     stroke = round_stroke(theme.muted, 1.6, 0.01, 3)
                 yield Figure(segment((left, y), (right, y)), stroke)
 
-    def tears(self) -> Drawing:
-        """Draw a tear between neighbors on different sides of a partition."""
-        ys, stroke = self._ys, round_stroke(self._theme.faint, 1.0)
-        for left, right, network in self._spans(
-            NETWORK, partial(self.now.history.network_at, self.now.branch)
-        ):
-            teeth = [
-                *(left + _TOOTH * tooth for tooth in range(int((right - left) / _TOOTH) + 1)),
-                right,
-            ]
-            for upper, lower in pairwise(ys):
-                if upper > 0 and network.groups and network.is_parted(upper, lower):
-                    y = (ys[upper] + ys[lower]) / 2
-                    yield Figure(
-                        polylines((x, y + 4 * (at % 2) - 2) for at, x in enumerate(teeth)), stroke
-                    )
+    def partitions(self) -> Drawing:
+        """Draw tears between the sides of each partition. If a tear would split a side, tint the lanes instead."""
+        ys = {lane: y for lane, y in self._ys.items() if lane > 0}
+        theme, now, half = self._theme, self.now, _TINT_HEIGHT * self._font / 2
+
+        def sides_at(count: int) -> list[int]:
+            return sides_of([*ys], now.history.network_at(now.branch, count))
+
+        for left, right, sides in self._spans(NETWORK, sides_at):
+            rows = zip(ys.values(), sides, strict=True)
+            if are_neighbors(sides):
+                for (top, upper), (bottom, lower) in pairwise(rows):
+                    if upper != lower:
+                        yield _tear(left, right, (top + bottom) / 2, theme)
+            else:
+                for y, side in rows:
+                    band = Box(left, y - half, right - left, 2 * half)
+                    yield Figure(rounded(band, 0), fill=theme.side(side))
 
     def events(self, items: list[PlacedItem], selected: PlacedItem | None) -> Drawing:
         """Draw the arrows, and the signs, notes and crosses on top of them."""

@@ -1,7 +1,8 @@
 """What a lane shows of its server: its term and role along the way, and its role or log at the end."""
 
+from collections import defaultdict
 from collections.abc import Sequence
-from itertools import pairwise, permutations
+from itertools import permutations
 from operator import ne
 from typing import NamedTuple
 
@@ -22,7 +23,7 @@ _MOST_OUTLINED = 4
 """This number of compared indexes get a column even if the room is scarce."""
 
 _MOST_PERMUTED = 6
-"""For more servers, trying each order of the lanes would take too long."""
+"""For more blocks of lanes, trying each order would take too long."""
 
 
 class LaneState(NamedTuple):
@@ -52,10 +53,27 @@ def term_signs(term: int) -> tuple[LaneSign, ...]:
     return (LaneSign("term", f"term {term}", term),) if term else ()
 
 
+def sides_of(lanes: Sequence[int], network: Network) -> list[int]:
+    """Return the number of each lane's side. As on the ring, the largest side is 1. Without a partition, all are 0."""
+    if not network.groups:
+        return [0] * len(lanes)
+    # A server that was created during the partition is in no group, so it's alone.
+    sides = [*sorted(network.groups, key=len, reverse=True), *({lane} for lane in sorted(lanes))]
+    return [next(at for at, side in enumerate(sides, 1) if lane in side) for lane in lanes]
+
+
+def are_neighbors(sides: Sequence[int]) -> bool:
+    """Return whether each side's lanes are next to each other, so that a tear would split no side."""
+    return sum(map(ne, sides, sides[1:])) < len({*sides})
+
+
 def lanes_in_order(diagrams: Sequence[Diagram]) -> list[int]:
-    """Return the lanes in the order that needs the fewest tears, so that the servers of a side are neighbors."""
+    """Return the lanes in an order in which each side's servers are neighbors.
+
+    If no order suits all partitions, the earlier ones win, because the first one may have no label.
+    """
     lanes = sorted({lane for diagram in diagrams for lane in shown_servers(diagram.scope)})
-    partitions: dict[object, Network] = {}
+    partitions: dict[object, list[int]] = {}
     for diagram in diagrams:
         end, changes = (
             diagram.scope.end,
@@ -64,21 +82,17 @@ def lanes_in_order(diagrams: Sequence[Diagram]) -> list[int]:
         networks = (
             end.history.network_at(end.branch, count) for count in (diagram.since, *changes)
         )
-        partitions |= {network.groups: network for network in networks if network.groups}
-    sides = {
-        lane: [
-            min(other for other in lanes if other == lane or not it.is_parted(lane, other))
-            for it in partitions.values()
-        ]
-        for lane in lanes
-    }
+        partitions |= {it.groups: sides_of(lanes, it) for it in networks if it.groups}
+    # Lanes that are on one side in every partition stay together as a block.
+    blocks = defaultdict[tuple[int, ...], list[int]](list)
+    for at, lane in enumerate(lanes):
+        blocks[tuple(lanes[sides.index(sides[at])] for sides in partitions.values())].append(lane)
 
-    def tears(order: Sequence[int]) -> int:
-        return sum(sum(map(ne, sides[upper], sides[lower])) for upper, lower in pairwise(order))
+    def split_partitions(order: Sequence[tuple[int, ...]]) -> list[bool]:
+        return [not are_neighbors(sides) for sides in zip(*order, strict=True)]
 
-    if len(partitions) > 1 and len(lanes) <= _MOST_PERMUTED:
-        return [*min(permutations(lanes), key=tears)]
-    return sorted(lanes, key=lambda lane: sides[lane][::-1])
+    orders = permutations(blocks) if len(blocks) <= _MOST_PERMUTED else [(*sorted(blocks),)]
+    return [lane for block in min(orders, key=split_partitions) for lane in blocks[block]]
 
 
 def longest_text(diagrams: Sequence[Diagram], columns: Sequence[int]) -> str:
