@@ -41,7 +41,10 @@ STEADY_S = 3.0
 _ROOMY_HEIGHT = 34
 """From this height on, in text sizes, pages hold fewer events. It includes the tabs, which come and go."""
 
-_WIDTH_STEP = 24
+_ROWS_HEIGHT = 4.5
+"""The height of the tabs and of the row for the reason, in text sizes."""
+
+_SIZE_STEP = 24
 """While the user resizes the window, the pages are cut again only after this number of pixels."""
 
 
@@ -158,15 +161,15 @@ class RecentDiagram(View):
         self._drawn, self._drawn_s = now, self._controller.clock()
         violations = tuple(self._controller.session.violations)
         first = self._chosen.start if self._chosen else now.count
-        width, height, sizes = self.diagram.room
-        width -= width % _WIDTH_STEP
+        width, _, sizes = self.diagram.room
+        # The diagram's own height depends on the tabs, and so on the pages that were shown before.
+        height = self.height() - _ROWS_HEIGHT * sizes.font
         pages = self._pages = index.fitted_pages(
             now,
             violations,
-            width,
-            height,
+            width - width % _SIZE_STEP,
+            height - height % _SIZE_STEP,
             sizes,
-            first,
             is_roomy=self.height() >= _ROOMY_HEIGHT * sizes.font,
         )
         place = bisect_right(pages, first, key=lambda page: page.events.start) - 1

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from itertools import pairwise
+from random import Random
 
 import attrs
 import pytest
@@ -53,18 +54,8 @@ def index_of(end):
     return Indexes(PageIndex).of(end.branch)
 
 
-def estimated_pages(index, count, width=700):
-    """Return the pages before any of them is measured."""
-    return index._cutter_for(width, SIZES).pages(count)
-
-
-def pages_of(end, width=1300, *, is_roomy=False):
-    """Return the pages after each has been shown."""
-    index, shown = index_of(end), 0
-    while shown < end.count:
-        pages = index.fitted_pages(end, (), width, HEIGHT, SIZES, shown, is_roomy=is_roomy)
-        shown = next(page.events.stop for page in pages if shown in page.events)
-    return pages
+def pages_of(end, width=1300, *, is_roomy=False, index=None):
+    return (index or index_of(end)).fitted_pages(end, (), width, HEIGHT, SIZES, is_roomy=is_roomy)
 
 
 def sheets_of(end, width=1300, pages=None):
@@ -128,7 +119,7 @@ class TestTheReader:
     def test_misses_a_page(self):
         end = end_of(DEPOSED)
         with pytest.raises(AssertionError, match="on no page"):
-            read_pages(end, sheets_of(end, 600)[:-1])
+            read_pages(end, sheets_of(end, 600)[1:])
 
     def test_notices_pages_that_overlap(self):
         end = end_of(DEPOSED)
@@ -170,9 +161,35 @@ def test_a_finished_page_never_changes_while_the_run_plays(is_roomy):
 def test_the_pages_of_a_moment_do_not_depend_on_later_events():
     end = end_of(f"{WRITES}; {LEADERLESS}; restart S2; run 1s")
     informed = index_of(end)
-    estimated_pages(informed, end.count)
-    for count in range(1, end.count, 40):
-        assert estimated_pages(informed, count) == estimated_pages(index_of(end), count)
+    pages_of(end, 700, index=informed)
+    for now in (moment_at(end, count) for count in range(1, end.count, 40)):
+        assert pages_of(now, 700, index=informed) == pages_of(now, 700)
+
+
+@pytest.mark.parametrize(
+    "seed",
+    [
+        pytest.param(seed, marks=pytest.mark.long if seed else pytest.mark.slow)
+        for seed in range(runs(10, 200))
+    ],
+)
+def test_the_pages_of_a_random_run_do_not_depend_on_what_was_shown_before(seed):
+    end, random = of_correct_raft(seed).end, Random(seed)
+    index = index_of(end)
+    index.fitted_pages(end, (), 600, 2 * HEIGHT, SIZES)
+    pages_of(attrs.evolve(end, secrecy=Secrecy(hides_cards=True)), 600, index=index)
+    for count in (*random.sample(range(end.count), 4), end.count):
+        now = moment_at(end, count)
+        assert pages_of(now, 600, index=index) == pages_of(now, 600)
+
+
+@pytest.mark.slow
+def test_the_last_page_fits_at_each_moment():
+    end = end_of(f"{DEPOSED}; crash S2; timeout S1; timeout S3; run 300ms")
+    index = index_of(end)
+    for now in (moment_at(end, event.number + 1) for event in index.drawn_events):
+        scope = index.scope_of(pages_of(now, 600, index=index)[-1], now)
+        assert sheet_of(scope, width=600, height=HEIGHT).width == 600
 
 
 def test_a_page_ends_where_no_drawn_message_is_in_flight():
@@ -187,7 +204,7 @@ def test_a_page_does_not_end_with_an_action(width):
         "; ".join(["crash S3; run 5ms; request x=1 to S1; run 60ms; restart S3; run 90ms"] * 4)
     )
     index = index_of(end)
-    *finished, _ = estimated_pages(index, end.count, width)
+    *finished, _ = pages_of(end, width, index=index)
     assert finished
     assert not any(index.drawn_events[index.place(it.events.stop) - 1].is_action for it in finished)
 
@@ -202,45 +219,52 @@ def test_a_copy_in_flight_continues_on_the_next_page():
     assert all(flying <= {it.flight.id for it in page.arrows} for flying, page in continued)
 
 
+def test_a_copy_that_is_in_flight_throughout_a_page_is_drawn():
+    end = end_of("request x=1 to S1; run 15ms; crash S3")
+    (sheet,) = sheets_of(end, pages=[DiagramPage(range(end.count - 1, end.count))])
+    assert (1, 2) in {placed.arrow.lanes for placed in sheet.panels[0].places.arrows}
+
+
 class TestAnEstimateThatIsTooLow:
     @pytest.fixture(autouse=True)
     def _underestimate(self, monkeypatch):
         monkeypatch.setattr(drawn_events, "_WIDTHS", {})
 
-    def test_is_corrected_when_its_page_is_shown(self):
+    def test_is_corrected(self):
         assert {sheet.width for sheet in sheets_of(end_of(WRITES), 700)} == {700}
 
-    def test_loses_no_event(self):
+    def test_is_corrected_on_pages_that_are_not_measured(self, monkeypatch):
+        monkeypatch.setattr(cutting, "_MEASURED", 2)
+        sheets = sheets_of(end_of(f"{WRITES}; {WRITES}"), 700)
+        assert {sheet.width for sheet in sheets[2:]} == {700}
+
+    def test_loses_no_event(self, monkeypatch):
+        monkeypatch.setattr(cutting, "_MEASURED", 0)
         end = end_of(WRITES)
-        sheets = sheets_of(end, 700, estimated_pages(index_of(end), end.count))
+        sheets = sheets_of(end, 700)
         assert sheets[0].width > 700
         read_pages(end, sheets)
 
 
-@pytest.mark.parametrize(("long_run", "in_advance"), [(cutting._LONG_RUN, 4), (100, 0)])
-def test_only_the_shown_page_and_the_first_ones_of_a_short_run_are_measured(
-    monkeypatch, long_run, in_advance
-):
-    monkeypatch.setattr(cutting, "_LONG_RUN", long_run)
+def test_only_the_first_pages_are_measured(monkeypatch):
     end, measured = end_of("; ".join([WRITES] * 5)), set()
 
     def filled_part(diagram, *_, **__):
         measured.add(diagram.since)
-        return 0.9
+        return len(diagram.marks) / 20
 
     monkeypatch.setattr(cutting, "filled_part", filled_part)
-    starts = [it.events.start for it in index_of(end).fitted_pages(end, (), 700, HEIGHT, SIZES)]
-    assert starts[10:]
-    assert measured == {*starts[:in_advance], starts[-1]}
+    starts = [it.events.start for it in pages_of(end, 700)]
+    assert starts[cutting._MEASURED :]
+    assert measured == {*starts[: cutting._MEASURED]}
 
 
 def test_a_finished_page_stays_when_the_run_becomes_long(monkeypatch):
+    monkeypatch.setattr(cutting, "_MEASURED", 2)
     end = end_of("; ".join([WRITES] * 2))
-    index, earlier = index_of(end), moment_at(end, end.count // 2)
-    monkeypatch.setattr(cutting, "_LONG_RUN", index.place(earlier.count) + 1)
-    *finished, _ = index.fitted_pages(earlier, (), 700, HEIGHT, SIZES)
+    *finished, _ = pages_of(moment_at(end, end.count // 2), 700)
     assert finished
-    assert index.fitted_pages(end, (), 700, HEIGHT, SIZES)[: len(finished)] == finished
+    assert pages_of(end, 700)[: len(finished)] == finished
 
 
 def test_no_page_is_measured_again_at_an_earlier_width(monkeypatch):

@@ -127,7 +127,11 @@ class DiagramDraft:
             scope.first <= mark.number < since for mark in marks
         )
         marks = [mark for mark in marks if mark.number >= since]
-        arrows = [arrow for arrow in arrows if (arrow.end or arrow.origin) >= since]
+        arrows = [
+            arrow
+            for arrow in arrows
+            if (arrow.end or arrow.origin) >= since or (scope.changes and arrow.is_passing(since))
+        ]
         starts = starting_marks(scope, since, arrows, self._maker.clients)
         bars = (*starting_bars(scope, since, self._bars, self._maker.clients),)
         return Diagram(

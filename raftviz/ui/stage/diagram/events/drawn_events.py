@@ -1,6 +1,6 @@
 """The events that need room in a diagram, each with an estimate of its width.
 
-A run can have thousands of pages, and a layout of each would take minutes. So pages are cut by these estimates.
+A run can have thousands of pages, and a layout of each would take minutes. So later pages are cut by these estimates.
 """
 
 from bisect import bisect_left

@@ -164,6 +164,10 @@ class MessageArrow:
         """The lanes of the sender and the receiver."""
         return self.flight.source, self.flight.target
 
+    def is_passing(self, since: int) -> bool:
+        """Return whether it's an ordinary message that's in flight throughout a page that begins at ``since``."""
+        return self.origin < since and self.fate == "flying" and not (self.note or self.is_implied)
+
     def token(self, since: int) -> LaneNote:
         """Return what stands on the arrow. If a response begins at its sign, it need not repeat this sign."""
         note = self.note or ("on its way" if self.fate == "flying" else "")

@@ -131,6 +131,8 @@ def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> It
     answers = {arrow.goal for arrow in diagram.arrows if not arrow.is_response}
     heads = _counted_heads(diagram)
     for arrow in (it for it in diagram.arrows if it in heads or not it.is_implied):
+        if arrow.is_passing(diagram.since):
+            continue
         start, goal = stations.get(arrow.start), stations.get(arrow.goal) if arrow.goal else None
         is_open = (arrow.end or 0) <= opened.get(arrow.broadcast, -1)
         if head := heads.get(arrow):

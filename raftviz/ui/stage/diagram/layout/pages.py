@@ -3,7 +3,7 @@
 A run that plays::
 
     index = Indexes(PageIndex).read_on(branch, SLICE, count)  # None until all slices are read
-    pages = index.fitted_pages(now, violations, width, height, sizes, shown_event)
+    pages = index.fitted_pages(now, violations, width, height, sizes)
     scope = index.scope_of(pages[-1], now, violations)
     sheet = lay_out([draft_of(scope)], width, height, sizes)
     tab = " · ".join(page_nouns(scope))  # from events/nouns.py
@@ -12,15 +12,15 @@ One or two runs of a story::
 
     pages = story_pages(scopes, width, height, sizes)  # the scopes of each page
 
-The cuts of a run rest on estimates. Only the first pages and the shown one are measured, and cut anew if
-their estimates were wrong. A page never begins later than its scope: if nothing else helps, its sheet is
-wider than was asked, and must be scrolled.
+The pages depend only on the run and the room, never on which of them were shown. The first pages are
+measured as they fill. Measuring a whole long run would take seconds, so its later pages are cut by estimates,
+with the margin that the first ones needed. A page never begins later than its scope: if nothing else helps,
+its sheet is wider than was asked, and must be scrolled.
 """
 
-from bisect import bisect_left, bisect_right, insort
-from collections.abc import Iterator, Sequence
+from bisect import bisect_left, insort
+from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache, partial
-from operator import itemgetter
 from typing import NamedTuple
 
 import attrs
@@ -39,17 +39,32 @@ from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 # These lengths are multiples of the text size.
 _MARGINS, _STARTS, _GAP, _LEAST_ROOM = 10, 14, 5, 20
 
+_LEAST_CUT = 10
+"""No page is cut for less room. If that much doesn't fit, the lanes' starting states are too wide."""
+
 _FEW_ROUNDS = 3
 """Up to this number of failed rounds of elections in a row are all drawn."""
 
-_MEASURED = 4
-"""This number of first pages are measured in advance, so that the tabs of a short run never move."""
+_MEASURED = 8
+"""How many pages at the start of a run are measured."""
 
-_LONG_RUN = 2_000
-"""From this number of drawn events on, cutting takes so long that only the shown page is measured."""
+_FULL = 0.9
+"""A page that's still too full after a cut aims at this part of its room."""
 
-_FULL, _SPARSE = 0.95, 0.8
-"""A page that is cut anew aims at the first part of its room. Below the second part, it takes more events."""
+_FIRST_CHECK, _NEXT_CHECK = 0.4, 0.6
+"""A page is measured at this part of its estimated room, and again after this part of the room that's left."""
+
+_LEAST_STEP = 0.08
+"""A page grows by at least this part between two measurements."""
+
+_USABLE = 0.95
+"""A page uses this part of its room, because it keeps growing between two measurements.
+
+A roomy page needs no reserve, because it can shorten its labels.
+"""
+
+_SAFE_SHARE = 0.75
+"""A page that isn't measured gets this part of the least room that a measured page had."""
 
 _ROOMY_SHARE = 0.7
 """The estimates are those of the narrowest form. A roomy page holds about this part of its events."""
@@ -65,6 +80,10 @@ class DiagramPage(NamedTuple):
     skipped: tuple[FailedTerms, ...] = ()
 
 
+_Measure = Callable[[DiagramPage], float]
+"""Returns the part of its room that a page fills."""
+
+
 class _Cutter:
     """Cuts the drawn events into pages of one width. It reads each once, and never looks ahead."""
 
@@ -73,41 +92,39 @@ class _Cutter:
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
-        self.rooms: dict[int, float] = {}
-        """The corrected room of each page whose estimate was wrong, by its first event."""
-        self.measured: set[DiagramPage] = set()
+        self._capacities: list[float] = []
+        """For each measured page, the estimated width of the events that safely fit."""
         self._drawn: list[DrawnEvent] = []
         """The drawn events of the last page. A gap counts as one."""
-        self._used, self._limit = 0.0, self.room_of(0)
+        self._used, self._limit = 0.0, self._first_limit()
+        """The estimated width of the last page, and the width at which it's measured or cut."""
         self._skipped: tuple[FailedTerms, ...] = ()
         self._rounds: list[int] = []
         """The timeouts since which only elections have failed."""
         self._unfolded: tuple[list[DrawnEvent], tuple[FailedTerms, ...]] | None = None
         """The drawn events and gaps with the last failed round, which is drawn if the next round has a winner."""
 
-    def room_of(self, start: int) -> float:
-        return self.rooms.get(start) or max(self.room - _STARTS * bool(start), _LEAST_ROOM)
+    def _first_limit(self) -> float:
+        room = max(self.room - _STARTS * bool(self._finished), _LEAST_ROOM)
+        if len(self._finished) < _MEASURED:
+            return _FIRST_CHECK * room
+        return min([room, *self._capacities])
 
-    def correct(self, place: int, start: int, room: float) -> None:
-        """Give another room to the page at a place, and forget it and all later ones."""
-        self.rooms[start], self._read = room, bisect_left(self._events, (start,))
-        del self._finished[place:]
-        del self._states[bisect_left(self._states, place, key=itemgetter(1)) + 1 :]
-        self._rounds, self._unfolded = [], None
-        self._set([], ())
-
-    def pages(self, count: int, most: int = NEVER) -> list[DiagramPage]:
-        """Return the pages of the first ``count`` events. Only the first ``most`` of them are sure to be cut."""
+    def pages(self, count: int, measure: _Measure) -> list[DiagramPage]:
+        """Return the pages of the first ``count`` events."""
         events, stop = self._events, bisect_left(self._events, (count,))
-        while self._read < stop and len(self._finished) < most:
+        while self._read < stop:
             event = events[self._read]
             self._read += 1
             if event.opens_round or (self._rounds and not event.is_electing):
                 self._follow_rounds(event)
             self._drawn.append(event)
             self._used += event.width
-            if self._used > self._limit and len(self._drawn) > 1:
-                self._finish(self._limit)
+            while self._used > self._limit and len(self._drawn) > 1:
+                if len(self._finished) < _MEASURED:
+                    self._check(measure)
+                else:
+                    self._finish(*_cut(self._drawn, self._limit))
         _, finished, skipped = self._states[bisect_left(self._states, (count,)) - 1]
         start = self._finished[finished - 1].events.stop if finished else 0
         return [*self._finished[:finished], DiagramPage(range(start, count), skipped)]
@@ -126,8 +143,7 @@ class _Cutter:
 
     def _set(self, drawn: list[DrawnEvent], skipped: tuple[FailedTerms, ...]) -> None:
         """Replace the content of the last page."""
-        self._drawn, self._skipped, self._used = drawn, skipped, sum(it.width for it in drawn)
-        self._limit = self.room_of(self._start)
+        self._drawn, self._skipped, self._used = drawn, skipped, _width(drawn)
         now = self._events[self._read - 1].number if self._read else -1
         self._states.append((max(now, self._states[-1][0]), len(self._finished), skipped))
 
@@ -153,35 +169,73 @@ class _Cutter:
     def _start(self) -> int:
         return self._finished[-1].events.stop if self._finished else 0
 
-    def _finish(self, room: float) -> None:
-        """End the page at the latest instant with the fewest messages in flight."""
-        events, origins, moved = self._drawn, list[int](), 0.0
-        cuts: list[tuple[int, float, int, int]] = []
-        for place in range(len(events) - 1, 0, -1):
-            last = events[place - 1]
-            insort(origins, events[place].origin)
-            moved += events[place].width
-            if cuts and (not cuts[-1][0] or self._used - moved < _LEAST_FILL * room):
+    def _check(self, measure: _Measure) -> None:
+        """Measure the last page. End it if it's too full, or else decide when to measure it again."""
+        filled = measure(self._page_until(self._drawn[-1].number + 1))
+        if filled <= 1:
+            step = _NEXT_CHECK * (1 / max(filled, 1 / 3) - 1)
+            self._limit = self._used * (1 + max(step, _LEAST_STEP))
+            return
+        room = self._used / filled
+        while True:
+            room = max(room, _LEAST_CUT)
+            place, stop = _cut(self._drawn, room)
+            if place == 1 or room == _LEAST_CUT or (filled := measure(self._page_until(stop))) <= 1:
                 break
-            flying = bisect_left(origins, last.number + 1)
-            stop = min([events[place].number, *origins[flying : flying + 1]])
-            cuts.append((flying + last.is_action, moved, place, stop))
-        *_, place, stop = min(cuts)
-        own = tuple(it for it in self._skipped if it.events.start < stop)
-        self._finished.append(DiagramPage(range(self._start, stop), own))
-        self._set(events[place:], self._skipped[len(own) :])
-        self._unfolded = None
+            room = _FULL * _width(self._drawn[:place]) / filled
+        self._capacities.append(_SAFE_SHARE * room)
+        self._finish(place, stop)
+
+    def _page_until(self, stop: int) -> DiagramPage:
+        gaps = tuple(gap for gap in self._skipped if gap.events.start < stop)
+        return DiagramPage(range(self._start, stop), gaps)
+
+    def _finish(self, place: int, stop: int) -> None:
+        page = self._page_until(stop)
+        self._finished.append(page)
+        self._set(self._drawn[place:], self._skipped[len(page.skipped) :])
+        self._limit, self._unfolded = self._first_limit(), None
+
+
+def _width(events: Sequence[DrawnEvent]) -> float:
+    return sum(event.width for event in events)
+
+
+def _cut(events: Sequence[DrawnEvent], room: float) -> tuple[int, int]:
+    """Return how many of its drawn events a page keeps, and the number of the next page's first event.
+
+    The page ends at the latest instant within ``room`` that has the fewest messages in flight.
+    """
+    origins, kept = list[int](), _width(events)
+    cuts: list[tuple[int, float, int, int]] = []
+    for place in range(len(events) - 1, 0, -1):
+        last = events[place - 1]
+        insort(origins, events[place].origin)
+        kept -= events[place].width
+        if kept > room and place > 1:
+            continue
+        if cuts and (not cuts[-1][0] or kept < _LEAST_FILL * room):
+            break
+        flying = bisect_left(origins, last.number + 1)
+        stop = min([events[place].number, *origins[flying : flying + 1]])
+        cuts.append((flying + last.is_action, -kept, place, stop))
+    *_, place, stop = min(cuts)
+    return place, stop
+
+
+def _new_cutter(
+    events: Sequence[DrawnEvent], room: float, _conditions: object, *, is_roomy: bool
+) -> _Cutter:
+    """Return a cutter. ``_conditions`` is the cache key for everything else that changes a measurement."""
+    return _Cutter(events, room, is_roomy=is_roomy)
 
 
 class PageIndex(DrawnEventIndex):
-    """The pages of a branch. It remembers the cuts for the latest widths, such as that of the drawer."""
+    """The pages of a branch. It remembers the cuts for the latest sizes, such as that of the drawer."""
 
     def __init__(self, branch: Branch, parent: "PageIndex | None") -> None:
         super().__init__(branch, parent)
-        self._cutters = lru_cache(maxsize=4)(partial(_Cutter, self.drawn_events))
-
-    def _cutter_for(self, width: float, sizes: DiagramSizes, *, is_roomy: bool = False) -> _Cutter:
-        return self._cutters(width / sizes.font - _MARGINS, is_roomy=is_roomy)
+        self._cutter_for = lru_cache(maxsize=4)(partial(_new_cutter, self.drawn_events))
 
     def fitted_pages(
         self,
@@ -190,39 +244,22 @@ class PageIndex(DrawnEventIndex):
         width: float,
         height: float,
         sizes: DiagramSizes,
-        shown: int = NEVER,
         *,
         is_roomy: bool = False,
     ) -> list[DiagramPage]:
-        """Return the pages up to a moment. The one with the event ``shown``, or else the last one, fits the size.
+        """Return the pages up to a moment.
 
         If the diagram ``is_roomy``, a page ends before its labels would be shortened or leave their pills.
         """
-        cutter, place = self._cutter_for(width, sizes, is_roomy=is_roomy), 0
-        in_advance = _MEASURED if self.place(now.count) < _LONG_RUN else 0
-        while True:
-            pages = cutter.pages(now.count, place + 1 if place < in_advance else NEVER)
-            if place >= min(in_advance, len(pages)):
-                place = bisect_right(pages, shown, key=lambda it: it.events.start) - 1
-                if pages[place] in cutter.measured:
-                    return cutter.pages(now.count)
-            if (page := pages[place]) in cutter.measured:
-                place += 1
-                continue
-            diagram = draft_of(self.scope_of(page, now, violations)).diagram()
-            filled, start = (
-                filled_part(diagram, width, height, sizes, is_roomy=is_roomy),
-                page.events.start,
-            )
-            used = sum(it.width for it in self._drawn_events_of(page)) + _GAP * len(page.skipped)
-            room, known = _FULL * used / (filled or 1), cutter.room_of(start)
-            may_grow = place < min(in_advance, len(pages) - 1) and start not in cutter.rooms
-            if filled > 1 and min(used, known) > _LEAST_ROOM / 2:
-                cutter.correct(place, start, max(min(room, _FULL * known), _LEAST_ROOM / 2))
-            elif may_grow and known < _SPARSE * room:
-                cutter.correct(place, start, room)
-            else:
-                cutter.measured.add(page)
+
+        def measure(page: DiagramPage) -> float:
+            scope = attrs.evolve(self.scope_of(page, now, violations), continues=True)
+            filled = filled_part(draft_of(scope).diagram(), width, height, sizes, is_roomy=is_roomy)
+            return filled if is_roomy else filled / _USABLE
+
+        conditions = height, sizes, now.secrecy, now.staging
+        cutter = self._cutter_for(width / sizes.font - _MARGINS, conditions, is_roomy=is_roomy)
+        return cutter.pages(now.count, measure)
 
     def _drawn_events_of(self, page: DiagramPage) -> Iterator[DrawnEvent]:
         first = page.events.start

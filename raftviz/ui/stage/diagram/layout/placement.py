@@ -130,7 +130,9 @@ class Placement:
             for lane, arrow in placed.station.counted.items()
         }
         self._paths: dict[MessageArrow, tuple[Point, ...]] = {}
-        for arrow in (it for it in self.diagram.arrows if it in drawn):
+        for arrow in (
+            it for it in self.diagram.arrows if it in drawn or it.is_passing(self.diagram.since)
+        ):
             self._paths[arrow] = self._counted.get(arrow) or self._path(arrow)
         self.links = [*self._links(events)]
         self.stubs = {
