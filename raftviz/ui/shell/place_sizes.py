@@ -35,6 +35,12 @@ _DIAGRAM, _MOST_DIAGRAM = 326, 0.47
 _LANE, _MOST_LANES = 37, 0.54
 """The height that each further lane needs, and the limit with these lanes."""
 
+_NOTE_ROWS, _DRAWER_MARGINS = 56, 8
+"""The height of the diagram's labels above and below its lanes, and of the margins in the drawer."""
+
+_LOWEST_STAGE = 160
+"""The stage can get this low if that lets all of the diagram's lanes fit."""
+
 _LOW_HISTORY = 0.26
 """The height of *History* while *Selection* needs more room."""
 
@@ -46,6 +52,7 @@ class PlaceSizes:
         self._window, self._places = window, window.places
         self._arrangement = window.context.arrangement
         self._lessons = window.context.get(LessonController)
+        self._usual_least_stage = window.stage.minimumHeight()
         self.text_scale = 1.0
         """The text size as a factor of the normal size."""
         self._defaults: dict[Splitter, tuple[str, float]] = {}
@@ -88,10 +95,25 @@ class PlaceSizes:
         places.stage_frame.set_collapsed(collapsed=self._diagram_replaces_stage)
         if self._diagram_replaces_stage:
             name, below_stage = "diagram", 1.0
+        window.stage.setMinimumHeight(self._least_stage_height())
         height = self._set(places.beside_column, name, below_stage * window.height())
         self._uncover_task(self._set(places.column, "lower-card", below_top * window.height()))
         is_empty = arrangement.wide is None and arrangement.situation.mode is WindowMode.LESSON
         places.reserve_below_stage(height + GAP if reserved and is_empty else 0)
+
+    def _least_stage_height(self) -> int:
+        """Return the stage's minimum height. The caption and the tabs are measured, because fonts differ in height."""
+        window, places = self._window, self._places
+        if self._arrangement.wide != PanelId.DIAGRAM:
+            return self._usual_least_stage
+        drawer = places.frames[Place.DRAWER]
+        servers = window.context.controller.session.moment.servers
+        lanes = ((len(servers) - 1) * _LANE + _NOTE_ROWS) * self.text_scale
+        # The tabs of the pages come and go. They're as high as those in the header.
+        tabs = drawer.header.sizeHint().height() + drawer.tabs.sizeHint().height() + _DRAWER_MARGINS
+        caption = places.stage_frame.minimumSizeHint().height() - window.stage.minimumHeight()
+        left = int(places.beside_column.height() - GAP - caption - tabs - lanes)
+        return left if _LOWEST_STAGE <= left < self._usual_least_stage else self._usual_least_stage
 
     @property
     def _diagram_replaces_stage(self) -> bool:

@@ -299,6 +299,41 @@ def test_the_drawer_shows_the_lanes_of_both_leaders_below_the_tabs(shared_window
     assert all(0 <= box.y <= view.height() - box.h for box in boxes)
 
 
+@pytest.mark.parametrize("servers", [6, 7])
+def test_the_stage_makes_room_for_lanes_that_almost_fit(shared_window, servers):
+    text = f"raft 1\ncluster {servers} seed=4\ntimeout S1\nrun 200ms\n"
+    text += "".join(f"request x={number} to S1\nrun 60ms\n" for number in range(12))
+    session = Session.of_scenario(parse_scenario(text))
+    session.go_to_end()
+    person = shared_window.open(session)
+    person.window.resize(1366, 640)
+    view = opened(person)
+    ys, label = view.sheet.panels[0].places.ys.values(), 2 * view.sheet.sizes.font
+    missing = round(max(ys) - min(ys) + 2 * label) - view.height()
+    person.window.resize(1366, 640 + missing - 20)
+    QApplication.processEvents()
+    top = view._offset.y()
+    assert panel_of(person).tabs.isVisible()
+    assert all(
+        label - 1 <= y - top <= view.height() - label + 1
+        for y in view.sheet.panels[0].places.ys.values()
+    )
+
+
+@pytest.mark.long
+def test_a_page_is_the_same_in_any_order_of_visits(shared_window):
+    session = Session.of_scenario(read_scenario("storm"))
+    session.go_to_end()
+    view = opened(person := shared_window.open(session))
+    count = panel_of(person).tabs.page_count
+    pages = [*range(count)[-1:-12:-1], *range(count)[-11:]]
+    seen = {}
+    for page in pages:
+        turn_to(person, page)
+        assert seen.setdefault(page, events_of(view)) == events_of(view)
+        assert panel_of(person).tabs.page_count == count
+
+
 def test_a_period_stays_while_the_run_continues(person):
     view = enlarged(person)
     choose(person, 1)

@@ -107,7 +107,7 @@ class MovesView(DiagramView):
         return super().sheet
 
     def _lay_out(self) -> None:
-        """If the leaders or the room have changed, scroll to the newest leaders whose lanes fit together."""
+        """If the page, leaders or room have changed, scroll so that all lanes show, or else the newest leaders."""
         super()._lay_out()
         for panel in self._sheet.panels if self._sheet else ():
             diagram, ys = panel.places.diagram, panel.places.ys
@@ -116,11 +116,15 @@ class MovesView(DiagramView):
             counts = diagram.since, *wins, end.count
             states = ((lane_state(end, lane, at), y) for at in counts for lane, y in ys.items())
             leaders = sorted({(it.term, y) for it, y in states if it and it.leads})
-            if leaders and self._scrolled_for != (leaders, self.size()):
-                shown, margin = [y for _, y in leaders], 2 * self._sizes.font
-                while max(shown) - min(shown) > max(0, self.height() - 2 * margin):
+            situation = leaders, diagram.scope.is_page and diagram.since, self.size()
+            if ys and self._scrolled_for != situation:
+                shown, margin = [*ys.values()], 2 * self._sizes.font
+                room = max(0, self.height() - 2 * margin)
+                if max(shown) - min(shown) > room:
+                    shown = [y for _, y in leaders] or shown[:1]
+                while max(shown) - min(shown) > room:
                     del shown[0]
                 # The lowest lane can use the row for the reason, which is empty without a selection.
                 top = min(max(shown) + margin - self._row_top, min(shown) - margin)
                 self._bar.setValue(round(top))
-            self._scrolled_for = leaders, self.size()
+            self._scrolled_for = situation
