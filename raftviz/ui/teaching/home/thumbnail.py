@@ -19,6 +19,8 @@ from raftviz.ui.teaching.home.pictures import paint_floor, theme_around
 
 WIDTH, HEIGHT = 256, 92
 
+_MOST_SIDES = 5
+
 
 def thumbnail_path(scenario: str) -> Path:
     """Return the file with the diagram of a scenario that comes with raftviz."""
@@ -31,6 +33,7 @@ def colored(svg: str, theme: Theme) -> str:
     for term in range(len(theme.terms) + 1):
         for part in ("fill", "solid", "line"):
             colors[f"{part}{term}"] = getattr(theme.term(term), part)
+    colors |= {f"side{number}": theme.side(number) for number in range(1, _MOST_SIDES + 1)}
     return Template(svg).substitute(colors)
 
 

@@ -76,6 +76,7 @@ class ThumbnailDrawing:
 
     def elements(self) -> Iterator[str]:
         """Yield the elements, from the back to the front."""
+        yield from self._tints()
         for lane in self._ys:
             yield from self._lane(lane)
         yield from self._arrows()
@@ -119,13 +120,23 @@ class ThumbnailDrawing:
                     yield _line([(x - 1.6, target - slope), (x + 1.6, target + slope)], color, 0.8)
             yield _line([start, (x, target)], color, 0.6, stroke_opacity=0.5)
 
+    def _sides(self, event: int) -> dict[int, int]:
+        network = self._end.history.network_at(self._end.branch, event + 1)
+        return dict(zip(self._ys, sides_of([*self._ys], network), strict=True))
+
+    def _tints(self) -> Iterator[str]:
+        for event, left, right in self._periods([*map(self._sides, self._xs)]):
+            sides = self._sides(event)
+            if not are_neighbors([*sides.values()]):
+                for lane, y in self._ys.items():
+                    points = [(left, y), (right, y)]
+                    yield _line(points, f"$side{sides[lane]}", 0.9 * HEIGHT / len(sides))
+
     def _tears(self, upper: int, lower: int) -> Iterator[str]:
-        history, branch = self._end.history, self._end.branch
-        networks = {at: history.network_at(branch, at + 1) for at in self._xs}
-        assert all(are_neighbors(sides_of([*self._ys], it)) for it in networks.values()), (
-            "a tear would split a side; choose a period with fewer partitions"
-        )
-        parted = {at: bool(it.groups) and it.is_parted(upper, lower) for at, it in networks.items()}
+        parted = {
+            at: sides[upper] != sides[lower] and are_neighbors([*sides.values()])
+            for at, sides in zip(self._xs, map(self._sides, self._xs), strict=True)
+        }
         y = (self._ys[upper] + self._ys[lower]) / 2
         for event, left, right in self._periods([*parted.values()]):
             if parted[event]:
