@@ -43,7 +43,7 @@ def test_the_error_for_a_misspelt_action_suggests_the_correct_name(word: str) ->
     [
         (b"\x89PNG\r\n\x1a\n\x00\x00", "this file is not a scenario"),
         (b"\x7fELF\x02\x01\x01\x00", "this file is not a scenario"),
-        (b"raft 1\ncluster 5\n\xff\xfe\x02", "line 3, column 1: this file is not a scenario"),
+        (b"raft 1\ncluster 5\n\xff\xfe\x02", "line 3, column 1: this line isn't valid UTF-8"),
         (b"raft 1\0", "this file is not a scenario"),
         (b"#" * (MAX_SIZE + 1), "the file is too large for a scenario"),
     ],
