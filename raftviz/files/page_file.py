@@ -4,11 +4,8 @@ A page contains each run as the text of a session or a recording, and a page of 
 its assignment. raftviz reads only these texts. It never runs the script of a page.
 """
 
-import base64
-import binascii
 import json
 import re
-import zlib
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -33,6 +30,7 @@ from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import Outline, SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.packed_files import pack_base64, unpack_base64
 from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
 
 VERSION = 1
@@ -63,19 +61,15 @@ def packed(data: object) -> str:
         UnicodeEncodeError
     ):  # A file name that is not UTF-8 needs escapes, which only json writes.
         text = json.dumps(data, separators=(",", ":")).encode()
-    return base64.b64encode(zlib.compress(text, _COMPRESSION)).decode()
+    return pack_base64(text, _COMPRESSION)
 
 
 def unpacked(text: str, max_size: int = MAX_RUNS) -> Any:
     """Return the data that ``packed`` has encoded, if it has at most ``max_size`` bytes. Raises ValueError."""
-    unpacker = zlib.decompressobj()
     try:
-        data = unpacker.decompress(base64.b64decode(text), max_size)
-        if unpacker.eof:
-            return json.loads(data)
-    except (binascii.Error, zlib.error, RecursionError) as error:
+        return json.loads(unpack_base64(text, max_size))
+    except RecursionError as error:
         raise ValueError(error) from error
-    raise ValueError("the data is incomplete or too large")
 
 
 def assignment_in(path: Path, max_size: int) -> bytes:

@@ -1,5 +1,6 @@
-"""Recognize compressed files and archives, and limit how large they become when they are unpacked."""
+"""Recognize compressed files, store data as compressed text, and limit the size of unpacked data."""
 
+import base64
 import io
 import lzma
 import re
@@ -47,6 +48,23 @@ _STARTS = {
 def packing_of(head: bytes) -> str:
     """Return the format of a file with this beginning, such as “gzip”. If it is not packed, return ""."""
     return next((name for name, start in _STARTS.items() if re.match(start, head, re.DOTALL)), "")
+
+
+def pack_base64(data: bytes, level: int = zlib.Z_DEFAULT_COMPRESSION) -> str:
+    """Return data compressed with zlib and written in Base64."""
+    return base64.b64encode(zlib.compress(data, level)).decode()
+
+
+def unpack_base64(text: str, max_size: int) -> bytes:
+    """Undo ``pack_base64``. Raises ValueError if the data is damaged or exceeds ``max_size`` bytes."""
+    stream = zlib.decompressobj()
+    try:
+        data = stream.decompress(base64.b64decode(text), max_size)
+    except zlib.error as error:
+        raise ValueError(error) from error
+    if not stream.eof:
+        raise ValueError("the data is incomplete or too large")
+    return data
 
 
 class LimitError(ScriptError):

@@ -5,9 +5,7 @@ what is needed to give them a meaning in a corrected text. If a counterpart is n
 the teacher decides. The assignment, the handed-in file and the student's progress each store versions.
 """
 
-import base64
 import re
-import zlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
@@ -16,6 +14,7 @@ from typing import Annotated, NamedTuple
 import attrs
 import msgspec
 
+from raftviz.system.packed_files import pack_base64, unpack_base64
 from raftviz.teaching.lessons.markup.answer_settings import without_settings
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressChange
 
@@ -106,7 +105,7 @@ class AssignmentVersion:
     @property
     def text(self) -> str:
         """One word for ``read_version``. A search and replace in a text editor leaves it as it is."""
-        return base64.b64encode(zlib.compress(msgspec.json.encode(self))).decode()
+        return pack_base64(msgspec.json.encode(self))
 
     def earlier(self, item: ItemVersion, current: "AssignmentVersion") -> ItemVersion | None:
         """Return what an item of ``current`` was in this version, or None if it was added.
@@ -125,9 +124,8 @@ class AssignmentVersion:
 
 def read_version(text: str) -> AssignmentVersion | None:
     """Return the version with this ``AssignmentVersion.text``, or None if the text is damaged."""
-    with suppress(ValueError, zlib.error, msgspec.DecodeError, RecursionError):
-        data = zlib.decompressobj().decompress(base64.b64decode(text), _MAX_UNPACKED)
-        return msgspec.json.decode(data, type=AssignmentVersion)
+    with suppress(ValueError, msgspec.DecodeError, RecursionError):
+        return msgspec.json.decode(unpack_base64(text, _MAX_UNPACKED), type=AssignmentVersion)
     return None
 
 

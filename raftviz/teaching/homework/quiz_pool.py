@@ -4,14 +4,13 @@ The first line of the directive names the link for which the tests were drawn. E
 test, compressed with zlib and written in Base64.
 """
 
-import base64
-import zlib
 from contextlib import suppress
 from functools import partial
 from hashlib import blake2b
 
 import attrs
 
+from raftviz.system.packed_files import pack_base64, unpack_base64
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
 from raftviz.teaching.lessons.library.source import (
@@ -71,14 +70,11 @@ def numbers_in_pool(numbers: range, assignment_id: str) -> range:
 
 def pool_line(text: str) -> str:
     """Return the line that stores a test."""
-    return base64.b64encode(zlib.compress(text.encode(), level=9)).decode()
+    return pack_base64(text.encode(), level=9)
 
 
 def _unpacked(line: str) -> str:
     """Return the test in a line. It never takes more memory than a lesson. Raises LessonNotFoundError."""
-    with suppress(ValueError, zlib.error):
-        stream = zlib.decompressobj()
-        data = stream.decompress(base64.b64decode(line, validate=True), MAX_SIZE)
-        if stream.eof:
-            return data.decode()
+    with suppress(ValueError):
+        return unpack_base64(line, MAX_SIZE).decode()
     raise LessonNotFoundError("a test in the assignment is damaged; get the file again")
