@@ -19,6 +19,7 @@ from raftviz.raft.rules import RULES, Rules
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import decode_text
+from raftviz.system.text_rules import elided
 from raftviz.teaching.write_raft.exercises import NAMES
 
 NESTED_TOO_DEEPLY = "the code is nested too deeply"
@@ -236,7 +237,7 @@ def _text_of(error: BaseException) -> str:
             text += did_you_mean(error.name, dir(error.obj))
     except BaseException:  # noqa: BLE001 - the exception can belong to the student's code
         return ""
-    return text if len(text) <= _MOST_CHARACTERS else f"{text[: _MOST_CHARACTERS - 1]}…"
+    return elided(text, _MOST_CHARACTERS)
 
 
 def changed_rules(before: str, after: str, rules: Collection[str]) -> set[str]:

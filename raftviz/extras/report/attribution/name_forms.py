@@ -5,7 +5,7 @@ from functools import lru_cache
 
 from raftviz.core.recordings.address_map import is_reserved
 from raftviz.core.recordings.schema import NOBODY
-from raftviz.system.text_rules import LONGEST_NAME, without_control_characters
+from raftviz.system.text_rules import LONGEST_NAME, elided, without_control_characters
 
 _NOBODY = ("", "-", "-1", "none", "nil", "<nil>", "null", NOBODY)
 
@@ -66,7 +66,7 @@ def is_program_file(stem: str) -> bool:
 def allowed_name(name: str) -> str:
     """Return a name that a server in a recording can have."""
     name = without_control_characters(f"server {name}" if is_reserved(name) else name)
-    return name if len(name) <= LONGEST_NAME else f"{name[: LONGEST_NAME - 1]}…"
+    return elided(name, LONGEST_NAME)
 
 
 def natural_order(name: str) -> list[tuple[int, str]]:

@@ -27,7 +27,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.partition import groups_of
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _LONGEST_COMMAND = 10
 
@@ -168,9 +168,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         )
     if operation is not None:
         passenger = passenger_of(operation.command.text)
-        command = for_display(passenger or operation.command.text)
-        if len(command) > _LONGEST_COMMAND:
-            command = command[: _LONGEST_COMMAND - 1] + "…"
+        command = elided(for_display(passenger or operation.command.text), _LONGEST_COMMAND)
         command += "'s seat" if passenger else ""
         return state(
             command,

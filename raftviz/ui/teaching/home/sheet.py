@@ -7,6 +7,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.sizes import CAPTION_PX, DETAIL_PX, ROLE_PX, TITLE_PX
 from raftviz.ui.base.widgets.buttons import OptionButton, option_button
 from raftviz.ui.base.widgets.labels import text_label
@@ -38,7 +39,7 @@ class HomeRequests(QObject):
 
 def shortened(name: str) -> str:
     """Return a name that fits on a button."""
-    return name if len(name) <= _LONGEST else f"{name[: _LONGEST - 1].rstrip()}…"
+    return elided(name, _LONGEST)
 
 
 def text_button(id_: str, text: str, run: Callable[[], object], tip: str = "") -> OptionButton:
