@@ -7,7 +7,6 @@ import click
 
 from raftviz.cli import output
 from raftviz.cli.option_types import FILE, IntRange
-from raftviz.compat.rounds.exams import LAST_EDITION, source_of_edition
 from raftviz.files.output_file import OutputFile
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
@@ -43,13 +42,6 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     help="Print the exam in this file again, such as exam.raftviz-exam.",
 )
 @click.option(
-    "--seed",
-    type=IntRange(0, exams.MOST_SEED),
-    help="Repeat an exam of an earlier release, with the options that its key shows. "
-    "Its groups can have different cases in their puzzles.",
-)
-@click.option("--edition", type=IntRange(1, LAST_EDITION), hidden=True)
-@click.option(
     "--replace",
     type=IntRange(1, exams.MOST_QUESTIONS),
     multiple=True,
@@ -68,8 +60,6 @@ def exam(
     questions: int | None,
     groups: int | None,
     saved: Path | None,
-    seed: int | None,
-    edition: int | None,
     replace: tuple[int, ...],
     title: str | None,
     paper: str | None,
@@ -86,11 +76,11 @@ def exam(
         output.exit_with_error(f"the name of the exam must end in .pdf, not “{out.name}”")
     if len(title or "") > exams.LONGEST_TITLE:
         output.exit_with_error(f"the title can have at most {exams.LONGEST_TITLE} characters")
-    if saved and (topics or questions or groups or edition or seed is not None):
+    if saved and (topics or questions or groups):
         output.exit_with_error(
             "a saved exam keeps its questions; with --from, use only --replace, --title and --paper"
         )
-    if replace and seed is None and not saved:
+    if replace and not saved:
         output.exit_with_error(
             "--replace needs --from with the file of the exam, which its key names"
         )
@@ -99,7 +89,7 @@ def exam(
         if opened:
             choices = opened.choices(exams.random_seed(), replace)
         else:
-            choices = _choices(topics, questions, groups or exams.GROUPS, seed, edition, replace)
+            choices = _choices(topics, questions, groups or exams.GROUPS)
         omitted = choices.omitted_topics()
     if title is None:
         title = opened.title if opened else exams.TITLE
@@ -140,19 +130,8 @@ def _reprint_command(out: Path) -> str:
     return terminal_command("lessons", "exam", out, "--from", exam_path(out))
 
 
-def _choices(
-    topics: str,
-    questions: int | None,
-    groups: int,
-    seed: int | None,
-    edition: int | None,
-    replace: tuple[int, ...],
-) -> exams.ExamChoices:
-    """Return the choices for a new exam, or for an exam with a seed. Raises ValueError."""
+def _choices(topics: str, questions: int | None, groups: int) -> exams.ExamChoices:
+    """Return the choices for a new exam. Raises ValueError."""
     names = (*dict.fromkeys(topics.lower().replace(",", " ").split() or exams.USUAL_TOPICS),)
     questions = questions or min(exams.QUESTIONS, exams.most_questions(names))
-    number = exams.random_seed() if seed is None else seed
-    choices = exams.ExamChoices(names, questions, groups, number, replace)
-    if seed is None and not edition:
-        return choices
-    return attrs.evolve(choices, source=source_of_edition(edition or 1))
+    return exams.ExamChoices(names, questions, groups, exams.random_seed())

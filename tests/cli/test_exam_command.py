@@ -1,7 +1,6 @@
 """``raftviz lessons exam`` writes the sheets and a separate key, or one message."""
 
 import re
-from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -21,8 +20,9 @@ def saved(sheets: Path, *options: str):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("qapp")
-def test_three_questions_need_two_pages_for_each_group(tmp_path: Path) -> None:
-    options = "--topics elections,commit --questions 3 --groups 2 --seed 1 --paper letter"
+def test_three_questions_need_two_pages_for_each_group(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr("raftviz.teaching.exams.exam.random_seed", lambda: 1)
+    options = "--topics elections,commit --questions 3 --groups 2 --paper letter"
     assert CliRunner().invoke(exam, [str(tmp_path / "a.pdf"), *options.split()]).exit_code == 0
     pages = {
         path.name: len(re.findall(rb"/Type /Page\b", path.read_bytes()))
@@ -37,12 +37,11 @@ def test_three_questions_need_two_pages_for_each_group(tmp_path: Path) -> None:
         "a.pdf --topics elektions",
         "a.pdf --topics persistence --questions 3",
         "a.pdf --groups 7",
-        "a.pdf --seed 1 --replace 4",
         "a.pdf --replace 1",
         "a.pdf --from missing.raftviz-exam",
         "a.pdf --from STORED --replace 5",
         "a.pdf --from STORED --groups 2",
-        "a.pdf --from STORED --seed 0",
+        "a.pdf --seed 1",
         "a.txt",
         "missing/a.pdf",
         "notes.pdf",
@@ -55,32 +54,6 @@ def test_bad_input_writes_no_file(arguments: str, tmp_path: Path) -> None:
     out, *options = (str(STORED) if word == "STORED" else word for word in arguments.split())
     assert CliRunner().invoke(exam, [str(folder / out), *options]).exit_code == 2
     assert [path.name for path in folder.iterdir()] == ["notes-key.pdf"]
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("qapp")
-@pytest.mark.parametrize(
-    ("options", "is_new"),
-    [("", True), ("--seed 7", False), ("--seed 7 --edition 4", False), ("--edition 4", False)],
-)
-def test_only_a_new_exam_follows_the_recipes_of_today(
-    options: str, is_new: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("raftviz.teaching.exams.exam.random_seed", lambda: 7)
-    arguments = f"--topics terms --questions 1 --groups 1 {options}".split()
-    before = saved(tmp_path / "a.pdf", *arguments)
-    monkeypatch.setitem(RECIPES, "terms", RECIPES["terms"][:0:-1])
-    assert (saved(tmp_path / "b.pdf", *arguments) != before) == is_new
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("qapp")
-def test_a_seed_without_an_edition_gives_the_first_edition(tmp_path: Path) -> None:
-    plain, first, second = (
-        saved(tmp_path / "a.pdf", *f"--force --questions 1 --groups 1 --seed 7 {edition}".split())
-        for edition in ("", "--edition 1", "--edition 2")
-    )
-    assert plain == first != second
 
 
 @pytest.mark.slow
@@ -108,24 +81,6 @@ def test_the_file_that_is_read_never_changes(options: str, code: int, tmp_path: 
     result = CliRunner().invoke(exam, [str(sheets), "--from", str(path), *options.split()])
     assert (result.exit_code, sheets.exists()) == (code, not code)
     assert path.read_bytes() == STORED.read_bytes()
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("qapp")
-@pytest.mark.parametrize(
-    ("options", "hashed"),
-    [
-        ("--seed 7", "6869d262a0f8"),
-        ("--seed 3 --edition 4 --topics puzzles,terms --questions 5 --groups 3 --replace 2", "7f98ef05e6d7"),
-    ],
-)  # fmt: skip
-def test_a_seed_always_gives_the_same_file(options: str, hashed: str, tmp_path: Path) -> None:
-    saved(tmp_path / "a.pdf", *options.split())
-    assert sha256((tmp_path / "a.raftviz-exam").read_bytes()).hexdigest()[:12] == hashed
-
-
-def test_the_help_names_no_edition() -> None:
-    assert "edition" not in CliRunner().invoke(exam, ["--help"]).output
 
 
 @pytest.mark.long

@@ -68,7 +68,7 @@ WRITERS = {
 if sys.platform != "linux":
     del WRITERS["data/applications/raftviz.desktop"]
 
-EXAM = "lessons exam exam.pdf --topics elections --questions 1 --groups 1 --seed 1"
+EXAM = "lessons exam exam.pdf --topics elections --questions 1 --groups 1"
 CREATORS = {
     "new.md": "lessons new new.md",
     "new.py": "lab new new.py",

@@ -11,9 +11,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 
-from raftviz.cli.exam import exam
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
@@ -21,7 +19,6 @@ from raftviz.teaching.homework.page_form import hand_in_data
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.exams import pages
 from tests.course import shipped_lessons
 from tests.files import stored_meaning
 from tests.teaching.homework.page_items import page_items
@@ -131,16 +128,3 @@ class TestProgress:
 def test_a_slide_keeps_its_questions_and_chosen_stops(number):
     slide = read_plan((FILES / "stops.plan.md").read_bytes()).slides[number]
     assert stored_meaning.slide_contents(slide, FILES) == stored("slides")[number]
-
-
-def test_the_options_of_an_exam_print_the_same_questions_and_key(qapp, tmp_path, monkeypatch):
-    printed = []
-
-    def note(drawn, *_, **__) -> bytes:
-        printed.append(as_json([*stored_meaning.exam_parts(drawn)]))
-        return b"%PDF-"
-
-    monkeypatch.setattr(pages, "exam_pdf", note)
-    arguments = [str(tmp_path / "exam.pdf"), *stored("exam")["options"].split()]
-    assert CliRunner().invoke(exam, arguments).exit_code == 0
-    assert printed == 2 * [stored("exam")["parts"]]

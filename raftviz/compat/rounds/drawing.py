@@ -19,7 +19,7 @@ def round_of_test(edition: int, topic: str, draw: int) -> Round:
     chance = Random(f"{topic} {draw}")
     if edition < 3:
         return _round_on_clock(topic, draw, chance)
-    table = whiteboard_recipes(edition, topic)
+    table = _whiteboard_recipes(edition, topic)
     recipes = Random(topic).sample(table, len(table))
     size, place = len(recipes) - _DIFFERENT_ROUNDS + 1, draw % len(recipes)
     in_group = place % size
@@ -29,7 +29,7 @@ def round_of_test(edition: int, topic: str, draw: int) -> Round:
 
 
 @cache
-def whiteboard_recipes(edition: int, topic: str) -> tuple[Recipe, ...]:
+def _whiteboard_recipes(edition: int, topic: str) -> tuple[Recipe, ...]:
     """Return the recipes of a topic in the tests of the editions 3 to 5."""
     tables = json.loads(asset_path("progress", "round-recipes.json").read_bytes())
     rows = tables[str(edition)][topic]

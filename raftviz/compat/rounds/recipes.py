@@ -15,11 +15,10 @@ from raftviz.teaching.rounds.situation import UnfitError
 
 @attrs.frozen
 class ClockRecipe:
-    """Prepares a situation in which Raft's answer has the reason ``case``, for these sizes of the cluster."""
+    """Prepares a situation in which Raft's answer has the reason ``case``."""
 
     case: Case
     prepare: Callable[[RoundBuilder], OpenDecision]
-    sizes: tuple[int, ...] = (3, 5)
 
     def play(self, builder: RoundBuilder) -> OpenDecision:
         """Prepare the situation, and return its decision. Raises UnfitError."""
@@ -31,17 +30,13 @@ class ClockRecipe:
 
 @attrs.frozen
 class TopicRecipes:
-    """In ``acts``, the server must do something, such as vote. In ``holds_back``, it must not.
-
-    In an exam, the topic ``related`` supplies situations, so that two parts are not alike.
-    """
+    """In ``acts``, the server must do something, such as vote. In ``holds_back``, it must not."""
 
     acts: tuple[ClockRecipe, ...]
     holds_back: tuple[ClockRecipe, ...]
-    related: str = ""
 
 
-_FIVE, _LENGTHS = (5,), (-1, 0, 1)
+_LENGTHS = (-1, 0, 1)
 _KINDS = ("RequestVote", "AppendEntries", "AppendEntriesResponse")
 
 _NEXT_TERM = ClockRecipe(d.LOG_UP_TO_DATE, votes.next_term)
@@ -60,11 +55,10 @@ FROZEN_RECIPES = {
     "one-vote": TopicRecipes(
         (_NEXT_TERM, ClockRecipe(d.SAME_CANDIDATE, votes.repeated_request)),
         (ClockRecipe(d.ALREADY_VOTED, votes.second_candidate),),
-        related="up-to-date",
     ),
     "majority": TopicRecipes(
-        (ClockRecipe(d.ENOUGH_VOTES, votes.deciding_vote, (3, 5, 5, 5)),),
-        tuple(ClockRecipe(d.TOO_FEW_VOTES, partial(votes.too_few_votes, is_repeated=r), _FIVE) for r in (False, True)),
+        (_DECIDING_VOTE,),
+        tuple(ClockRecipe(d.TOO_FEW_VOTES, partial(votes.too_few_votes, is_repeated=r)) for r in (False, True)),
     ),
     "step-down": TopicRecipes(
         tuple(ClockRecipe(d.HIGHER_TERM, partial(votes.higher_term, kind=kind)) for kind in _KINDS),
@@ -77,19 +71,17 @@ FROZEN_RECIPES = {
     "conflicts": TopicRecipes(
         (ClockRecipe(d.CONFLICT, logs.conflicting_entry),),
         (ClockRecipe(d.NO_CONFLICT, logs.late_request),),
-        related="consistency",
     ),
     "leader-commit": TopicRecipes(
-        (ClockRecipe(d.ENOUGH_COPIES, partial(logs.copies, are_enough=True), (3, 5, 5, 5)),),
-        (ClockRecipe(d.TOO_FEW_COPIES, partial(logs.copies, are_enough=False), _FIVE),),
-        related="figure-8",
+        (ClockRecipe(d.ENOUGH_COPIES, partial(logs.copies, are_enough=True)),),
+        (ClockRecipe(d.TOO_FEW_COPIES, partial(logs.copies, are_enough=False)),),
     ),
     "follower-commit": TopicRecipes(
         (
-            ClockRecipe(d.LEADER_COMMIT, partial(logs.uncommitted_entry, has_news=True), _FIVE),
+            ClockRecipe(d.LEADER_COMMIT, partial(logs.uncommitted_entry, has_news=True)),
             ClockRecipe(d.LAST_CHECKED, logs.unchecked_entries),
         ),
-        (ClockRecipe(d.LEADER_COMMIT, partial(logs.uncommitted_entry, has_news=False), _FIVE),),
+        (ClockRecipe(d.LEADER_COMMIT, partial(logs.uncommitted_entry, has_news=False)),),
     ),
     "up-to-date": TopicRecipes(
         (
@@ -104,7 +96,6 @@ FROZEN_RECIPES = {
     "figure-8": TopicRecipes(
         (ClockRecipe(d.OWN_TERM_ON_TOP, partial(logs.figure_8, has_own_entry=True)),),
         (ClockRecipe(d.EARLIER_TERM, partial(logs.figure_8, has_own_entry=False)),),
-        related="leader-commit",
     ),
     "saving": TopicRecipes(
         (

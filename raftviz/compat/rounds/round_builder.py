@@ -1,7 +1,7 @@
 """Prepare the situation of a round with ordinary actions, and write them down as statements of a scenario.
 
-A recipe needs only three parts: ``me``, who decides, and the other servers ``a`` and ``b``. In a cluster of
-five, ``a`` and ``b`` each have a twin that stays on their side. So any two parts are a majority.
+A recipe needs only three parts: ``me``, who decides, and the other servers ``a`` and ``b``. The cluster has
+five servers, so ``a`` and ``b`` each have a twin that stays on their side. Any two parts are a majority.
 """
 
 from collections.abc import Callable, Iterable
@@ -52,7 +52,7 @@ class RoundBuilder:
         )
         self.world = World.at(history)
         self.me, self.a, self.b, *twins = chance.sample(range(1, servers + 1), servers)
-        self.twins = dict(zip((self.a, self.b), twins, strict=False))
+        self.twins = dict(zip((self.a, self.b), twins, strict=True))
         self._values = chance.sample(range(1, 10), 9)
 
     def server(self, server: int) -> Server:

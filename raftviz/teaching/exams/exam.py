@@ -10,13 +10,7 @@ from msgspec import Meta
 
 from raftviz.system.generators import result_of
 from raftviz.system.plurals import counted
-from raftviz.teaching.exams.question import (
-    CURRENT_SOURCE,
-    QUESTION_POINTS,
-    ExamQuestion,
-    drawing_question,
-)
-from raftviz.teaching.exams.source import ExamSource
+from raftviz.teaching.exams.question import QUESTION_POINTS, ExamQuestion, drawing_question
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import BOXES, SUBJECTS, TOPICS
 
@@ -25,10 +19,10 @@ EXAM_SUBJECTS = {**SUBJECTS, "puzzles": ("Puzzles about logs", (*PUZZLES,))}
 USUAL_TOPICS = ("elections", "replication", "commit")
 QUESTIONS, GROUPS = 3, 2
 """The usual numbers of questions and groups."""
-MOST_QUESTIONS, MOST_SEED, LONGEST_TITLE = 10, 999_999_999, 120
+MOST_QUESTIONS, LONGEST_TITLE = 10, 120
 _MOST_FOR_A_RULE = 2
 
-QuestionCache = dict[tuple[str, str, int, ExamSource], ExamQuestion]
+QuestionCache = dict[tuple[str, str, int], ExamQuestion]
 """The questions that were drawn, by the arguments of ``drawing_question``."""
 
 
@@ -47,7 +41,6 @@ class ExamChoices:
     seed: int
     replaced: tuple[int, ...] = ()
     saved: tuple[ExamQuestion, ...] = ()
-    source: ExamSource = CURRENT_SOURCE
 
     def rules(self) -> list[str]:
         """Return the id in ``TOPICS`` or ``PUZZLES`` of each question. Raises ValueError with a message for the user."""
@@ -131,7 +124,7 @@ def most_questions(topics: Sequence[str]) -> int:
 
 def random_seed() -> int:
     """Return a seed that students cannot guess."""
-    return 1 + secrets.randbelow(MOST_SEED)
+    return secrets.randbits(64)
 
 
 def group_name(group: int) -> str:
@@ -149,7 +142,7 @@ def drawing_exam(
             questions.append(choices.saved[number - 1])
             continue
         seed = f"{choices.seed} {number} {choices.replaced.count(number)}"
-        drawn = rule, seed, choices.groups, choices.source
+        drawn = rule, seed, choices.groups
         if drawn not in cache:
             cache[drawn] = yield from drawing_question(*drawn)
         questions.append(cache[drawn])

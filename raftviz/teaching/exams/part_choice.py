@@ -55,17 +55,6 @@ def choose_recipes(rng: Random, topic: str) -> list[Recipe]:
     return [part.recipe for part in best]
 
 
-def repeat_recipes(rng: Random, topic: str) -> list[Recipe]:
-    """Return the recipes of a question beyond Figure 2 in an exam with a seed. This draw must never change."""
-    tried = _try_recipes(rng, topic)
-    outcomes = [[part for part in tried if part.acts == acts] for acts in (True, False)]
-    while True:
-        single, double = rng.sample(outcomes, 2)
-        parts = [rng.choice(single), *rng.sample(double, 2)]
-        if parts[1].refuted != parts[2].refuted and _has_traps(TOPICS[topic].form, *parts):
-            return [part.recipe for part in parts]
-
-
 def _has_traps(form: QuestionForm, *parts: _TriedRecipe) -> bool:
     """Return whether enough of the form's traps lose points in these parts."""
     failing = [trap for trap in form.traps if any(trap in part.refuted for part in parts)]

@@ -39,7 +39,7 @@ def drawing_equal_puzzles(
     If the answers are yes and no, only their order can differ. So it returns after three groups.
     """
     numbers = count(chance.randrange(10**9))
-    first = yield from drawing_levels(topic, numbers)
+    first = yield from _drawing_levels(topic, numbers)
     drawn, is_rotated = [first], topic == OCCUR
     while len(drawn) < groups:
         shift = len(drawn) % len(LEVELS) if is_rotated else 0
@@ -47,16 +47,16 @@ def drawing_equal_puzzles(
         for model in first[shift:] + first[:shift]:
             puzzle = yield from _drawing_like(model, numbers)
             puzzles.append(puzzle)
-        answers = answers_of(puzzles)
-        if is_rotated or (len({*answers}) > 1 and answers not in map(answers_of, drawn)):
+        answers = _answers_of(puzzles)
+        if is_rotated or (len({*answers}) > 1 and answers not in map(_answers_of, drawn)):
             drawn.append(puzzles)
     return drawn
 
 
-def drawing_levels(topic: str, numbers: Iterator[int]) -> Generator[None, None, list[Puzzle]]:
+def _drawing_levels(topic: str, numbers: Iterator[int]) -> Generator[None, None, list[Puzzle]]:
     """Return a puzzle of each level. No answer fits all of them."""
     puzzles: list[Puzzle] = []
-    while len({*answers_of(puzzles)}) < 2:
+    while len({*_answers_of(puzzles)}) < 2:
         puzzles = []
         for level in LEVELS:
             puzzle = yield from _drawing(topic, next(numbers), level)
@@ -64,7 +64,7 @@ def drawing_levels(topic: str, numbers: Iterator[int]) -> Generator[None, None, 
     return puzzles
 
 
-def answers_of(puzzles: list[Puzzle]) -> tuple[str, ...]:
+def _answers_of(puzzles: list[Puzzle]) -> tuple[str, ...]:
     """Return the answer to each puzzle."""
     return tuple(puzzle.answer for puzzle in puzzles)
 

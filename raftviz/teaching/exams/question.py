@@ -5,8 +5,7 @@ holds back. All groups get the same cases and sizes of the cluster, so they are 
 numbers differ.
 """
 
-from collections.abc import Callable, Generator
-from functools import partial
+from collections.abc import Generator
 from itertools import count
 from random import Random
 from typing import Annotated
@@ -19,10 +18,9 @@ from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.teaching.exams.part_choice import choose_recipes, repeat_recipes
+from raftviz.teaching.exams.part_choice import choose_recipes
 from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_equal_puzzles, puzzle_part
 from raftviz.teaching.exams.question_part import MOST_ENTRIES, ExamPart, Text, part_of
-from raftviz.teaching.exams.source import DrawSituation, ExamSource
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation, UnfitError
 from raftviz.teaching.rounds.topics import TOPICS, QuestionForm
@@ -51,22 +49,18 @@ class ExamQuestion:
     parts: Annotated[tuple[_PartsOfGroup, ...], Meta(min_length=1, max_length=MOST_GROUPS)]
 
 
-def drawing_question(
-    topic: str, seed: str, groups: int, source: ExamSource
-) -> Generator[None, None, ExamQuestion]:
+def drawing_question(topic: str, seed: str, groups: int) -> Generator[None, None, ExamQuestion]:
     """Return a question about a topic. Yield after each few milliseconds of work.
 
     Equal arguments give equal questions. Further groups do not change the parts of the first groups.
     """
     chance = Random(f"{topic} {seed}")
     if kind := PUZZLES.get(topic):
-        puzzles = yield from source.puzzles(topic, chance, groups)
+        puzzles = yield from drawing_equal_puzzles(topic, chance, groups)
         by_group = tuple((*map(puzzle_part, of_group),) for of_group in puzzles)
         return ExamQuestion(topic, kind.title, kind.task, by_group)
     form = TOPICS[topic].form
-    situations = source.situations(chance, topic) or recipe_situations(
-        chance, topic, repeat_recipes
-    )
+    recipes = choose_recipes(chance, topic)
     drawn: list[tuple[ExamPart, ...]] = []
     seen: set[object] = set()
     for group, order in enumerate(_orders(chance)[:groups]):
@@ -75,7 +69,7 @@ def drawing_question(
         while not parts or _answers(parts) in taken:
             parts = []
             for at in order:
-                parts.append(_draw_part(situations[at], form, seen))
+                parts.append(_draw_part(recipes[at], chance, form, seen))
                 yield
         drawn.append((*parts,))
     return ExamQuestion(topic, form.title, form.task, (*drawn,))
@@ -91,34 +85,19 @@ def _orders(chance: Random) -> list[tuple[int, ...]]:
     return [order[at:] + order[:at] for order in ((0, 1, 2), (0, 2, 1)) for at in shifts]
 
 
-def recipe_situations(
-    chance: Random, topic: str, choose: Callable[[Random, str], list[Recipe]] = choose_recipes
-) -> list[DrawSituation]:
-    """Return a function for each part, which draws a situation. Only the first part has its outcome."""
-
-    def draw(recipe: Recipe) -> tuple[OpenDecision, World]:
-        situation = RoundSituation(recipe, chance, past_leaders=_PAST_LEADERS)
-        return situation.decision, situation.world
-
-    return [partial(draw, recipe) for recipe in choose(chance, topic)]
-
-
-CURRENT_SOURCE = ExamSource(recipe_situations, drawing_equal_puzzles)
-
-
-def _draw_part(draw: DrawSituation, form: QuestionForm, seen: set[object]) -> ExamPart:
+def _draw_part(recipe: Recipe, chance: Random, form: QuestionForm, seen: set[object]) -> ExamPart:
     """Return a part whose numbers are not in ``seen``, and add them."""
     for attempt in count():
         try:
-            decision, world = draw()
-            part = _prepared(decision, world, form)
+            situation = RoundSituation(recipe, chance, past_leaders=_PAST_LEADERS)
+            part = _prepared(situation.decision, situation.world, form)
         except UnfitError:
             if attempt >= _MOST_DRAWS:
                 raise
             continue
         given = part.given
         numbers = (
-            decision.case,
+            situation.decision.case,
             given.servers,
             given.state[0],
             given.log,

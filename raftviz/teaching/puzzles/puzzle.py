@@ -1,6 +1,6 @@
 """Draw a puzzle: try random logs until the solver finds that they have the difficulty of a level.
 
-Tests and exams of earlier releases store only the numbers of their puzzles, so each number must keep its logs.
+Stored tests have only the numbers of their puzzles, so each number must keep its logs.
 """
 
 from collections.abc import Generator

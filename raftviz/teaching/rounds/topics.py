@@ -186,7 +186,4 @@ SUBJECTS = {
     "snapshots": ("Snapshots", ("snapshots",)),
     "members": ("Changes of members", ("members",)),
 }
-"""The broad topics that teachers choose for exams and tests, by name: a title and the ids of ``TOPICS``.
-
-An exam takes the ids in this order, so another order would change the exams that earlier releases repeat from a seed.
-"""
+"""The broad topics that teachers choose for exams and tests, by name: a title and the ids of ``TOPICS``."""

@@ -1,22 +1,18 @@
 """The key of an exam is Raft's answer to what the sheet shows, and groups get the same cases in other orders."""
 
 import re
-from functools import partial
-from hashlib import sha256
 from random import Random
 
 import pytest
 
-from raftviz.compat.rounds.exams import source_of_edition
 from raftviz.core.sim.decisions.decision import CASES, READ_UNCONFIRMED, TOO_FEW_COPIES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam, topics_of
+from raftviz.teaching.exams.part_choice import choose_recipes
 from raftviz.teaching.exams.question import (
-    CURRENT_SOURCE,
     MOST_GROUPS,
     ExamQuestion,
     _draw_part,
     _orders,
-    recipe_situations,
 )
 from raftviz.teaching.exams.question_part import ExamPart, Given
 from raftviz.teaching.exams.reasons import RULES
@@ -25,8 +21,6 @@ from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.situation import RoundSituation
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
 from raftviz.teaching.rounds.wrong_rules import WRONG_RULES
-
-ON_CLOCK = source_of_edition(1)
 
 
 def solve(given: Given) -> object:
@@ -110,9 +104,8 @@ def test_every_rule_has_a_topic_and_a_sentence_for_the_key() -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
-@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK, source_of_edition(2)])
-def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str, source) -> None:
-    (question,) = draw_exam(ExamChoices((topic,), 1, 4, seed=1, source=source)).questions
+def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 4, seed=1)).questions
     keys = [tuple(part.answer for part in parts) for parts in question.parts]
     assert keys == [tuple(solve(part.given) for part in parts) for parts in question.parts]
     assert len({*keys[:3]}) == 3
@@ -122,7 +115,7 @@ def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str, s
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", ["consistency", "conflicts", "follower-commit"])
 def test_the_parts_of_a_question_are_different_cases(topic: str) -> None:
-    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2, source=ON_CLOCK)).questions
+    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2)).questions
     cases = {
         (re.sub(r"\d", "", part.reason), part.given.entries == ()) for part in question.parts[0]
     }
@@ -144,22 +137,17 @@ def test_the_parts_of_a_new_question_have_three_different_reasons(topic: str) ->
         assert len(reasons) == 3, seed
 
 
+def situations_of(topic: str, seed: int) -> list[RoundSituation]:
+    chance = Random(seed)
+    recipes = choose_recipes(chance, topic)
+    return [RoundSituation(recipe, chance, past_leaders=5) for recipe in recipes]
+
+
 @pytest.mark.slow
 def test_each_question_on_reads_has_a_fresh_response_without_a_majority() -> None:
     for seed in range(6):
-        parts = (draw() for draw in recipe_situations(Random(seed), "reads"))
-        assert any(asked.case is READ_UNCONFIRMED and asked.read.is_fresh for asked, _ in parts)
-
-
-@pytest.mark.slow
-def test_an_exam_with_a_seed_stays_the_same_beyond_figure_2() -> None:
-    choices = ExamChoices(("clients", "reads", "snapshots", "members"), 8, 1, 5, source=ON_CLOCK)
-    facts = [
-        (part.given.state, part.given.log, part.given.fields, part.answer)
-        for question in draw_exam(choices).questions
-        for part in question.parts[0]
-    ]
-    assert sha256(repr(facts).encode()).hexdigest()[:12] == "babb46c8d8e6"
+        parts = (situation.decision for situation in situations_of("reads", seed))
+        assert any(asked.case is READ_UNCONFIRMED and asked.read.is_fresh for asked in parts)
 
 
 @pytest.mark.slow
@@ -169,12 +157,7 @@ def test_the_key_does_not_call_two_of_four_servers_a_majority() -> None:
 
 
 def part_of_each_recipe(topic: str) -> list[ExamPart]:
-    def draw(recipe, chance):
-        situation = RoundSituation(recipe, chance, past_leaders=5)
-        return situation.decision, situation.world
-
-    draws = (partial(draw, recipe, Random(1)) for recipe in RECIPES[topic])
-    return [_draw_part(drawing, TOPICS[topic].form, set()) for drawing in draws]
+    return [_draw_part(recipe, Random(1), TOPICS[topic].form, set()) for recipe in RECIPES[topic]]
 
 
 @pytest.mark.slow
@@ -189,7 +172,7 @@ def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str)
 def test_two_plausible_wrong_rules_lose_points_in_each_question(topic: str) -> None:
     traps = [rule for rule in WRONG_RULES[topic] if rule.id in TOPICS[topic].form.traps]
     for seed in range(15):
-        parts = [draw() for draw in recipe_situations(Random(seed), topic)]
+        parts = [(part.decision, part.world) for part in situations_of(topic, seed)]
         failing = {
             rule.id
             for rule in traps
@@ -270,14 +253,6 @@ def test_each_group_has_other_answers_to_its_puzzles(puzzles) -> None:
         assert len({tuple(part.answer for part in parts) for parts in groups}) == len(groups)
 
 
-@pytest.mark.long
-def test_with_a_seed_all_six_groups_have_other_answers_to_their_puzzles() -> None:
-    choices = ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1, source=ON_CLOCK)
-    for question in draw_exam(choices).questions:
-        keys = {tuple(part.answer for part in parts) for parts in question.parts}
-        assert len(keys) == MOST_GROUPS
-
-
 @pytest.mark.slow
 def test_all_groups_get_as_many_crashed_servers_and_impossible_logs(puzzles) -> None:
     for question in puzzles:
@@ -290,17 +265,15 @@ def test_all_groups_get_as_many_crashed_servers_and_impossible_logs(puzzles) -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", ["up-to-date", "consistency", "majority"])
-@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK])
-def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: str, source) -> None:
-    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2, source=source)).questions
+def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2)).questions
     refusals = [part for part in question.parts[0] if not part.answer]
     assert {"currentTerm" in part.reason for part in refusals} == {False}
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
-@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK])
-def test_the_task_explains_the_field_that_figure_2_lacks(topic: str, source) -> None:
-    (question,) = draw_exam(ExamChoices((topic,), 1, 2, seed=1, source=source)).questions
+def test_the_task_explains_the_field_that_figure_2_lacks(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 2, seed=1)).questions
     fields = {name for parts in question.parts for part in parts for name, _ in part.given.fields}
     assert ("last confirmed index" in fields) == ("last confirmed index" in question.task)

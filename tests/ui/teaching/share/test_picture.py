@@ -258,7 +258,7 @@ def test_each_export_names_the_font_that_a_log_needs(command, value, is_missing,
         ("export a.plan.md a.pdf --stops --step 3", True),
         ("lessons handout a.plan.md a.pdf", True),
         ("lessons handout a.plan.md a.html", False),
-        ("lessons exam a.pdf --title 座席 --seed 1 --groups 1", True),
+        ("lessons exam a.pdf --title 座席 --groups 1", True),
     ],
 )
 def test_a_title_needs_a_font_only_if_raftviz_paints_it(command, is_painted, monkeypatch) -> None:
