@@ -1,6 +1,5 @@
 """The ``raftviz`` command and some of its subcommands."""
 
-import copy
 import sys
 from collections import Counter
 from importlib import import_module
@@ -74,11 +73,9 @@ class _MainGroup(option_types.TypedGroup):
             is_lesson = kind_of_file(first) is DocumentKind.LESSON
             is_input = first == "-" or path_exists(first)
             if not (is_input or shipped or is_lesson or lesson_named(first)):
-                visible = [name for name, command in self.commands.items() if not command.hidden]
-                visible += CLUSTER_COMMANDS
                 output.exit_with_error(
                     f"“{first}” is not a command, a file or a scenario"
-                    + did_you_mean(first, [*visible, *shipped_scenarios()])
+                    + did_you_mean(first, [*self.list_commands(ctx), *shipped_scenarios()])
                 )
             args = ["open", *args]
         return super().resolve_command(ctx, args)
@@ -225,8 +222,7 @@ def bench(only: str | None, *, json_wanted: bool) -> None:
     real clusters with the library PySyncObj, which must be installed. These two benchmarks run only if you
     choose them with --only.
     """
-    # “explore” is the former name of the benchmark “search”.
-    chosen = (only or "").replace("explore", "search").split(",")
+    chosen = (only or "").split(",")
     names = [name for name in chosen if name] or DEFAULT_BENCHMARKS
     with output.exit_on(ValueError):
         for name in names:
@@ -241,13 +237,6 @@ def bench(only: str | None, *, json_wanted: bool) -> None:
     else:
         for name, figures in result.items():
             click.echo("\n".join(modules[name].lines(figures)))
-
-
-def _add_alias(name: str, command: click.Command) -> None:
-    """Also accept an old name of a command. The help does not list this name."""
-    alias = copy.copy(command)
-    alias.name, alias.hidden = name, True
-    main.add_command(alias)
 
 
 _OTHERS = (
@@ -265,5 +254,3 @@ _OTHERS = (
 )
 for other_command in (run, trace, actions, futures_command, *_OTHERS):
     main.add_command(other_command)
-_add_alias("acts", actions)
-_add_alias("explore", search_command)

@@ -181,7 +181,7 @@ def commands_in(group: click.Group, start: str = "") -> Iterator[tuple[str, clic
         command = group.get_command(context, name)
         if isinstance(command, click.Group):
             yield from commands_in(command, f"{start}{name} ")
-        elif not command.hidden:
+        else:
             yield start + name, command
 
 

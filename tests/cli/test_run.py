@@ -378,14 +378,6 @@ def test_actions_prints_all_statements() -> None:
     assert "until CONDITION [within DURATION]" in output
 
 
-@pytest.mark.parametrize(("former", "name"), [("acts", "actions"), ("explore", "search")])
-def test_a_former_name_of_a_command_still_works(former: str, name: str) -> None:
-    assert raftviz(former, "--help").output == raftviz(name, "--help").output.replace(
-        name, former, 1
-    )
-    assert f"\n  {former} " not in raftviz("--help").output
-
-
 def test_an_unknown_benchmark_is_rejected_with_a_suggestion() -> None:
     result = raftviz("bench", "--only", "simulatoin")
     assert result.exit_code == 2

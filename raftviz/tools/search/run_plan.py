@@ -56,19 +56,6 @@ SNAPSHOT_RULES = frozenset(
 )
 """The rules that matter only if servers take snapshots."""
 
-_FORMER_PROPERTY_NAMES = {
-    "acknowledged_not_lost": "correct_responses",
-    "applied_contiguous": "applied_in_order",
-    "commit_monotonic": "monotonic_commit_index",
-    "committed_durable": "durable_commits",
-    "committed_stays": "committed_entries_kept",
-    "durable_before_reply": "write_before_sending",
-    "progress_sound": "correct_match_index",
-    "snapshot_faithful": "correct_snapshots",
-    "term_monotonic": "monotonic_term",
-}
-"""The new name of each renamed property. ``raftviz search`` still accepts the old names."""
-
 
 @attrs.frozen
 class SearchGoal:
@@ -95,7 +82,6 @@ class SearchGoal:
             check_name("variant", variant, (NO_VARIANT, *VARIANTS))
         several = [variant_named(name).name for name in cls(variant).variants]
         variant = VARIANT_SEPARATOR.join(several) or NO_VARIANT
-        falls = _FORMER_PROPERTY_NAMES.get(falls, falls)
         check_name("property", falls or ANY_PROPERTY, PROPERTY_NAMES)
         if len(several) > 1:
             variant_rules(*several)
