@@ -39,7 +39,6 @@ from raftviz.teaching.lessons.library.source import (
 )
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.editions import todays_number
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
@@ -289,11 +288,11 @@ def _save_pictures(
     from raftviz.cli.lesson_pictures import check_picture_files, saving_pictures  # noqa: PLC0415 - imports Qt
 
     for source, lesson in sound.items():
-        if todays_number(lesson, step) > len(lesson.steps):
+        if step > len(lesson.steps):
             output.exit_with_error(
                 f"{source} has no step {step}; choose a step from 1 to {len(lesson.steps)}"
             )
-        check_picture_files(source, folder, todays_number(lesson, step))
+        check_picture_files(source, folder, step)
     for source in (source for source in wrong if source not in sound):
         output.print_warning(
             f"{source} gets no pictures, because it is not a lesson without errors"
@@ -301,7 +300,7 @@ def _save_pictures(
     pictures: dict[LessonSource, list[dict[str, str]]] = {source: [] for source in sound}
     for source, saved in pictures.items():
         try:
-            saved.extend(saving_pictures(source, folder, todays_number(sound[source], step)))
+            saved.extend(saving_pictures(source, folder, step))
         except ScriptError as error:
             wrong[source].append(LessonFault(error.line, error.message))
     return pictures

@@ -46,8 +46,6 @@ from raftviz.teaching.lessons.library.source import (
     LessonNotFoundError,
     LessonSource,
 )
-from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.editions import todays_number
 from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -178,7 +176,7 @@ class RunSource:
             if self.kind is DocumentKind.CLASS_PLAN:
                 return self._slide_session()
             run = LessonRun(catalog.read_with_pictures(self.generated or path))
-            for _ in begin_steps(run, range(self._chosen_steps(run.lesson).stop)):
+            for _ in begin_steps(run, range(self._chosen(len(run.lesson.steps)).stop)):
                 run.solve(run.current.step)
             run.session.history.hidden_variants = hidden_variants(run.lesson, run.steps)
             return run.session
@@ -190,10 +188,12 @@ class RunSource:
             if self.kind is DocumentKind.LESSON:
                 lesson = catalog.read_with_pictures(self.generated or path)
                 title = lesson.title
-                runs = [shared_step(lesson, at, self.level) for at in self._chosen_steps(lesson)]
+                runs = [
+                    shared_step(lesson, at, self.level) for at in self._chosen(len(lesson.steps))
+                ]
             else:
                 plan, shared = self._plan(), SharedSlides()
-                for at in self._chosen(len(plan.slides), self.step):
+                for at in self._chosen(len(plan.slides)):
                     shared.add(plan.slides[at], self._prepared(plan.slides[at]))
                 title, runs = plan.title, shared.runs
         if not runs:
@@ -222,7 +222,7 @@ class RunSource:
         if self.kind is not DocumentKind.CLASS_PLAN:
             return False
         slides = self._plan().slides
-        return picture_of(slides[self._chosen(len(slides), self.step)[0]].directives) != "stage"
+        return picture_of(slides[self._chosen(len(slides))[0]].directives) != "stage"
 
     def stop_pages(self) -> tuple[str, list["StopPage"]]:
         """Return the title of a class plan, and the pages of the chosen slides."""
@@ -233,7 +233,7 @@ class RunSource:
                 f"{self.name} is {self.kind.about}, but only a class plan has stops; remove --stops"
             )
         plan, pages = self._plan(), []
-        for at in self._chosen(len(plan.slides), self.step):
+        for at in self._chosen(len(plan.slides)):
             with _as_unreadable(Path(self.file)):
                 slide = plan.slides[at]
                 pages += result_of(stop_pages(slide.shown_title, self._prepared(slide)))
@@ -241,11 +241,9 @@ class RunSource:
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages
 
-    def _chosen_steps(self, lesson: Lesson) -> range:
-        return self._chosen(len(lesson.steps), self.step and todays_number(lesson, self.step))
-
-    def _chosen(self, count: int, number: int | None) -> range:
-        """Return a range with the index of step or slide ``number``, or all indexes for None."""
+    def _chosen(self, count: int) -> range:
+        """Return a range with the index of the chosen step or slide, or all indexes if none is chosen."""
+        number = self.step
         if number is None:
             return range(count)
         if number > count:
@@ -291,7 +289,7 @@ class RunSource:
 
     def _slide_session(self) -> "Session":
         slides = self._plan().slides
-        chosen = self._chosen(len(slides), self.step)
+        chosen = self._chosen(len(slides))
         if len(chosen) > 1:
             raise UnreadableError(
                 f"{self.name} is a class plan, whose slides have different runs; choose a slide from 1 to "

@@ -15,7 +15,6 @@ from raftviz.files.startup_document import open_document
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_with_pictures
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
-from raftviz.teaching.lessons.parsing.editions import todays_number
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
@@ -118,15 +117,15 @@ def _lesson(options: ScreenshotOptions) -> MainWindow:
         run = LessonRun(read_with_pictures(source))
     except (LessonNotFoundError, ScriptError) as error:
         raise UnreadableError(f"{options.lesson}: {error}") from error
-    steps, step = len(run.lesson.steps), todays_number(run.lesson, options.step)
-    if not 1 <= step <= steps:
+    steps = len(run.lesson.steps)
+    if not 1 <= options.step <= steps:
         raise UnreadableError(
             f"The lesson {options.lesson} has no step {options.step}. Choose a step from 1 to "
             f"{steps}."
         )
     window = still_window(run.session, options.theme or LIGHT, options.size)
     window.lessons.open(str(source))
-    window.lessons.steps.begin_at(step - 1)
+    window.lessons.steps.begin_at(options.step - 1)
     if options.at_ms is not None:
         go_to(window.controller.session, options.at_ms)
     return window

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING
 from raftviz.compat.archived_lessons import (
     ARCHIVED,
     UNNAMED_EDITIONS,
-    archived_step_ids,
     archived_text,
     first_edition,
 )
@@ -103,19 +102,6 @@ def archived_edition(name: str, edition: str) -> bytes:
     archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
     texts = (archived_text(archive, name).encode() for archive in archives)
     return next((data for data in texts if edition_of(data) == edition), b"")
-
-
-def todays_number(lesson: "Lesson", number: int) -> int:
-    """Convert a step number that a user gave, counted from 1, to the current edition.
-
-    If the number is too high, look it up in earlier editions, and return the number of the step
-    that has replaced it. Return any other number unchanged.
-    """
-    if number <= len(lesson.steps):
-        return number
-    former = (order[number - 1] for order in archived_step_ids(lesson.name) if number <= len(order))
-    heirs = map(lesson.ids.step_index, former)
-    return next((heir + 1 for heir in heirs if heir is not None), number)
 
 
 def work_keys(lesson: "Lesson") -> WorkKeys:
