@@ -141,7 +141,6 @@ const HandIn = (() => {
       name: normalName(name),
       student_id: normalId(id),
       items: {},
-      unclear_places: {},
       results: {},
       left_out: {},
       assignment_version: data.version,

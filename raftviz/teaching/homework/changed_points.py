@@ -22,7 +22,6 @@ SUFFIX = ".changed-points.json"
 _FORMAT = "raftviz changed points"
 
 _VERSION = 2
-"""A file without ``authors`` is written as version 1, which more releases can read."""
 
 
 class _Content(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
@@ -160,7 +159,7 @@ def _write(
 ) -> tuple[PointChange, ...]:
     if authors is None:
         authors = read_authors(path, assignment_id)
-    content = _Content(_FORMAT, _VERSION if authors else 1, assignment_id, tuple(changes), authors)
+    content = _Content(_FORMAT, _VERSION, assignment_id, tuple(changes), authors)
     text = json.dumps(msgspec.to_builtins(content), ensure_ascii=False, indent=2)
     if len(data := f"{text}\n".encode(errors="replace")) > MAX_SIZE:
         raise ScriptError(f"{path} would be too large. Write a shorter remark")

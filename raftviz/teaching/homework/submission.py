@@ -93,7 +93,6 @@ def submission_bytes(submission: Submission) -> bytes:
         "name": submission.name,
         "student_id": submission.student_id,
         "items": {id_: evidence_to_json(evidence) for id_, evidence in submission.evidence.items()},
-        "unclear_places": {},
         "results": dict(submission.results),
         "left_out": dict(submission.left_out),
         "assignment_version": submission.version,
