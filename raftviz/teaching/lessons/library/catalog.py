@@ -152,7 +152,7 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
     for folder in () if wanted in known else (shipped_folder(), *folders):
         for found in lessons_in(folder):
             known.setdefault(name_of(found), found)
-    if found_by_name := known.get(wanted) or generated_lesson(wanted):
+    if found_by_name := known.get(wanted):
         return found_by_name
     parts = {
         lesson_file.path: lesson_file.lesson.ids

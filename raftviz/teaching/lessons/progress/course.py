@@ -274,8 +274,7 @@ class Course:
         shipped = next((found for found in self._shipped if found.path.name == path.name), None)
         if summary := shipped or _own_lesson(path):
             return self._item(summary)
-        # Settings of earlier releases name a test by a path that does not exist.
-        number = number_of_test(path.stem)
+        number = number_of_test(file)
         return final_test_item(self._store, number) if number else None
 
 

@@ -38,7 +38,7 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         "logs": (write_etcd_logs(tmp_path), set(IDS)),
         "page": ([clone / "assets/lost-entry.html"], standard),
         "lesson": ([clone / "lessons/03-a-leader-falls.md"], standard),
-        "final test": (["final-test-1.md"], standard),
+        "final test": (["final-test-1"], standard),
         "plan": ([lesson_path("class-of-45-minutes.plan.md")], standard),
     }
     order, first = in_every_order([*documents]), {}
@@ -49,7 +49,10 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         before = person.session
         window.filing.let_go()
         window.statusBar().clearMessage()
-        window.opener.open_paths([str(path) for path in paths])
+        if kind == "final test":
+            window.lessons.open(*paths)
+        else:
+            window.opener.open_paths([str(path) for path in paths])
         qtbot.waitUntil(lambda before=before: person.session is not before or bool(person.status))
 
         session = person.session

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library import source
-from raftviz.teaching.lessons.library.catalog import all_lessons, shipped_folder
+from raftviz.teaching.lessons.library.catalog import all_lessons
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 
@@ -60,11 +60,8 @@ def test_a_generated_lesson_is_remembered_by_its_name_and_is_no_recent_file(wind
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(
-    "stored", ["final-test-12", str(shipped_folder() / "final-test-12.md")], ids=["name", "path"]
-)
-def test_the_home_page_continues_the_last_final_test(window, stored):
-    window.context.preferences.last_opened = stored
+def test_the_home_page_continues_the_last_final_test(window):
+    window.context.preferences.last_opened = "final-test-12"
     window.home.show()
     window.home.page.sheet.main_button.click()
     assert window.lessons.run.lesson.name == "final-test-12"
