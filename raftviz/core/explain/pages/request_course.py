@@ -18,7 +18,8 @@ from raftviz.core.explain.causes.request_attempts import (
 )
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.explain.pages.answer_form import MOST_WORDS, has_room
-from raftviz.core.explain.pages.roll_calls import copies_roll_call, sum_up
+from raftviz.core.explain.pages.roll_calls import copies_roll_call
+from raftviz.core.explain.pages.roll_words import sum_up
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.host import CRASHED

@@ -23,7 +23,7 @@ from raftviz.core.explain.causes.fates import (
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_words as words
 from raftviz.core.explain.pages.answer import RollCall, RollLine
-from raftviz.core.explain.pages.roll_words import ExchangeLine, RollWording, WhyFragment, sum_up
+from raftviz.core.explain.pages.roll_words import RollWording
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.moment_counts import (
@@ -42,11 +42,6 @@ from raftviz.raft.extensions.reasons import LOSE_QUORUM
 from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING, WIN_ELECTION
 from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
-
-__all__ = [
-    "ExchangeLine", "WhyFragment", "contacts_roll_call", "copies_roll_call", "election_roll_call",
-    "heartbeat_roll_call", "missing_copy_roll_call", "read_roll_call", "sum_up", "without_idle_causes",
-]  # fmt: skip
 
 _MOST_MISSED = 4
 """A line cites at most this many missed heartbeats, plus any earlier ones that a different action stopped."""

@@ -65,7 +65,8 @@ def _with_slides(
 
 def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
     """Ask for a file name, and save the slides as one handout."""
-    from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, ask_for_class_handout
+    from raftviz.ui.teaching.lessons.handouts.handout import ask_for_class_handout
+    from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 
     parts: list[HandoutPart] = []
 

@@ -12,6 +12,7 @@ from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
+from raftviz.core.explain.pages.roll_words import sum_up
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.possible_moves import possible_moves
 from raftviz.core.sim.units import ms
@@ -146,7 +147,7 @@ def roll_call_faults(kind, seed):
     for past in pasts(kind, seed):
         oracle = RecordOracle(past.moment)
         for roll_call in filter(None, all_roll_calls(past)):
-            words = roll_calls.sum_up(past, roll_call).text
+            words = sum_up(past, roll_call).text
             for fault in oracle.roll_call_faults(roll_call):
                 yield f"after {past.moment.count} events, {roll_call.label} ({words}): {fault}"
 
@@ -192,7 +193,7 @@ REPLACED_PARTITION = (
 
 
 def true_page(past, roll_call):
-    summary = roll_calls.sum_up(past, roll_call)
+    summary = sum_up(past, roll_call)
     sentence = WhySentence(say("{summary}.", summary=summary.text), summary.events)
     event = past.moment.count - 1
     return WhyAnswer(say("Why?"), (sentence,), event, roll_call=roll_call, blamed=summary.blamed)

@@ -7,6 +7,7 @@ from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.questions import all_questions
+from raftviz.core.explain.pages.roll_words import sum_up
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.selection import PickedEvent
 from raftviz.raft import reasons as why
@@ -59,7 +60,7 @@ def test_a_short_answer_keeps_the_fault_that_prevented_the_majority():
 
 def test_a_short_summary_keeps_two_faults_that_decide_only_together():
     past = past_of("cluster 3 seed=1; cut S1 -> S2; cut S3 -> S1; timeout S1; run 30ms")
-    summary = roll_calls.sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
+    summary = sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
     assert len(summary.blamed) == 2
 
 

@@ -8,6 +8,7 @@ from raftviz.core.explain.causes.fates import FROM_LEADER, Fate, exchange_at, ex
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault
 from raftviz.core.explain.pages import roll_calls, roll_words
+from raftviz.core.explain.pages.roll_words import sum_up
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.messages import ClientRequest, RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID
@@ -20,7 +21,7 @@ LED = f"{THREE}; timeout S1; run 100ms"
 
 
 def summary(past, roll_call, **limits):
-    return str(roll_calls.sum_up(past, roll_call, **limits).text)
+    return str(sum_up(past, roll_call, **limits).text)
 
 
 @pytest.mark.parametrize(
@@ -72,7 +73,7 @@ def test_servers_with_the_same_fate_and_blame_are_named_together():
 
 def test_a_summary_keeps_to_its_length_and_blames_only_what_it_names():
     past = past_of(f"{THREE}; cut S1 -> S2; timeout S1; run 18ms")
-    short = roll_calls.sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
+    short = sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
     assert str(short.text) == "your cut S1 → S2 at 0 ms stopped the vote request to S2"
     assert short.blamed == (0,)
 

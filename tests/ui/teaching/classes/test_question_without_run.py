@@ -8,7 +8,8 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, write_class_handout
+from raftviz.ui.teaching.lessons.handouts.handout import write_class_handout
+from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.ui.teaching.classes.class_window import begin, one_screen
 from tests.ui.teaching.homework.homework_window import ASSIGNMENT, answer, open_item, person, shown
 from tests.ui.teaching.share.pages import block_of, write_page

@@ -21,7 +21,8 @@ from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.base.widgets.save_dialog import CANNOT_WRITE
 from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
-from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, ask_for_class_handout
+from raftviz.ui.teaching.lessons.handouts.handout import ask_for_class_handout
+from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.diagram_picture import (
     MAX_WIDTH,

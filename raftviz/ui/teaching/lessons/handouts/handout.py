@@ -27,15 +27,6 @@ from raftviz.ui.teaching.lessons.handouts.handout_content import (
 )
 from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH, stage_descriptions
 
-__all__ = [
-    "HandoutPart",
-    "ask_for_class_handout",
-    "ask_for_handout",
-    "handout",
-    "write_class_handout",
-    "write_handout",
-]
-
 _PDF, _PAGE = ".pdf", ".html"
 _FILE_TYPES = {
     f"PDF (*{_PDF})": False,
