@@ -57,7 +57,9 @@ SYNONYMS = (
     "resign abdicate withdraw; redirect forward; start begin boot bootstrap initial; stop block stuck halt; "
     "forever endless infinite indefinitely livelock; clock time drift skew; lie malicious byzantine hacked; "
     "noop empty blank dummy; snapshot compaction checkpoint; two 2 both multiple several; three 3; four 4; "
-    "five 5; six 6; seven 7; odd even; theme mode; think believe; switch change; guarantee ensure prevent avoid; often interval frequency regularly; disturb disrupt depose"
+    "five 5; six 6; seven 7; odd even; theme mode; think believe; switch change; guarantee ensure prevent avoid; often interval frequency regularly; disturb disrupt depose; "
+    "welcome course; recording trace; screenshot picture image; edit rename; enlarge maximize; "
+    "violation contradiction; reduce less; text font"
 )
 """Words that learners use for the same thing, with semicolons between the groups. Endings do not matter."""
 

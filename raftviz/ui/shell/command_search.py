@@ -85,7 +85,7 @@ def matches_shortcut(typed: str, command: WindowCommand) -> bool:
 
 
 def _titles(command: WindowCommand) -> tuple[str, ...]:
-    return command.title, *command.formerly
+    return command.title, *command.other_titles
 
 
 def _quality(text: str, command: WindowCommand) -> int:

@@ -73,12 +73,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     *(command for commands in extras_table.parts("window commands") for command in commands),
     WindowCommand(
         "palette", "Search…", "Help", ("Ctrl+P", "Ctrl+Shift+P"),
-        "Ask a question, find a command, or paste logs.", _show_palette,
-        formerly=("All commands", "Command palette"),
+        "Open the command palette to ask a question, find a command, or paste logs.",
+        _show_palette,
     ),
     WindowCommand(
         "keys", "Keyboard shortcuts", "Help", ("?", "F1"),
-        "Show all keyboard shortcuts.", _show_shortcuts, formerly=("Keys", "Keyboard shortcuts"),
+        "Show all keyboard shortcuts.", _show_shortcuts,
     ),
     *view.COMMANDS,
     WindowCommand(

@@ -154,19 +154,19 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "present", "Presenter mode", "View", ("F11",),
         "Show only the picture and the open lesson, in full screen and with large text. Press Esc "
         "twice to leave the presenter mode. If a class plan is open, F5 begins at its first slide.",
-        lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
+        lambda c: c.get(PresenterMode).toggle(),
     ),
     WindowCommand(
         "present-next", "Presenter: forward", "View", ("PgDown",),
         "Go to the next important event, and after the last one to the next slide. The forward button of "
         "a presentation remote does the same. On a presented slide, so do Right and Down.",
-        lambda c: c.get(PresenterMode).forward(), _has_class, formerly=("Presenter: next event",),
+        lambda c: c.get(PresenterMode).forward(), _has_class,
     ),
     WindowCommand(
         "present-back", "Presenter: back", "View", ("PgUp",),
         "Go back to the previous important event. The back button of a presentation remote does the same. "
         "On a presented slide, so do Left and Up, and Home shows the first slide.",
-        lambda c: c.get(PresenterMode).back(), _has_class, formerly=("Presenter: previous event",),
+        lambda c: c.get(PresenterMode).back(), _has_class,
     ),
     WindowCommand(
         "swap-screens", "Presenter: swap the screens", "View", ("Shift+F11",),
@@ -190,13 +190,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Show or hide the speaker notes of the slide and the lesson step, or else the note of the "
         "last bookmark before the displayed time.",
         lambda c: c.get(PresenterMode).toggle_overlay("note"),
-        formerly=("Speaker's note",),
     ),
     WindowCommand(
         "theme", "Switch between light and dark", "View", ("Ctrl+T",),
         "Switch between the light and the dark theme.",
         lambda c: c.get(AppearanceController).toggle_theme(),
-        formerly=("Light or dark",),
     ),
     *(
         WindowCommand(
@@ -208,24 +206,20 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "larger", "Larger text", "View", ("Ctrl++", "Ctrl+="), "Make all text larger.",
         lambda c: c.get(AppearanceController).zoom(1),
-        formerly=("Larger words",),
     ),
     WindowCommand(
         "smaller", "Smaller text", "View", ("Ctrl+-",), "Make all text smaller.",
         lambda c: c.get(AppearanceController).zoom(-1),
-        formerly=("Smaller words",),
     ),
     WindowCommand(
         "usual-size", "Normal text size", "View", ("Ctrl+0",),
         "Reset the text to its normal size.", lambda c: c.get(AppearanceController).zoom(0),
-        formerly=("Words of the usual size", "Default text size"),
     ),
     WindowCommand(
         "reduced-motion", "Reduced motion", "View", ("Ctrl+Shift+M",),
         "Move messages in a few steps instead of smoothly.",
         lambda c: c.get(AppearanceController).set_reduced_motion(reduced=not c.preferences.reduced_motion),
         checked=lambda c: c.preferences.reduced_motion,
-        formerly=("Less motion", "Reduce motion"),
     ),
     *(
         WindowCommand(
@@ -242,12 +236,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "fit", "Show the whole timeline", "View", ("F",),
         "Zoom out until the timeline shows the whole branch.",
-        lambda c: c.get(TimelineView).fit_all(), formerly=("Whole timeline",),
+        lambda c: c.get(TimelineView).fit_all(),
     ),
     WindowCommand(
         "leave-mode", "Leave the current mode", "View", ("Esc",),
         "Leave the current mode, such as a comparison. If no mode is active, clear the selection.",
-        _leave_mode, says=_what_esc_does, formerly=("Leave the mode",),
+        _leave_mode, says=_what_esc_does,
     ),
     *(
         WindowCommand(
@@ -286,7 +280,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Give the whole window to the diagram, and zoom in on a period, such as one election.",
         lambda c: c.get(Layouts).toggle_diagram_size(),
         says=lambda c: "Shrink diagram" if c.arrangement.is_diagram_large else "Enlarge diagram",
-        formerly=("Maximize diagram",),
     ),
     WindowCommand.for_panel(
         # On a French keyboard, the key of 6 is also the minus of “Smaller text”.
@@ -301,7 +294,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "sessions", "Client sessions", "View", ("Shift+F3",),
         "Show or hide the data that each server stores about each client: the number of the client's last "
         "command, and the response.",
-        _toggle_sessions, formerly=("Sessions of clients",),
+        _toggle_sessions,
     ),
     WindowCommand.for_panel(
         PanelId.CLIENTS, "View", ("F5",),
@@ -313,7 +306,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
         PanelId.TRY_A_SETTING, "View", (),
         "Drag a slider, and see what changes with pipelining, batching, latency, PreVote or a slow disk.",
-        formerly=("What if?",),
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),

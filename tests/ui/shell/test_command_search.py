@@ -21,18 +21,11 @@ def test_every_command_is_found_first_by_its_title() -> None:
         assert find_commands(command.title, COMMANDS)[0].title == command.title
 
 
-@pytest.mark.slow
-def test_every_command_is_found_by_its_former_titles() -> None:
-    for command in COMMANDS:
-        for title in command.formerly:
-            assert command in find_commands(title, COMMANDS)[:2], title
-
-
 @pytest.mark.parametrize(
     ("typed", "id_"),
     [
         ("heal", "heal"),
-        ("lod", "theme"),
+        ("lad", "theme"),
         ("crash", "crash"),
         ("nee", "step"),
         ("part", "partition"),

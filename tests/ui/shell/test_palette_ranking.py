@@ -88,13 +88,24 @@ def test_a_name_of_a_guide_finds_it_first(index: ArticleIndex, typed: str) -> No
     assert not ranked_results(typed, [], index, (), is_question_open=False).lacks_answer
 
 
-@pytest.mark.parametrize("typed", ["Sequence diagram", "message chart", "both outcomes"])
+@pytest.mark.parametrize("typed", ["Sequence diagram", "message chart"])
 def test_the_usual_names_of_a_diagram_find_its_exports(index: ArticleIndex, typed: str) -> None:
     assert {"copy-diagram", "save-diagram"} <= {hit.target for hit in results(typed, index)[:4]}
 
 
-def test_both_outcomes_finds_the_comparison_first(index: ArticleIndex) -> None:
-    assert results("both outcomes", index)[0].target == "compare"
+@pytest.mark.parametrize(
+    ("typed", "id_"),
+    [
+        ("welcome", "welcome"), ("export trace", "export"), ("save picture", "picture"),
+        ("share", "share"), ("rename branch", "describe-branch"), ("branch tree", "list-branches"),
+        ("maximize diagram", "enlarge-diagram"), ("less motion", "reduced-motion"),
+        ("larger font", "larger"), ("break a rule", "variants"), ("send a request", "request"),
+        ("reset the step", "lesson-reset"), ("grade homework", "grade-homework"),
+        ("create an exam", "exam"), ("swap sides", "swap-sides"), ("command palette", "palette"),
+    ],
+)  # fmt: skip
+def test_other_usual_words_find_a_command(index: ArticleIndex, typed: str, id_: str) -> None:
+    assert id_ in [hit.target for hit in results(typed, index) if hit.kind == "Command"][:3]
 
 
 @pytest.mark.parametrize("typed", ["ten pictures", "Raft in ten pictures"])

@@ -191,7 +191,9 @@ def test_a_bug_opens_at_its_page(person: Person) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("typed", ["larger", "lt", "lrt", "dark", "command palette"])
 def test_matching_commands_stay_first(person: Person, typed: str) -> None:
-    assert search(person, typed).results[0].target == find_commands(typed, COMMANDS)[0].id
+    actions = person.window.command_actions
+    enabled = [command for command in COMMANDS if actions[command.id].isEnabled()]
+    assert search(person, typed).results[0].target == find_commands(typed, enabled)[0].id
 
 
 @pytest.mark.long

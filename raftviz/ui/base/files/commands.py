@@ -61,7 +61,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "recent", "Recent files", "File", ("Ctrl+Shift+O",),
         "Open one of the files that you used recently.",
-        lambda c: c.get(RecentMenu).open(), formerly=("Open recent",),
+        lambda c: c.get(RecentMenu).open(),
     ),
     WindowCommand(
         "save", "Save", "File", ("Ctrl+S",),
@@ -77,22 +77,22 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "copy-session", "Copy run as text", "Edit", ("Ctrl+Shift+C",),
         "Copy the run to the clipboard as text, for example to send it by email.",
-        lambda c: c.get(DocumentController).copy(), _can_be_copied, formerly=("Copy session as text",),
+        lambda c: c.get(DocumentController).copy(), _can_be_copied,
     ),
     WindowCommand(
         "paste-session", "Paste run or log", "Edit", ("Ctrl+V",),
         "Open a run, the logs of an exercise, or the lines of a log file from the clipboard.",
-        lambda c: c.get(SessionOpener).paste(), formerly=("Paste session", "Paste session or log"),
+        lambda c: c.get(SessionOpener).paste(),
     ),
     WindowCommand(
         "export", "Export recording…", "File", ("Ctrl+E",),
         "Write all events to a recording. raftviz can open this file later, and other programs can read it as "
         "JSON Lines. You can also write a log for ShiViz, a program that draws the logs of distributed systems.",
-        lambda c: c.get(DocumentController).export(), formerly=("Export trace",),
+        lambda c: c.get(DocumentController).export(),
     ),
     WindowCommand(
         "picture", "Save screenshot…", "Edit", ("Ctrl+Alt+S",),
         "Save a screenshot of the window.",
-        _save_picture, formerly=("Save picture",),
+        _save_picture,
     ),
 )  # fmt: skip

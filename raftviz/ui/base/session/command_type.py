@@ -87,8 +87,8 @@ class WindowCommand:
 
     Only commands that turn a setting on or off have this function.
     """
-    formerly: tuple[str, ...] = ()
-    """Earlier titles and other usual names. The search also finds the command by them."""
+    other_titles: tuple[str, ...] = ()
+    """While the search shows an offer's title, such as "Crash S4", these titles find the command too."""
 
     @classmethod
     def for_panel(

@@ -39,7 +39,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Change the loss, latency, election timeout, heartbeat, disk, clock and options of the selected "
         "server or link, or of the whole cluster.",
         lambda c: c.get(ClusterSettingsController).toggle(), _may_see_settings,
-        short="Network", formerly=("Requests and delay", "Network and timers"),
+        short="Network",
     ),
     _switch(
         "campaign", "Stand for election", "Alt+Shift+T",

@@ -23,7 +23,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "in History.",
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
         says=lambda c: "Close comparison" if _comparing(c) else "Compare branches",
-        formerly=("Both outcomes",),
     ),
     WindowCommand(
         "compare-file", "Compare with a file…", "Branch", ("Alt+=",),
@@ -51,12 +50,10 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Select the other branch of the comparison. Your actions change only the selected branch. "
         "You can also click a branch to select it.",
         lambda c: c.get(CompareController).turn(), _comparing,
-        formerly=("Other side", "Switch sides"),
     ),
     WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
-            "Exchange the places of the two compared branches.",
+        "Let the two compared branches swap sides.",
         lambda c: c.controller.comparing.swap(), _comparing,
-        formerly=("Swap the sides", "Swap sides"),
     ),
 )  # fmt: skip

@@ -29,7 +29,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "open-branch", "New branch", "Branch", ("N",),
         "Create a branch that begins at the displayed time. The current branch keeps its later events.",
         lambda c: c.controller.open_branch(), _can_have_branches, short="New branch",
-        formerly=("Open a branch here",),
     ),
     WindowCommand(
         "next-branch", "Next branch", "Branch", ("Ctrl+B",),
@@ -43,15 +42,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "list-branches", "Choose a branch", "Branch", ("Alt+B", "Shift+B"),
-        "Go to the next fork in History. Press Enter there to switch to its branch.",
+        "Go to the next fork in History's tree of branches. Press Enter there to switch to its branch.",
         lambda c: c.open_panel(PanelId.HISTORY, HistoryView).focus_fork(), _has_several,
-        formerly=("Show all branches", "Tree of branches", "Branch tree"),
     ),
     WindowCommand(
         "describe-branch", "Edit the branch…", "Branch", ("Shift+F2", "Alt+Shift+B", "Ctrl+F2"),
         "Change the name, note and color of the current branch.",
         lambda c: c.get(BranchController).describe(),
-        formerly=("Rename the branch", "Name, note and colour"),
     ),
     WindowCommand(
         "delete-branch", "Delete the branch…", "Branch", ("Ctrl+Delete", "Ctrl+Backspace"),
@@ -62,7 +59,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "bookmark", "Bookmark…", "Branch", ("Ctrl+D",),
         "Add a bookmark at the displayed time. If this time already has a bookmark, edit it.",
         lambda c: c.get(BranchController).bookmark(), short="Bookmark…",
-        formerly=("Bookmark here",),
     ),
     WindowCommand(
         "next-bookmark", "Next bookmark", "Branch", ("Ctrl+Down",),
@@ -79,6 +75,5 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Delete the bookmark at the displayed time. You can undo this.",
         lambda c: c.get(BranchController).delete_bookmark(), requires(
             "There is no bookmark at the displayed time.")(lambda c: bookmark_at_cursor(c.controller.session) is not None),
-        formerly=("Delete the bookmark here",),
     ),
 )  # fmt: skip

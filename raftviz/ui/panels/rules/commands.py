@@ -107,45 +107,43 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "variants", "Change a rule…", "Cluster", ("Shift+V",),
-        "Choose a typical bug or write your own condition, and see whether Raft is still safe.",
-        lambda c: c.show_panel(PanelId.RULES), formerly=("Break a rule", "Enable bugs"),
+        "Enable a typical bug or break a rule with your own condition, and see whether Raft is still safe.",
+        lambda c: c.show_panel(PanelId.RULES),
     ),
     WindowCommand(
         "server-variants", "Change a rule on one server…", "Cluster", ("Alt+Shift+G",),
         "Choose changed rules, such as typical bugs, that only the selected server follows.",
         lambda c: c.show_in_panel(PanelId.RULES, c.controller.selected_server), has_server,
         says=naming_server("Change a rule on {}…", "Change a rule on one server…"),
-        acts=(acts.EnableVariant,), formerly=("Enable bugs on one server",),
+        acts=(acts.EnableVariant,),
     ),
     WindowCommand(
         "find", "Find a counterexample…", "Cluster", ("Shift+F",),
         "Show a short run in which the changed rules do harm.",
-        lambda c: c.show_panel(PanelId.RULES), formerly=("Find where it matters",),
+        lambda c: c.show_panel(PanelId.RULES),
     ),
     WindowCommand(
         "search", "Start or stop the search", "Cluster", ("Shift+S",),
         "Start or stop the random search for a run in which the changed rules violate a property of Raft.",
         _toggle_search, says=lambda c: "Stop the search" if _searches(c) else "Start the search",
-        formerly=("Begin the search",),
     ),
     WindowCommand(
         "open-found", "Open the counterexample", "Cluster", ("Shift+E",),
         "Open the run that the random or the exhaustive search has found. A second branch shows the same "
         "actions with Raft's rules.",
         lambda c: c.panels[PanelId.RULES].view.searches.open_found(), _has_found,
-        formerly=("Open what was found",),
     ),
     WindowCommand(
         "rule-next", "Next use of the rule", "View", ("Ctrl+.",),
         "Go to the next event in which a server uses the rule that you have opened, or that has just "
         "decided. If there is no such event yet, continue the simulation.",
-        lambda c: _go_to_use(c, back=False), short="Next use ▶", formerly=("Next time of the rule",),
+        lambda c: _go_to_use(c, back=False), short="Next use ▶",
     ),
     WindowCommand(
         "rule-last", "Previous use of the rule", "View", ("Alt+.",),
         "Go back to the previous event in which a server uses the rule that you have opened, or that has "
         "just decided.",
-        lambda c: _go_to_use(c, back=True), short="◀ Previous use", formerly=("Last time of the rule",),
+        lambda c: _go_to_use(c, back=True), short="◀ Previous use",
     ),
     WindowCommand(
         "rule-code", "Code of the rule", "View", ("Ctrl+U",),

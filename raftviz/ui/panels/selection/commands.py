@@ -118,7 +118,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "answers", "Who can win? What is safe?", "View", (),
         "Show what is proven about the logs of the displayed cluster.",
-        _ask, formerly=("Answers",),
+        _ask,
     ),
     WindowCommand(
         "select-machine", "Select the state machine", "Cluster", (),
@@ -129,12 +129,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "next", "Choose the next event", "Time", ("A",),
         "Pause, and select the message, server or client whose event is due first. Repeat the command to "
         "select the following one.",
-        _select_next, formerly=("What may happen next",),
+        _select_next,
     ),
     WindowCommand(
         "let-happen", "Run the chosen event", "Time", ("E",),
         "Let the first pending event of the selected message, server or client happen now.",
-        _let_happen, _selection_has_event, acts=(Deliver,), formerly=("Let it happen now",),
+        _let_happen, _selection_has_event, acts=(Deliver,),
     ),
     WindowCommand.for_panel(
         "moves", "View", (), "Show the numbered moves of the whiteboard, and go to one of them."

@@ -76,23 +76,22 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Show the two events that together violate a property of Raft.",
         lambda c: c.show_in_panel(PanelId.WHY, last_violation(c.controller)),
         requires("No property of Raft is violated.")(lambda c: bool(c.controller.session.violations)),
-        formerly=("Show the contradiction",),
     ),
     WindowCommand(
         "entry-before", "Select the previous entry", "Why", ("L",),
         "Select the log entry before the selected entry. If no entry is selected, select the newest "
         "entry of the selected server, or of the leader if no server is selected.",
-        lambda c: choose_entry(c.controller, -1), formerly=("Select an entry",),
+        lambda c: choose_entry(c.controller, -1),
     ),
     WindowCommand(
         "entry-behind", "Select the next entry", "Why", ("Shift+L",),
         "Select the log entry after the selected entry.",
-        lambda c: choose_entry(c.controller, 1), formerly=("Select a newer entry",),
+        lambda c: choose_entry(c.controller, 1),
     ),
     WindowCommand(
         "next-vote", "Select the next vote", "Why", ("O",),
         "Select the next vote in the current election. If no vote is selected, select the first one.",
-        lambda c: choose_vote(c.controller, 1), formerly=("Select a vote",),
+        lambda c: choose_vote(c.controller, 1),
     ),
     WindowCommand(
         "last-vote", "Select the previous vote", "Why", ("Shift+O",),
@@ -102,22 +101,22 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "why-up", "Explain a cause", "Why", ("Alt+Up",),
         "On the page “Why?”, ask about the sentence that has the focus, or else about the first sentence.",
-        _ask_about_cause, formerly=("Walk to what led to it",),
+        _ask_about_cause,
     ),
     WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
         "Go back to the previous question on the page “Why?”.",
-        lambda c: c.panels[PanelId.WHY].view.turn(-1), _can_go(-1), formerly=("Back on the walk",),
+        lambda c: c.panels[PanelId.WHY].view.turn(-1), _can_go(-1),
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
         "Go to the question that the page “Why?” showed before you went back.",
-        lambda c: c.panels[PanelId.WHY].view.turn(1), _can_go(1), formerly=("Forward on the walk",),
+        lambda c: c.panels[PanelId.WHY].view.turn(1), _can_go(1),
     ),
     WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
         "Go to the time of the event that the page “Why?” explains.",
-        lambda c: c.panels[PanelId.WHY].view.go_to_event(), _is_open, formerly=("Go there in time",),
+        lambda c: c.panels[PanelId.WHY].view.go_to_event(), _is_open,
     ),
     WindowCommand(
         "copy-for-tutor", "Copy run for a tutor", "Why", (),

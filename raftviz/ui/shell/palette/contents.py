@@ -57,12 +57,12 @@ def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[
     found, controller = {command.id: command for command in commands}, context.controller
     for offer in leaves(controller.offers):
         if (command := found.get(offer.id)) and controller.offer(offer.id) is offer:
-            names = offer.label, command.title, *command.formerly
-            found[offer.id] = attrs.evolve(command, title=offer.title, formerly=names)
+            names = offer.label, command.title
+            found[offer.id] = attrs.evolve(command, title=offer.title, other_titles=names)
         else:
             run = partial(_take, offer)
             found[offer.title] = WindowCommand(
-                offer.title, offer.title, "Cluster", (), "", run, formerly=(offer.label,)
+                offer.title, offer.title, "Cluster", (), "", run, other_titles=(offer.label,)
             )
     plans = context.get(ClassPlans)
     if plans.is_presenting:

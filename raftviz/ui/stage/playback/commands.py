@@ -12,24 +12,20 @@ _KINDS = {
     "role": ("R", "a server changes its role, crashes or restarts"),
     "commit": ("C", "a leader commits an entry"),
     "apply": ("A", "a server applies an entry"),
-    "violation": ("P", "a property of Raft is violated", "broken property"),
-    "act": ("D", "you or a scenario performed an action, such as a crash", "act"),
-    "selected": (
-        "S", "the selected server, client or message takes part",
-        "event of what is selected", "event of the selection",
-    ),
-}  # fmt: skip
-"""For each kind of event: the key of its commands, a description, and its former titles."""
+    "violation": ("P", "a property of Raft is violated"),
+    "act": ("D", "you or a scenario performed an action, such as a crash"),
+    "selected": ("S", "the selected server, client or message takes part"),
+}
+"""For each kind of event: the key of its commands and a description."""
 
 
 def _of_each_kind(word: str, go: str, modifiers: str, *, back: bool) -> Iterator[WindowCommand]:
     """Yield the commands that go to the next or previous event of a kind, such as the next commit."""
-    for kind, (key, about, *former) in _KINDS.items():
+    for kind, (key, about) in _KINDS.items():
         yield WindowCommand(
             f"{'last' if back else 'next'}-{kind}", f"{word} {BY_ID[kind].title}", "Time", (f"{modifiers}+{key}",),
             f"{go} event in which {about}.",
             partial(_go_to, kind=kind, back=back),
-            formerly=tuple(f"{word} {noun}" for noun in former),
         )  # fmt: skip
 
 
@@ -65,26 +61,23 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "step-notable", "Next important event", "Time", ("Shift+Right",),
         "Go to the next important event: an action (such as a crash), a commit, or a change of role or "
         "term.",
-        lambda c: c.get(Navigation).to_important(), formerly=("Next event worth looking at",),
+        lambda c: c.get(Navigation).to_important(),
     ),
     WindowCommand(
         "step-back-notable", "Previous important event", "Time", ("Shift+Left",),
         "Go back to the previous important event: an action (such as a crash), a commit, or a change of "
         "role or term.",
         lambda c: c.get(Navigation).to_important(back=True),
-        formerly=("Previous event worth looking at",),
     ),
     WindowCommand(
         "step-by", "Step forward", "Time", ("Right", "Ctrl+Right"),
         "Show what happens next, such as all votes for one request. On the whiteboard, play the next move.",
         lambda c: c.controller.step_whole(),
-        formerly=("Next visible change", "Next event of the chosen kind"),
     ),
     WindowCommand(
         "step-back-by", "Step back", "Time", ("Left", "Ctrl+Left"),
         "Go back to the previous stop of “Step forward”. On the whiteboard, go back by one move.",
         lambda c: c.controller.step_whole(back=True),
-        formerly=("Previous visible change", "Previous event of the chosen kind"),
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
     *_of_each_kind("Previous", "Go back to the previous", "Alt+Shift", back=True),
@@ -98,16 +91,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "until", "Find a moment…", "Time", ("Ctrl+F",),
         "Go to the next or previous time at which a condition becomes true, such as "
         "“leader.term >= 3”.",
-        lambda c: c.get(Navigation).ask_condition(), formerly=("Go on until",),
+        lambda c: c.get(Navigation).ask_condition(),
     ),
     WindowCommand(
         "home", "Go to the start", "Time", ("Home",), "Go to the start of the simulation.",
-        lambda c: c.controller.home(), formerly=("To the beginning",),
+        lambda c: c.controller.home(),
     ),
     WindowCommand(
         "end", "Go to the end", "Time", ("End",),
         "Go to the last event that has been simulated so far.",
-        lambda c: c.controller.end(), formerly=("To the end",),
+        lambda c: c.controller.end(),
     ),
     WindowCommand(
         "auto-speed", "Auto speed", "Time", ("Shift+Space",),

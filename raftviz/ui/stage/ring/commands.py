@@ -111,24 +111,23 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "type-request", "Write…", "Cluster", ("Shift+N",),
         "Type a command, such as “book Ann” or x=5, and choose the server that receives it.",
         lambda c: c.get(RequestController).toggle_field(), acts=(acts.Request,),
-        short="Write…", formerly=("Type a request", "Request"),
+        short="Write…",
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
-        "Let a client write to the leader. If several servers lead, choose one.",
+        "Let a client send a write request to the leader. If several servers lead, choose one.",
         lambda c: c.get(RequestController).write(),
-        short="Write", acts=(acts.Request,), formerly=("Send a request",),
+        short="Write", acts=(acts.Request,),
     ),
     action_command(
         acts.Request, ("request-to", "Write to the selected server", "Cluster"), "Shift+C",
-        "Let a client write to the selected server, even if another server is the leader.",
-        formerly=("Send a request to the selected server",),
+        "Let a client send a write request to the selected server, even if another server is the leader.",
     ),
     WindowCommand(
         "read-from", "Read from a server", "Cluster", (),
         "Let a client read the state machine, for example the number of sold seats. If no server is selected, choose one.",
         lambda c: c.get(RequestController).choose_read(), _may_read,
-        says=naming_server("Read from {}", "Read from a server"), formerly=("Read from the selected server",),
+        says=naming_server("Read from {}", "Read from a server"),
         short="Read", acts=(acts.Request,),
     ),
     action_command(
@@ -158,13 +157,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         acts.Pause, ("pause-server", "Pause server", "Cluster"), "P",
         "Pause the selected server. The server loses no data. Messages to this server wait until "
         "you resume the server.",
-        formerly=("Pause the server",),
     ),
     action_command(
         acts.Resume, ("resume-server", "Resume server", "Cluster"), "Shift+P",
         "Resume the selected server. The server then processes the messages that have arrived.",
         hint="Select a paused server first.",
-        formerly=("Resume the server",),
     ),
     WindowCommand(
         "partition", "Partition…", "Cluster", ("X",),
@@ -184,7 +181,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
         acts.Partition, ("isolate", "Isolate the selected server", "Cluster"), "Shift+X",
         "Cut all links between the selected server and the other servers.",
-        formerly=("Cut off the selected server",),
     ),
     action_command(
         acts.Partition, ("rejoin", "Rejoin the largest side", "Cluster"), "<",
@@ -204,7 +200,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Start or stop the regular writes of a client. The client writes every 100 ms. "
         "If reads of a map bypass the log, every third command is a read.",
         _toggle_requests, checked=_has_regular_requests,
-        acts=(acts.SetRequests,), formerly=("Steady requests", "Regular requests"),
+        acts=(acts.SetRequests,),
     ),
     action_command(
         acts.Wake, ("ask-again", "Ask again…", _MESSAGE), "",
@@ -216,7 +212,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Let the selected client send its next command now. If the client is waiting for a "
         "response, it repeats its last command instead.",
         hint="Select a client first.",
-        formerly=("Wake the client", "Continue the client now", "Send the client's request now"),
     ),
     WindowCommand(
         "mend-rules", "Disable all bugs", "Cluster", ("Shift+H",),
@@ -225,14 +220,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
         requires("No bug is enabled, or the open lesson needs the bug.")(
             lambda c: bool(_enabled_variants(c))
         ),
-        acts=(acts.DisableVariant,), formerly=("Mend all rules",),
+        acts=(acts.DisableVariant,),
     ),
     WindowCommand(
         "act", "Type an action…", "Cluster", (":", "Ctrl+K"),
         "Perform an action that you type, such as “crash S1” or “partition S1 S2 | S3 S4 S5”.",
         lambda c: c.get(ClusterController).ask_action(),
         acts=(acts.Action,),
-        formerly=("Type an act",),
     ),
     action_command(
         acts.ChangeMembers, ("add-server", "Add a server", "Cluster"), "",
@@ -279,13 +273,11 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
         "Replace the applied entries in the selected server's log with a snapshot. If no server is "
         "selected, the leader takes the snapshot.",
         acts.Compact("leader"), says=_snapshot_text,
-        formerly=("Compact the log",),
     ),
     action_command(
         acts.Tear, ("tear", "Crash during a write", "Disk"), "Shift+K",
         "Crash the selected server while it writes to its disk. The data of this write is lost. "
         "If the disk saves at once, first give it a delay in “Network”.",
-        formerly=("Crash while writing",),
     ),
     action_command(
         acts.FinishWrite, ("finish-write", "Finish the write", "Disk"), "Shift+Y",
@@ -303,13 +295,11 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
         acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "W",
         "Make the selected server's next disk write fail. The server then repeats the write.",
-        formerly=("Fail the next write",),
     ),
     action_command(
         acts.FailApply, ("fail-apply", "Make the next command fail", "Disk"), "Shift+W",
         "Make the next command fail when the selected server executes it. The server then tries "
         "again.",
-        formerly=("Fail the next command",),
     ),
     action_command(
         acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",

@@ -61,7 +61,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "add-slide", "Keep story as slide or lesson…", "File", ("S", "Insert"),
         "Make a slide with a vote for your class, or a lesson for homework, from what you have played.",
-        _keep_story, _can_keep_story, formerly=("Add this moment as a slide…",),
+        _keep_story, _can_keep_story,
     ),
     WindowCommand(
         "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
@@ -73,7 +73,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Show the next slide of the class plan, such as the next lesson.",
         lambda c: c.get(ClassPlans).next_slide(),
         requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
-        formerly=("Next part of the class",),
     ),
     WindowCommand(
         "what-if", "Presenter: what if…", "Lessons", ("/",),

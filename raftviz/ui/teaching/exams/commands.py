@@ -23,7 +23,7 @@ def show_exam(context: AppContext, name: str = "") -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "exam", "Print an exam…", "Lessons", (),
-        "Choose topics, and save sheets to print for several groups, with a separate key.",
-        show_exam, formerly=("Create an exam…",),
+        "Create sheets on the topics you choose, for several groups and with a separate key.",
+        show_exam,
     ),
 )  # fmt: skip

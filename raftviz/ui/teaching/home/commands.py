@@ -19,7 +19,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "welcome", "Course", "Help", ("Ctrl+Shift+H",),
         "Show all lessons and challenges with your results.",
-        lambda c: c.get(HomeController).show_at(LEARN), formerly=("Welcome", "Welcome page"),
+        lambda c: c.get(HomeController).show_at(LEARN),
     ),
     WindowCommand(
         "lessons", "Lessons", "Lessons", ("Ctrl+Shift+L",),
@@ -29,12 +29,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "class-plans", "Give a class…", "Lessons", ("Ctrl+Alt+C",),
         "Present your own PDF with live slides between its pages, or a class that is ready.",
-        lambda c: c.get(HomeController).show_at(CLASSES), formerly=("Class plans",),
+        lambda c: c.get(HomeController).show_at(CLASSES),
     ),
     WindowCommand(
         "welcome-at-start", "Show the home page at startup", "Help", ("Ctrl+Alt+W",),
         "Show the home page each time raftviz starts.",
         _toggle_at_start, checked=lambda c: c.preferences.welcome,
-        formerly=("Show the welcome page at startup",),
     ),
 )  # fmt: skip

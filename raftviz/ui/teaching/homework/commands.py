@@ -23,7 +23,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "grade-homework", "Grade…", "Lessons", ("Ctrl+Alt+U",),
-        "Compute the points for the files that students have handed in, and save them as a table.",
-        lambda c: c.get(HomeworkController).grade(), formerly=("Grade homework…",),
+        "Compute the points for the homework that students have handed in, and save them as a table.",
+        lambda c: c.get(HomeworkController).grade(),
     ),
 )  # fmt: skip

@@ -83,8 +83,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "share", "Export web page…", "File", ("Ctrl+Shift+X",),
-        "Save the run, the comparison, the lesson or its step as one file that plays in every browser.",
-        _export("page"), _can_share, formerly=("Share",), short="Export…",
+        "Share the run, the comparison, the lesson or its step as one file that plays in every browser.",
+        _export("page"), _can_share, short="Export…",
     ),
     WindowCommand(
         "export-picture", "Export picture…", "File", ("Shift+Z",),
@@ -103,15 +103,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "copy-diagram", "Copy diagram", "Edit", (),
-        "Copy the diagram of the messages to the clipboard.",
+        "Copy the sequence diagram (message chart) to the clipboard.",
         _export_diagram(saves=False),
-        formerly=("Copy sequence diagram", "Copy message chart", "Copy both outcomes"),
     ),
     WindowCommand(
         "save-diagram", "Save diagram…", "File", (),
-        "Save the diagram of the messages as a PNG, SVG or PDF file. A PDF file can have all its pages.",
+        "Save the sequence diagram (message chart) as a PNG, SVG or PDF file. A PDF file can have all its pages.",
         _export_diagram(saves=True),
-        formerly=("Save sequence diagram", "Save message chart", "Save both outcomes"),
     ),
     WindowCommand(
         "copy-animation", "Copy as animation…", "Edit", ("Ctrl+Alt+G",),

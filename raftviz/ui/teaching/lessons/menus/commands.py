@@ -87,12 +87,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "lesson-back", "Previous step", "Lessons", ("Ctrl+PgUp",),
         "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).go_back(), _in_lesson,
-        formerly=("Step before",),
     ),
     WindowCommand(
         "lesson-hint", "Show hint", "Lessons", ("Ctrl+I",),
         "Show a hint for the current step of the lesson.",
-        lambda c: c.get(LessonController).tasks.open_hint(), _in_lesson, formerly=("Hint",),
+        lambda c: c.get(LessonController).tasks.open_hint(), _in_lesson,
     ),
     WindowCommand(
         "lesson-show", "Show me", "Lessons", ("Ctrl+J",),
@@ -101,8 +100,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "lesson-reset", "Restart the step", "Lessons", ("Ctrl+Shift+R",),
-        "Start the current lesson step again. Your previous actions stay in a separate branch.",
-        lambda c: c.get(LessonController).steps.reset(), _in_lesson, formerly=("Reset the step",),
+        "Reset the current lesson step and start it again. Your previous actions stay in a separate branch.",
+        lambda c: c.get(LessonController).steps.reset(), _in_lesson,
     ),
     WindowCommand(
         "lesson-start-again", "Start the lesson again", "Lessons", (),
@@ -112,12 +111,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "lesson-close", "Close the lesson", "Lessons", ("Ctrl+Shift+W",),
         "Close the lesson, but keep its cluster open.",
-        lambda c: c.get(LessonController).close(), _in_lesson, formerly=("Put the lesson away",),
+        lambda c: c.get(LessonController).close(), _in_lesson,
     ),
     WindowCommand(
         "students", "Choose student…", "Lessons", ("Ctrl+Alt+P",),
         "Switch to another student. raftviz stores the progress of each student separately.",
-        lambda c: c.get(Students).show(), formerly=("Students",),
+        lambda c: c.get(Students).show(),
     ),
     WindowCommand(
         "student-add", "Add a student…", "Lessons", ("Alt+Shift+N", "Ctrl+Alt+A"),
@@ -133,13 +132,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "forget-lesson", "Reset progress in this lesson…", "Lessons", ("Ctrl+Alt+F",),
         "Delete the current student's progress in the open lesson.",
         lambda c: c.get(Students).ask_to_forget(_lesson(c)), _in_lesson,
-        formerly=("Forget the progress in this lesson",),
     ),
     WindowCommand(
         "forget-lessons", "Reset progress in all lessons…", "Lessons", ("Ctrl+Alt+Shift+F",),
         "Delete the current student's progress in all lessons.",
         lambda c: c.get(Students).ask_to_forget(),
-        formerly=("Forget the progress in all lessons",),
     ),
     WindowCommand(
         "class-report", "Class report…", "Lessons", ("Ctrl+Alt+I",),
@@ -151,17 +148,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "progress-table", "Export progress…", "Lessons", ("Ctrl+Alt+E",),
         "Save the progress of all students as a table for a spreadsheet.",
         lambda c: c.get(Students).ask_for_table(),
-        formerly=("Progress as a table",),
     ),
     WindowCommand(
         "poll", "Poll the class", "Lessons", ("Ctrl+Alt+V",),
         "Enter how many students chose each answer to a question. Press Esc to end the poll.",
-        _start_poll, _in_lesson, formerly=("Ask a class",),
+        _start_poll, _in_lesson,
     ),
     WindowCommand(
         "handout", "Save handout…", "Lessons", ("Ctrl+Alt+H",),
         "Save the open lesson as a document to print, with space for answers.",
-        _ask_for_handout, _has_handout, formerly=("Handout",),
+        _ask_for_handout, _has_handout,
     ),
     WindowCommand(
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),

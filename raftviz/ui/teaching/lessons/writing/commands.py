@@ -45,18 +45,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Record what you do to the cluster, such as crashing a server, so that your lesson can "
         "repeat it.",
         lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
-        formerly=("Record acts",),
     ),
     WindowCommand(
         "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
         "Choose a folder with your own lessons, and show them on the home page.",
-        _ask_for_folder, formerly=("Folder of my lessons",),
+        _ask_for_folder,
     ),
     WindowCommand(
         "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
         "Remove the lessons in your folder from the home page. The files are not deleted.",
         lambda c: c.get(LessonController).choose_folder(""),
         requires("You have not chosen a folder with your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
-        formerly=("No lessons of my own",),
     ),
 )  # fmt: skip
