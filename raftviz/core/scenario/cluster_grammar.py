@@ -13,7 +13,7 @@ from raftviz.core.scenario.tokens import Token, TokenStream
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.scenario.variant_codes import variant_text
 from raftviz.core.sim.server_settings import SHORTEST_TIMER_US
-from raftviz.core.sim.settings import MAX_SERVERS, Settings
+from raftviz.core.sim.settings import MAX_SERVERS, Settings, without_corrections
 from raftviz.core.sim.units import duration_text
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.cluster import READS, Options
@@ -153,19 +153,8 @@ Do not change the default value of a setting. Otherwise, existing files without 
 run differently.
 """
 
-SAVED_DEFAULTS = Settings(
-    retries_in_turn=False,
-    rechecks=False,
-    remembers_leader=False,
-    inherits_links=False,
-    limits_protection=False,
-    ignores_removed=False,
-)
-"""The values of the settings that the ``cluster`` line of a saved session does not contain.
-
-A saved session must replay the events that it had when it was saved. So if a correction changes
-the events, a setting enables it. Only scenarios and lessons get the correction by default.
-"""
+SAVED_DEFAULTS = without_corrections(Settings())
+"""The values of the settings that the ``cluster`` line of a saved session does not contain."""
 
 _BY_KEY = {setting.key: setting for setting in SETTINGS}
 

@@ -1,6 +1,6 @@
 """The settings of a simulated cluster: size, seed, latencies, timeouts and initial state."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 
 import attrs
@@ -144,3 +144,19 @@ class Settings:
     def network(self) -> Network:
         """The network at the start."""
         return Network(self.quality, variants=self.variants)
+
+
+CORRECTIONS = (
+    "retries_in_turn",
+    "rechecks",
+    "remembers_leader",
+    "limits_protection",
+    "inherits_links",
+    "ignores_removed",
+)
+"""The switches that correct the simulator, oldest first. Stored work replays without the ones it didn't have."""
+
+
+def without_corrections(settings: Settings, names: Iterable[str] = CORRECTIONS) -> Settings:
+    """Return the settings with these corrections turned off."""
+    return attrs.evolve(settings, **dict.fromkeys(names, False))  # type: ignore[arg-type]

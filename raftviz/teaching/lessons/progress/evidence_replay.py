@@ -15,6 +15,7 @@ from raftviz.core.session.undo import Cursor, free_name
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import Decide
+from raftviz.core.sim.settings import CORRECTIONS, without_corrections
 from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.answer_settings import without_settings
@@ -111,17 +112,15 @@ def before_correction(lesson: Lesson, changes: tuple[ProgressChange, ...]) -> Le
 
     Changes do not name their release, so try this lesson if they do not fit.
     """
-    if lesson.settings.ignores_removed:
-        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, ignores_removed=False))
-    if lesson.settings.inherits_links and lesson.new_servers:
-        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, inherits_links=False))
-    if lesson.settings.limits_protection:
-        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, limits_protection=False))
-    if lesson.settings.remembers_leader:
-        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, remembers_leader=False))
     actions = (action for change in changes for action in change.actions)
-    if lesson.settings.rechecks and any(action.text.startswith(Decide.word) for action in actions):
-        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, rechecks=False))
+    can_matter = {
+        "retries_in_turn": False,
+        "rechecks": any(action.text.startswith(Decide.word) for action in actions),
+        "inherits_links": lesson.new_servers > 0,
+    }
+    for name in reversed(CORRECTIONS):
+        if getattr(lesson.settings, name) and can_matter.get(name, True):
+            return attrs.evolve(lesson, settings=without_corrections(lesson.settings, [name]))
     return None
 
 

@@ -7,6 +7,7 @@ import attrs
 import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.sim.settings import CORRECTIONS
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.library.source import final_test_source
 from raftviz.teaching.lessons.model.evidence import (
@@ -19,6 +20,7 @@ from raftviz.teaching.lessons.model.evidence import (
 )
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.editions import work_keys
+from raftviz.teaching.lessons.progress import evidence_replay
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
@@ -262,3 +264,10 @@ def test_a_task_after_a_removal_counts_with_and_without_ignore_removed(ignores: 
     attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
     result = replay(Evidence((*attempts,)), lambda _: with_setting(""))
     assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
+
+
+def test_a_new_correction_is_undone_first_without_a_change_to_the_replay(monkeypatch) -> None:
+    monkeypatch.setattr(evidence_replay, "CORRECTIONS", (*CORRECTIONS, "interrupts_writes"))
+    settings = attrs.evolve(TWO_STEPS.settings, interrupts_writes=True)
+    former = evidence_replay.before_correction(attrs.evolve(TWO_STEPS, settings=settings), ())
+    assert former.settings == attrs.evolve(settings, interrupts_writes=False)
