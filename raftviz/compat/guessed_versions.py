@@ -23,8 +23,12 @@ _MAX_TYPOS = 100
 _WORD = re.compile(r"\w+")
 
 
-def similar_spellings(change: QuestionChange) -> list[tuple[str, str]]:
-    """Return the rewordings of a correction that lists none. Saving it confirmed all similar spellings."""
+def with_rewordings(old: AssignmentVersion, current: AssignmentVersion) -> AssignmentVersion:
+    """Add the rewordings to a version that lists none. Saving its correction confirmed all similar spellings."""
+    return old if old.lists_rewordings else old.reworded(current, _similar_spellings)
+
+
+def _similar_spellings(change: QuestionChange) -> list[tuple[str, str]]:
     pairs = [(old.text, new.text) for old in change.old.choices for new in change.new.choices]
     return [pair for pair in (*pairs, (change.old.text, change.new.text)) if is_same_text(*pair)]
 

@@ -64,10 +64,7 @@ def with_versions(
     assignment: Assignment, others: Iterable[AssignmentVersion], *, is_reworded: bool
 ) -> Correction:
     """Add versions that a text editor has replaced. With ``is_reworded``, changed texts mean the same."""
-    versions = {
-        old.fingerprint: attrs.evolve(old, lists_rewordings=True)
-        for old in (*others, *former_versions(assignment))
-    }
+    versions = {old.fingerprint: old for old in (*others, *former_versions(assignment))}
     versions.pop(assignment.fingerprint, None)
     former = confirmed = [*versions.values()]
     if is_reworded:

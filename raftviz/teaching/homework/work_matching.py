@@ -7,7 +7,7 @@ from itertools import islice
 
 import attrs
 
-from raftviz.compat.guessed_versions import guessed_version, similar_spellings, texts_before_typo
+from raftviz.compat.guessed_versions import guessed_version, texts_before_typo, with_rewordings
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, read_assignment
 from raftviz.teaching.homework.item_versions import (
@@ -52,12 +52,8 @@ def version_of(assignment: Assignment) -> AssignmentVersion:
 
 
 def former_versions(assignment: Assignment) -> list[AssignmentVersion]:
-    """Return the replaced versions. Corrections that an earlier release has saved keep their points."""
-    current = version_of(assignment)
-    return [
-        old if old.lists_rewordings else old.reworded(current, similar_spellings)
-        for old in assignment.former_versions
-    ]
+    """Return the replaced versions."""
+    return [with_rewordings(old, version_of(assignment)) for old in assignment.former_versions]
 
 
 def _item_version(item: AssignmentItem) -> ItemVersion:
