@@ -354,10 +354,10 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
     from raftviz.ui.teaching.lessons.handouts.handout import (  # noqa: PLC0415
-        HandoutPart,
         write_class_handout,
         write_handout,
     )
+    from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart  # noqa: PLC0415
 
     if out.suffix.lower() not in (".pdf", ".html", ".htm"):
         output.exit_with_error(

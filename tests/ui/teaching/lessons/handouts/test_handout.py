@@ -21,11 +21,11 @@ from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.stage import drawing
 from raftviz.ui.teaching.lessons.handouts.handout import (
-    HandoutPart,
     ask_for_class_handout,
     handout,
     write_class_handout,
 )
+from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.ui.base.files.file_dialogs import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
