@@ -156,7 +156,6 @@ NOT_FOR_USERS = {
     "core.scenario.tokens.MAX_INSTANT_US",
     "core.scenario.tokens.MAX_LINE",
     "core.scenario.tokens.MIN_REQUEST_INTERVAL_US",
-    "core.scenario.toml_text._MOST_TRIALS",
     "core.session.undo.LONGEST_NOTE",
     "core.sim.server_settings.LONGEST_SETTING_US",
     "files.page_file.MAX_RUNS",

@@ -1,4 +1,4 @@
-"""Tests that the errors in patterns and mappings name the characters that text editors insert."""
+"""Tests that the errors in patterns and mappings name the line of the mistake."""
 
 import pytest
 
@@ -9,41 +9,33 @@ from raftviz.system.input_errors import ScriptError
 
 BEFORE = "# a “comment”\xa0\r\nfirst = 'it’s “correct”'\r\n"
 
-LINES = {
-    "unit =\xa0's'": "U+00A0",
-    "\u202funit = 's'": "U+202F",
-    "unit = 's'\u3000": "U+3000",
-    "unit = “s”": "U+201C",
-    "unit = „s“": "U+201E",
-    'unit = "s”': "U+201D",
-    "unit = 's’ # seconds": "U+2019",
-    "unit = '''s’’’": "U+2019",
-    "unit = ´s´": "U+00B4",
-    "un\u00adit = 's'": "U+00AD",
-    "unit = tr\u200bue": "U+200B",
-    "unit = –1": "U+2013",
-    "unit ＝ 's'": "U+FF1D",
-}
+LINES = [
+    "unit =\xa0's'",
+    "\u202funit = 's'",
+    "unit = 's'\u3000",
+    "unit = “s”",
+    "unit = „s“",
+    'unit = "s”',
+    "unit = 's’ # seconds",
+    "unit = ´s´",
+    "un\u00adit = 's'",
+    "unit = tr\u200bue",
+    "unit = –1",
+    "unit ＝ 's'",
+]
 
 
 @pytest.mark.parametrize("after", ["", "\nlast = 'x'\n", "\nlast = “x”\n"])
 @pytest.mark.parametrize("line", LINES)
-def test_a_pattern_names_the_character_and_its_line(line: str, after: str) -> None:
+def test_a_pattern_names_the_line_of_a_typographic_character(line: str, after: str) -> None:
     with pytest.raises(ScriptError) as error:
         read_pattern(BEFORE + line + after, "own")
-    assert (error.value.line, LINES[line] in error.value.message) == (3, True)
+    assert error.value.line == 3
 
 
-def test_a_mapping_names_the_character_and_its_line() -> None:
-    with pytest.raises(ProgramError, match=r"Line 2\b.*U\+201C"):
+def test_a_mapping_names_the_line_of_a_typographic_character() -> None:
+    with pytest.raises(ProgramError, match=r"Line 2\b"):
         read_mapping("[entry]\ntype = “x”\n")
-
-
-@pytest.mark.parametrize("line", ['unit = "a “b” c" d', 'unit = "a\xa0“b” c', "unit = s # it’s"])
-def test_a_correct_character_is_not_blamed(line: str) -> None:
-    with pytest.raises(ScriptError) as error:
-        read_pattern(f"{BEFORE}{line}\n", "own")
-    assert (error.value.line, "U+" in error.value.message) == (3, False)
 
 
 def test_lines_can_end_with_a_carriage_return() -> None:

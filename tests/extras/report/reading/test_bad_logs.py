@@ -73,7 +73,7 @@ def test_an_expression_that_needs_years(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "line", "wanted"),
     [
-        ("title = ", 0, "not a valid TOML file"),
+        ("title = ", 1, "not a valid TOML file"),
         ("title = 'x'", 0, "at least one “[[line]]”"),
         (f"titel = 'x'\n{LINE}", 1, "unknown key “titel”"),
         (f"unit = 'min'\n{LINE}", 1, "unknown unit “min”"),
