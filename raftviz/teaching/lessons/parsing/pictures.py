@@ -14,7 +14,9 @@ import time
 import unicodedata
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack
+from io import BytesIO
 from itertools import zip_longest
+from math import prod
 from pathlib import Path
 from xml.parsers import expat
 
@@ -36,9 +38,6 @@ MAX_BYTES = 8_000_000
 
 _PNG, _JPEG = b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff"
 _PNG_CHUNKS = (b"IHDR", b"PLTE", b"tRNS", b"IDAT", b"IEND")
-_JPEG_SIZES = {*range(0xC0, 0xD0)} - {0xC4, 0xC8, 0xCC}
-_JPEG_OTHERS = {0xC4, 0xCC, *range(0xDB, 0xFF)}
-"""Types of JPEG segments that can come before the segment with the size of the picture."""
 _JPEG_SCAN = b"\xff\xda"
 _MAX_SCANS = 100
 
@@ -168,16 +167,33 @@ def checked_picture(data: bytes) -> _Picture:
 
     The data determines the file format, not the file name. Qt does the same.
     """
+    if not data.startswith((_PNG, _JPEG)):
+        return _Picture("svg", data, pixels_of_svg(data))
+    # A progressive JPEG file contains several scans. Qt decodes the whole picture again for each scan.
+    if data.startswith(_JPEG) and data.count(_JPEG_SCAN) > _MAX_SCANS:
+        raise PictureError("the file takes too long to decode; save the picture as PNG")
+    from PIL.JpegImagePlugin import JpegImageFile  # noqa: PLC0415 - most lessons have no pictures
+    from PIL.PngImagePlugin import PngImageFile  # noqa: PLC0415
+
     try:
         if data.startswith(_PNG):
             data = b"".join((_PNG, *_needed_chunks(data)))
-            width, height = struct.unpack_from(">II", data, len(_PNG) + 8)
-            return _Picture("png", data, width * height)
-        if data.startswith(_JPEG):
-            return _Picture("jpeg", data, _pixels_of_jpeg(data))
-    except (struct.error, IndexError) as error:
+            return _Picture("png", data, prod(PngImageFile(_Header(data)).size))
+        # Hide the Exif data, which Pillow would parse and warn about. The size isn't in there.
+        header = _Header(data.replace(b"Exif\0\0", b"Exif\0\1"))
+        return _Picture("jpeg", data, prod(JpegImageFile(header).size))
+    except (OSError, SyntaxError, ValueError, struct.error) as error:
         raise PictureError("the file is damaged") from error
-    return _Picture("svg", data, pixels_of_svg(data))
+
+
+class _Header(BytesIO):
+    """A file that ends after many reads. Pillow skips junk byte by byte, which can take seconds."""
+
+    _reads_left = 100_000
+
+    def read(self, size: int | None = -1, /) -> bytes:
+        self._reads_left -= 1
+        return super().read(size) if self._reads_left > 0 else b""
 
 
 def _needed_chunks(data: bytes) -> Iterator[bytes]:
@@ -188,29 +204,11 @@ def _needed_chunks(data: bytes) -> Iterator[bytes]:
     at = len(_PNG)
     while at < len(data):
         length, kind = struct.unpack_from(">I4s", data, at)
-        if at == len(_PNG) and kind != b"IHDR":
-            raise PictureError("the file is damaged")
         if kind in _PNG_CHUNKS:
             yield data[at : at + length + 12]
         if kind == b"IEND":
             return
         at += length + 12
-
-
-def _pixels_of_jpeg(data: bytes) -> int:
-    # A progressive JPEG file contains several scans. Qt decodes the whole picture again for each scan.
-    if data.count(_JPEG_SCAN) > _MAX_SCANS:
-        raise PictureError("the file takes too long to decode; save the picture as PNG")
-    at = 2
-    while True:
-        start, marker, length = struct.unpack_from(">BBH", data, at)
-        if start == 0xFF and marker in _JPEG_SIZES:
-            height, width = struct.unpack_from(">HH", data, at + 5)
-            return int(height * width)
-        if start == 0xFF and marker in _JPEG_OTHERS:
-            at += length + 2
-        else:
-            raise PictureError("the file is damaged")
 
 
 _MAX_PARTS = 100_000

@@ -17,7 +17,12 @@ from PySide6.QtGui import QImage, QImageWriter
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.parsing.pictures import PictureError, pixels_of_svg, with_pictures
+from raftviz.teaching.lessons.parsing.pictures import (
+    PictureError,
+    checked_picture,
+    pixels_of_svg,
+    with_pictures,
+)
 from tests.teaching.lessons.sample_lessons import HEAD
 
 SIZE = "width='40' height='30'"
@@ -243,6 +248,23 @@ def test_compressed_texts_are_removed_from_png_pictures(tmp_path: Path) -> None:
     (tmp_path / "a.png").write_bytes(picture[:33] + text + picture[33:])
     url = shown(tmp_path, "a.png").pictures["a.png"]
     assert b"zTXt" not in base64.b64decode(url.partition(",")[2])
+
+
+def test_a_jpeg_picture_may_have_fill_bytes() -> None:
+    picture = image("JPG")
+    assert checked_picture(picture[:20] + b"\xff" + picture[20:]).pixels == 40 * 30
+
+
+def test_damaged_exif_data_causes_no_warning() -> None:
+    exif = b"Exif\0\0II*\0\x08\0\0\0\xff\xff"
+    segment = b"\xff\xe1" + struct.pack(">H", len(exif) + 2) + exif
+    assert checked_picture(b"\xff\xd8" + segment + image("JPG")[20:]).pixels == 40 * 30
+
+
+def test_the_search_for_a_jpeg_header_gives_up_in_junk() -> None:
+    picture = image("JPG")
+    with pytest.raises(PictureError, match="damaged"):
+        checked_picture(picture[:20] + b"\xff" * 1_000_000 + picture[20:])
 
 
 def test_a_jpeg_picture_with_many_scans_is_rejected(tmp_path: Path) -> None:
