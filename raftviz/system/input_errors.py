@@ -8,7 +8,7 @@ from raftviz.system.text_rules import without_control_characters
 class ScriptError(ValueError):
     """An error in a text file, such as a scenario or a lesson, with its line and column.
 
-    The first line and the first column have the number 1. Line 0 means that the position is unknown.
+    The first line and the first column have the number 1. A line or column of 0 is unknown.
     The ``message`` consists of the ``cause``, and of an ``advice`` that a window can show separately.
     """
 
@@ -23,7 +23,8 @@ class ScriptError(ValueError):
     def __str__(self) -> str:
         if not self.line:
             return self.message
-        return f"line {self.line}, column {self.column}: {self.message}"
+        column = f", column {self.column}" if self.column else ""
+        return f"line {self.line}{column}: {self.message}"
 
 
 def check_name(what: str, name: str, known: Collection[str]) -> None:

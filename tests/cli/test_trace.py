@@ -151,15 +151,15 @@ def test_a_seed_is_rejected_for_a_recording() -> None:
     ("data", "words"),
     [
         (b"", "line 1, column 1: the file is empty"),
-        (b'{"a": 1}\n', "line 1, column 1: this file is not a recording"),
+        (b'{"a": 1}\n', "line 1: this file is not a recording"),
         (
             b'{"schema":"raftviz-trace","version":9,"servers":3}\n',
-            "line 1, column 37: the recording has format version 9",
+            "line 1: field “version”: the recording has format version 9",
         ),
     ],
 )
 @pytest.mark.parametrize("command", [("run",), ("trace", "--format=jsonl"), ("screenshot",)])
-def test_an_invalid_recording_is_reported_with_its_file_line_and_column(
+def test_an_invalid_recording_is_reported_with_its_file_and_line(
     tmp_path: Path, command: tuple[str, ...], data: bytes, words: str
 ) -> None:
     bad = tmp_path / "bad.jsonl"

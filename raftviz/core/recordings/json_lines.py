@@ -1,7 +1,6 @@
-"""Parse a file that contains a JSON object in each line. Errors contain the line and the column."""
+"""Parse a file that contains a JSON object in each line. Errors name the line."""
 
 import json
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, NoReturn
 
@@ -9,20 +8,21 @@ from raftviz.core.recordings import schema
 from raftviz.core.recordings.json_validation import InvalidValue, Json, mapping
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import NOT_UTF_8
+from raftviz.system.text_rules import elided
 
 _LONG = 1 << 16
+_SHOWN_PATH = 80
 
 _BOM = b"\xef\xbb\xbf"
 
 
 class JsonLine(NamedTuple):
-    """A parsed line of a recording: its number (from 1), its text and its JSON object.
+    """A parsed line of a recording: its number (from 1) and its JSON object.
 
     ``end`` is the number of bytes from the start of the file to the end of the line.
     """
 
     number: int
-    text: str
     data: dict[str, Json]
     end: int
 
@@ -39,7 +39,7 @@ def objects(lines: Iterable[bytes]) -> Iterator[JsonLine]:
         if number == 1:
             raw = raw.removeprefix(_BOM)  # noqa: PLW2901 - the same line without its byte order mark
         text = _decoded(raw, number)
-        yield JsonLine(number, text, _parsed(text, number, whole=raw.endswith(b"\n")), read)
+        yield JsonLine(number, _parsed(text, number, whole=raw.endswith(b"\n")), read)
 
 
 def check_size(size: int, number: int = 0) -> None:
@@ -105,7 +105,7 @@ def _parsed(text: str, number: int, *, whole: bool) -> dict[str, Json]:
     try:
         return mapping(found)
     except InvalidValue as wrong:
-        raise error_at(wrong, number, text) from None
+        raise error_at(wrong, number) from None
 
 
 def _no_constant(word: str) -> NoReturn:
@@ -115,68 +115,8 @@ def _no_constant(word: str) -> NoReturn:
 _DECODER = json.JSONDecoder(parse_constant=_no_constant)
 
 
-def error_at(wrong: InvalidValue, number: int, text: str) -> ScriptError:
-    """Return an error for an invalid value. It contains the line and the column of the value."""
-    return ScriptError(wrong.message, number, column_of(text, wrong.path))
-
-
-# Find the column of an invalid value
-
-_SPACE = re.compile(r"[ \t\r\n]*")
-
-
-def column_of(line: str, path: tuple[str | int, ...]) -> int:
-    """Return the column (from 1) of a value in a line of JSON.
-
-    ``path`` contains the keys and indexes that lead to the value. For example, ``("sends", 0, "to")``
-    is the key ``to`` in the first item of the list ``sends``. If the value is missing, return the
-    column of the object or list that should contain it.
-    """
-    at = _skip_spaces(line, 0)
-    for step in path:
-        inside = (
-            _value_of_key(line, at, step)
-            if isinstance(step, str)
-            else _value_of_item(line, at, step)
-        )
-        if inside is None:
-            break
-        at = inside
-    return at + 1
-
-
-def _skip_spaces(line: str, at: int) -> int:
-    found = _SPACE.match(line, at)
-    return found.end() if found else at
-
-
-def _value_of_key(line: str, at: int, wanted: str) -> int | None:
-    """Return the position of a key's value in a JSON object, or None if the key is missing.
-
-    If the object contains the key several times, return the position of the last value.
-    """
-    found = None
-    at = _skip_spaces(line, at + 1)
-    while line[at : at + 1] == '"':
-        key, at = _DECODER.raw_decode(line, at)
-        at = _skip_spaces(line, _skip_spaces(line, at) + 1)
-        if key == wanted:
-            found = at
-        at = _next_value(line, at)
-    return found
-
-
-def _value_of_item(line: str, at: int, wanted: int) -> int | None:
-    at = _skip_spaces(line, at + 1)
-    for _ in range(wanted):
-        if line[at : at + 1] in ("]", ""):
-            return None
-        at = _next_value(line, at)
-    return None if line[at : at + 1] in ("]", "") else at
-
-
-def _next_value(line: str, at: int) -> int:
-    """Skip a value in a JSON list or object. Return where the next value begins, or where the list ends."""
-    _, at = _DECODER.raw_decode(line, at)
-    at = _skip_spaces(line, at)
-    return _skip_spaces(line, at + 1) if line[at : at + 1] == "," else at
+def error_at(wrong: InvalidValue, number: int) -> ScriptError:
+    """Return an error that names an invalid value's line and its path, such as ``sends[0].to``."""
+    steps = (f"[{step}]" if isinstance(step, int) else f".{step}" for step in wrong.path)
+    path = elided("".join(steps).removeprefix("."), _SHOWN_PATH)
+    return ScriptError(f"field “{path}”: {wrong.message}" if path else wrong.message, number)

@@ -101,7 +101,7 @@ class RecordingReader:
             try:
                 self._read_line(line.data, line.number, first=not last)
             except InvalidValue as wrong:
-                raise error_at(wrong, line.number, line.text) from wrong
+                raise error_at(wrong, line.number) from wrong
             last = line.number
             if last % _PROGRESS == 0:
                 yield size + line.end

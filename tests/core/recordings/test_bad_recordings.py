@@ -1,6 +1,5 @@
-"""Tests that invalid recordings cause an error message with the line and the column."""
+"""Tests that invalid recordings cause an error message with the line and the path of keys."""
 
-import json
 from typing import Any
 
 import pytest
@@ -36,7 +35,7 @@ def send(time_us: int = 0, **message: Any) -> JsonObject:
 
 def assert_error(error: Exception, line: int, *words: str) -> None:
     """Check that the error message names this line and contains these words."""
-    assert str(error).startswith(f"line {line}, column "), error
+    assert str(error).startswith((f"line {line}: ", f"line {line}, column ")), error
     assert "\n" not in str(error)
     for word in words:
         assert word in str(error), error
@@ -74,8 +73,7 @@ def test_files_in_other_formats_are_rejected(data: bytes, words: str) -> None:
 
 def test_a_recording_of_a_newer_version_is_rejected() -> None:
     error = read_error(version=2)
-    assert_error(error, 1, "version 2", "only version 1")
-    assert error.column == 40
+    assert_error(error, 1, "version 2", "only version 1", "field “version”")
 
 
 # Incomplete files
@@ -130,8 +128,7 @@ def test_the_error_message_suggests_the_correct_name_of_a_server() -> None:
 def test_an_event_before_the_previous_event_is_reported() -> None:
     error = read_error(event(time_us=5000), event(time_us=4999))
     assert_error(error, 3, "before the previous event, which happened at 5.000 ms")
-    line = json.dumps(event(time_us=4999))
-    assert line[error.column - 1 :].startswith("4999")
+    assert "field “time_us”" in error.message
 
 
 def test_two_events_with_the_same_number_are_reported() -> None:
@@ -257,11 +254,11 @@ def test_an_invalid_header_is_reported(header: JsonObject, words: str) -> None:
     assert_error(read_error(**header), 1, words)
 
 
-def test_the_error_message_names_the_column_of_the_invalid_value() -> None:
+def test_the_error_message_names_the_path_of_the_invalid_value() -> None:
     text = '{"kind":"note", "time_us": 0, "part":"S1", "state": {"log": {"entries": [[1, 1, "ä"], [2, -1, null]]}}}'
     error = read_error(text)
 
-    assert text[error.column - 1 :].startswith("-1")
+    assert str(error).startswith("line 2: field “state.log.entries[1][1]”: ")
 
 
 # Limits

@@ -176,7 +176,6 @@ def read_or_reject(data: bytes) -> None:
         assert_same_histories(read_bytes(write_recording(found.history)).history, found.history)
         return
     assert refused.line >= 1
-    assert refused.column >= 1
     assert refused.message.isprintable()
 
 
