@@ -6,7 +6,7 @@ marker, the length of its name, the name in UTF-16, and flags. Version 0 has tit
 
 import re
 
-from raftviz.core.reference.panel_titles import panel_id
+from raftviz.teaching.lessons.model.panel_names import panel_id
 
 _PREFIX = "dock-".encode("utf-16-be")
 _PANEL = re.compile(rb"\xfb\0\0\0." + _PREFIX + rb"((?:\0[ -~])+)([\0-\3])", re.DOTALL)

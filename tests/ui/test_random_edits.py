@@ -53,7 +53,7 @@ class RandomWindowActions(RuleBasedStateMachine):
         session = Session.of_settings(Settings(servers=3, seed=seed, requests_us=ms(60)))
         session.step_to(lambda record: record.time_us >= ms(250))
         self.person.window.controller.open(session)
-        self.person.window.context.show_panel("branches")
+        self.person.window.context.show_panel("story")
         self.sights = [self.sight()]
 
     @property

@@ -14,7 +14,6 @@ from typing import get_args
 
 import attrs
 
-from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.scenario.action_grammar import selector_text
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.typed_text import (
@@ -47,6 +46,7 @@ from raftviz.teaching.classes.stop_choices import stop_name
 from raftviz.teaching.classes.story_steps import STEP_NAME
 from raftviz.teaching.lessons.markup.escapes import escaped
 from raftviz.teaching.lessons.model.blocks import DiagramRequest
+from raftviz.teaching.lessons.model.panel_names import PANEL_NAMES, panel_id
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details

@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QApplication
 
 from raftviz.compat.layouts import open_panels_of
-from raftviz.core.reference.panel_titles import PanelId, panel_for
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.ui.base.activities import (
     Activities,
@@ -145,7 +145,7 @@ class Layouts(QObject):
     def show_for_step(self, panels: tuple[str, ...]) -> None:
         """Show the panels that the current step of a lesson or the current slide names."""
         self._asked = panels
-        ids = (_BESIDE_STAGE.get(panel) or panel_for(panel) for panel in panels)
+        ids = (_BESIDE_STAGE.get(panel, panel) for panel in panels)
         self._named = tuple(panel for panel in ids if panel in self._arrangement.places)
         self.follow()
         self._arrangement.forget()

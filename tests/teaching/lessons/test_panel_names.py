@@ -2,15 +2,68 @@
 
 import pytest
 
-from raftviz.core.reference.panel_titles import PanelId, panel_id, panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.teaching.lessons.model.blocks import Prose
-from raftviz.teaching.lessons.model.lesson import LessonStep
-from raftviz.teaching.lessons.model.step_needs import uses_panel
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.panel_names import panel_id
+from raftviz.teaching.lessons.model.step_needs import panels_of, uses_panel
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, parts_of_step
+from tests.teaching.lessons.sample_lessons import HEAD
+
+RELEASED_NAMES = {
+    "cluster": "Cluster",
+    "story": "History, Story, Moves, Branches",
+    "inspector": "Selection, Inspector, Answers, Decisions, Next, next-events",
+    "lessons": "Lesson",
+    "what-happened": "What happened",
+    "why": "Why",
+    "rules": "Rules, Bugs, Variants, Counterexamples, Find, counterexample-search",
+    "deciding-rule": "Deciding rule",
+    "election-timeouts": "Election timeouts",
+    "try-a-setting": "Try a setting",
+    "futures": "Futures",
+    "write-raft": "Write Raft",
+    "guides": "Guides",
+    "ten-pictures": "Raft in ten pictures",
+    "glossary": "Glossary",
+    "legend": "Symbols, Legend",
+    "logs": "Logs",
+    "state-machines": "State machines, State machine",
+    "diagram": "Diagram",
+    "timeline": "Timeline",
+    "clients": "Clients",
+    "plots": "Plots",
+}
+
+
+@pytest.mark.parametrize(("panel", "names"), RELEASED_NAMES.items())
+def test_every_released_name_is_read_as_todays_id(panel: str, names: str) -> None:
+    assert {panel_id(name) for name in (panel, *names.split(", "))} == {panel}
 
 
 @pytest.mark.parametrize("panel", PanelId)
-def test_a_panel_is_named_like_its_title(panel: PanelId) -> None:
-    assert panel.name == panel_title(panel).upper().replace(" ", "_")
+def test_no_other_panel_takes_an_id_or_a_title(panel: PanelId) -> None:
+    assert panel_id(panel) == panel_id(panel_title(panel)) == panel
+
+
+def test_an_unknown_title_belongs_to_no_panel() -> None:
+    assert panel_id("state machine 2") is None
+
+
+def lesson_with(panels: str) -> Lesson:
+    return read_lesson(f"{HEAD}\n# A step\n\n```{{watch}}\npanels: {panels}\n```\n", "x")
+
+
+def test_a_lesson_with_former_ids_gets_todays_panels() -> None:
+    assert panels_of(lesson_with("moves, next-events").steps[0]) == {"story", "inspector"}
+
+
+@pytest.mark.parametrize("hides_bug", [False, True])
+@pytest.mark.parametrize("name", ["variants", "rules"])
+def test_a_page_describes_the_bug_unless_it_is_hidden(name: str, hides_bug: bool) -> None:
+    parts = parts_of_step(lesson_with(name), 0, hides_bug=hides_bug)
+    assert (PagePart.BUGS in parts) != hides_bug
 
 
 @pytest.mark.parametrize(("name", "stored"), [("history", "story"), ("selection", "inspector")])

@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtWidgets import QApplication, QWidget
 
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_for
+from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.ui.base.session.arrangement import Place
 from tests.ui.user import Person, quiet_session
 
@@ -32,7 +32,7 @@ def test_at_first_the_selection_is_above_the_history_and_the_drawer_is_closed(pe
 def test_every_id_opens_a_place(person: Person, panel: str) -> None:
     context = person.window.context
     context.show_panel(panel)
-    assert (context.stage_parts | context.panel_widgets)[panel_for(panel)].isVisible()
+    assert (context.stage_parts | context.panel_widgets)[panel].isVisible()
 
 
 @pytest.mark.long

@@ -184,7 +184,7 @@ def test_the_down_key_skips_the_headings(person: Person) -> None:
 @pytest.mark.long
 def test_a_bug_opens_at_its_page(person: Person) -> None:
     QTest.keyClick(search(person, "no_sessions").line, Qt.Key.Key_Return)
-    panel = person.window.context.open_panel("variants")
+    panel = person.window.context.open_panel("rules")
     assert (panel.changes, panel.card.article.isHidden()) == (("no_sessions",), False)
 
 
@@ -266,7 +266,7 @@ def test_a_long_text_is_searched_when_its_results_are_needed(person: Person) -> 
     opened.line.insert("unconditional_truncate")
     assert opened.current.kind == "Command"
     QTest.keyClick(opened.line, Qt.Key.Key_Return)
-    assert person.window.context.open_panel("variants").changes == ("unconditional_truncate",)
+    assert person.window.context.open_panel("rules").changes == ("unconditional_truncate",)
 
 
 @pytest.mark.long

@@ -5,7 +5,6 @@ from contextlib import suppress
 from pathlib import Path
 
 from raftviz.core.reference.glossary import entry_of
-from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.reference.rulebook import RULES
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
@@ -16,6 +15,7 @@ from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonT
 from raftviz.teaching.lessons.markup.markdown import is_safe_link, is_web_link
 from raftviz.teaching.lessons.markup.pointer_marks import is_pointer
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.panel_names import PANEL_NAMES, panel_id
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.parsing.pictures import with_pictures
 

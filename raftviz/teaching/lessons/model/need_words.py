@@ -11,13 +11,13 @@ from enum import Flag, auto
 from itertools import product
 from typing import NamedTuple
 
-from raftviz.core.reference.panel_titles import panel_id
 from raftviz.core.sim.needs import Need, NeedKind, Needs, spaced
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.markup.pointer_marks import pointers_in, without_pointers
 from raftviz.teaching.lessons.model.blocks import Block, Notes, PlayedAction, Prose, Task, TextBlock
+from raftviz.teaching.lessons.model.panel_names import panel_id
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.model.questions import Question
 

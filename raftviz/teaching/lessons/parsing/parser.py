@@ -18,7 +18,6 @@ from typing import Any
 import attrs
 from markdown_it.token import Token
 
-from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
@@ -60,6 +59,7 @@ from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
 from raftviz.teaching.lessons.model.need_words import booked_names
+from raftviz.teaching.lessons.model.panel_names import PANEL_NAMES, panel_id
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.case_parser import check_case_is_alone, parse_case

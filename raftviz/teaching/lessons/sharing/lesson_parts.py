@@ -5,7 +5,7 @@ from enum import StrEnum
 from urllib.parse import unquote
 
 from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
-from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId, panel_for, panel_title
+from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId
 from raftviz.core.sim.needs import Need
 from raftviz.teaching.lessons.markup.markdown import markdown, text_of
 from raftviz.teaching.lessons.model import step_needs
@@ -35,7 +35,7 @@ def parts_of_step(lesson: Lesson, number: int, *, hides_bug: bool) -> frozenset[
         PagePart.CHRONICLE: PanelId.HISTORY in panels,
         PagePart.REASONS: step_needs.uses_rules(lesson, step) or PanelId.WHY in panels,
         PagePart.VIOLATIONS: PanelId.WHY in panels,
-        PagePart.BUGS: "variants" in panels,
+        PagePart.BUGS: PanelId.RULES in panels and not (hides_bug or lesson.hides_bug),
         PagePart.BUG_BADGE: step_needs.has_mentioned_bugs(lesson, number) or not hides_bug,
     }
     return frozenset(part for part in PagePart if is_shown[part])
@@ -61,9 +61,9 @@ def omission_texts(step: LessonStep, shown: Iterable[str]) -> list[str]:
         *panels_below_stage(step),
         *shown,
     }
-    titles = dict.fromkeys(
-        panel_title(panel_for(panel))
-        for panel in PANEL_TITLES
+    titles = (
+        title
+        for panel, title in PANEL_TITLES.items()
         if panel not in known and step_needs.uses_panel(step, panel)
     )
     return [f"*This page omits raftviz's panel “{title}”.*" for title in titles]

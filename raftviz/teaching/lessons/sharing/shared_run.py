@@ -66,7 +66,7 @@ MAX_SHARED_EVENTS = 100_000
 _MOST_ENTRIES = 3
 """The maximum number of log entries about which raftviz suggests a question."""
 
-_OWN_PANELS = (PanelId.HISTORY, PanelId.WHY, PanelId.RULES, "variants", PanelId.SYMBOLS)
+_OWN_PANELS = (PanelId.HISTORY, PanelId.WHY, PanelId.RULES, PanelId.SYMBOLS)
 """The panels whose contents a shared page shows in its own way."""
 
 

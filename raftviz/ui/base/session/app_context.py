@@ -13,7 +13,7 @@ import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QMainWindow, QWidget
 
-from raftviz.core.reference.panel_titles import PanelId, panel_for
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.action_table import ActionTable
 from raftviz.ui.base.session.arrangement import Arrangement
@@ -118,7 +118,6 @@ class AppContext:
 
     def show_panel(self, panel: str) -> None:
         """Show the panel with this id, and give it the keyboard focus."""
-        panel = panel_for(panel)
         for uncover in self.before_showing_panel.copy():  # A function can remove another one.
             uncover(panel)
         if panel in self.stage_parts:
@@ -141,17 +140,17 @@ class AppContext:
         The caller names the class, because this package may not import panels, not even for their types.
         """
         self.show_panel(panel)
-        view = self.panels[panel_for(panel)].view
+        view = self.panels[panel].view
         assert isinstance(view, kind)
         return view
 
     def hide_panel(self, panel: str) -> None:
         """Close the panel with this id, unless it is a fixed part of the window in its present mode."""
-        self.arrangement.close(panel_for(panel))
+        self.arrangement.close(panel)
 
     def is_panel_shown(self, panel: str) -> bool:
         """Return whether the user can see the panel with this id."""
-        return panel_for(panel) in self.arrangement.shown
+        return panel in self.arrangement.shown
 
     def show_in_panel(self, panel: PanelId, thing: object) -> None:
         """Open a panel that shows details about an object, such as a rule or an event."""

@@ -137,6 +137,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         _let_happen, _selection_has_event, acts=(Deliver,),
     ),
     WindowCommand.for_panel(
-        "moves", "View", (), "Show the numbered moves of the whiteboard, and go to one of them."
+        PanelId.HISTORY, "View", (), "Show the numbered moves of the whiteboard, and go to one of them.",
+        id="moves", title="Moves",
     ),
 )  # fmt: skip

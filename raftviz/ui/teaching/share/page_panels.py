@@ -97,13 +97,13 @@ class PagePanels:
 
     def _machines(self, moment: Moment) -> Tree:
         table = machines.machines_table(moment, self._applications.of(moment.branch, moment.count))
-        titles = PANEL_TITLES["state-machines"][0], *table.names, "applied"
+        titles = PANEL_TITLES["state-machines"], *table.names, "applied"
         rows = (("tr", *_machine_cells(row, table.names)) for row in table.rows)
         return "table", ("tr", *(("th", title) for title in titles)), *rows
 
     def _timeline(self, moment: Moment) -> Tree:
         symbols = still_timeline(self._charts, self._cursor, moment, _WIDTH)
-        return "chart", PANEL_TITLES["timeline"][0], *symbols
+        return "chart", PANEL_TITLES["timeline"], *symbols
 
 
 def _machine_cells(row: machines.MachineRow, names: Sequence[str]) -> Iterator[Tree]:
@@ -121,7 +121,7 @@ def _selection(moment: Moment) -> Tree:
     if not moment.secrecy.hides_cluster:
         objects += map(PickedServer, seen.state.hosts)
     lines = (_inspected(seen, picked) for picked in objects)
-    return "details", ("summary", PANEL_TITLES[PanelId.SELECTION][0]), *lines
+    return "details", ("summary", PANEL_TITLES[PanelId.SELECTION]), *lines
 
 
 def _inspected(moment: Moment, picked: Picked) -> Tree:

@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QObject
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_for
+from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -77,7 +77,7 @@ def test_panels_can_be_painted_in_every_theme(person: Person) -> None:
 
 
 def test_every_panel_but_the_cluster_and_its_logs_has_a_place(person: Person) -> None:
-    assert set(person.window.context.panel_widgets) == {*map(panel_for, PANEL_TITLES)} - {
+    assert set(person.window.context.panel_widgets) == set(PANEL_TITLES) - {
         "cluster",
         "logs",
     }

@@ -48,9 +48,11 @@ def test_a_selection_leaves_the_list_visible(person):
     assert person.window.context.is_panel_shown("story")
 
 
-@pytest.mark.parametrize("panel", ["moves", "branches"])
-def test_the_id_of_a_merged_panel_opens_history(person, panel):
-    assert person.window.context.open_panel(panel) is history(person)
+def test_the_command_for_moves_opens_history(person):
+    context = person.window.context
+    context.hide_panel("story")
+    context.actions["moves"].trigger()
+    assert context.is_panel_shown("story")
 
 
 def test_the_lines_are_grouped_by_term(person):

@@ -4,8 +4,9 @@ from collections.abc import Callable
 
 from PySide6.QtGui import QGuiApplication
 
-from raftviz.core.reference.panel_titles import PanelId, panel_id
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedServer
+from raftviz.teaching.lessons.model.panel_names import panel_id
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 
