@@ -7,9 +7,9 @@ and the values only if the id is not one of raftviz's reasons.
 
 from typing import cast, get_args
 
+from raftviz.compat.early_recordings import form_of, reason_id_of
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.early_versions import form_of, reason_id_of
 from raftviz.core.recordings.field_converters import JsonObject
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM

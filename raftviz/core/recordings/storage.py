@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
+from raftviz.compat.early_recordings import faults_in
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.early_versions import faults_in
 from raftviz.core.recordings.entries import (
     decode_configuration,
     encode_configuration,

@@ -6,8 +6,8 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.compat.early_recordings import faults_in
 from raftviz.core.reason_words.table import reason_sentence
-from raftviz.core.recordings.early_versions import faults_in
 from raftviz.core.sim.actions.disks import NO_WRITE
 from raftviz.core.sim.disks import disk_image as platter
 from raftviz.core.sim.events import Wrote
