@@ -10,6 +10,7 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from tests.browsers.homework_tablet import Tablet
 from tests.files import stored_meaning
+from tests.files.reworded_texts import reworded_plan
 from tests.files.stored_editions import stored, unpacked
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -24,9 +25,11 @@ def tablet(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tablet]:
     tablet.close()
 
 
-def test_saved_answers_keep_their_points(qapp, tablet, tmp_path, tmp_path_factory):
+@pytest.mark.parametrize("is_reworded", [False, True])
+def test_saved_answers_keep_their_points(qapp, tablet, tmp_path, tmp_path_factory, is_reworded):
     work, page = unpacked(EDITION, "homework", tmp_path_factory), tmp_path / "homework.html"
-    assignment = read_assignment(read_plan_bytes(work / f"{PLAN}.plan.md"))
+    data = read_plan_bytes(work / f"{PLAN}.plan.md")
+    assignment = read_assignment(reworded_plan(data.decode()).encode() if is_reworded else data)
     list(HomeworkPageExport(assignment, page).working())
     points = {}
     for file, storage in stored(EDITION, "browser-storage")[PLAN].items():

@@ -54,6 +54,7 @@ from raftviz.teaching.lessons.parsing.diagram_settings import DIAGRAM_SETTINGS, 
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
+from raftviz.teaching.lessons.parsing.rewording import without_was
 from raftviz.teaching.lessons.sharing.shared_run import (
     QUESTION_US,
     Prediction,
@@ -136,7 +137,7 @@ def parse_slide_question(
     directive: Directive, servers: int, links: dict[tuple[str, str], int] | None = None
 ) -> Question:
     """Parse a question directive, and add probable mistakes to ``links``. Raises ScriptError."""
-    links = {} if links is None else links
+    directive, links = without_was(directive), {} if links is None else links
     if directive.name == "decide":
         question: Question = parse_decision(directive, servers, links, Counter())
     elif not directive.rest:
@@ -146,7 +147,10 @@ def parse_slide_question(
     else:
         question = parse_question(directive, servers, (), "", links)
     return attrs.evolve(
-        question, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
+        question,
+        paper_text=directive.paper_sentence,
+        linked_text=directive.linked_sentence,
+        was=directive.was,
     )
 
 
@@ -482,6 +486,7 @@ def moment_directive(settings: Mapping[str, str]) -> Directive:
 
 def question_directive(question: Question) -> Directive:
     """Return the directive for a marked or suggested question, or for one of ``yes_or_no``."""
+    was = [] if question.was is None else [f"was: {escaped(question.was)}"]
     if isinstance(question, DecisionQuestion):
         settings = {
             "message": selector_text(question.message),
@@ -490,7 +495,7 @@ def question_directive(question: Question) -> Directive:
             "because": question.own_because,
         }
         lines = [f"{key}: {value}" for key, value in settings.items() if value]
-        return Directive("decide", question.own_question, lines, 0)
+        return Directive("decide", question.own_question, [*was, *lines], 0)
     if question.is_marked:
         lines = _marked_lines(question)
     elif question.answer is not None:
@@ -503,7 +508,7 @@ def question_directive(question: Question) -> Directive:
             "shuffle: no",
         ]
     until = [f"until: {question.until.text}"] if question.until else []
-    return Directive("predict", escaped(question.question), [*lines, *until], 0)
+    return Directive("predict", escaped(question.question), [*was, *lines, *until], 0)
 
 
 def _marked_lines(question: Question) -> list[str]:
@@ -513,6 +518,8 @@ def _marked_lines(question: Question) -> list[str]:
         more = "".join(f" `{key}: {value}`" for key, value in about.items() if value)
         text = escaped(option.text)
         lines.append(f"- [{'x' if option.condition is ALWAYS else ' '}] {text}{more}")
+        if option.was:
+            lines.append(f"was: {escaped(option.was)}")
     settings = {
         "because": question.because,
         "shuffle": "" if question.is_shuffled else "no",

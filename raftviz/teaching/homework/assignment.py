@@ -48,6 +48,7 @@ from raftviz.teaching.lessons.parsing.editions import (
     work_keys,
 )
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.parsing.rewording import first_directive
 from raftviz.teaching.lessons.running.hidden_variants import draw_number
 from raftviz.teaching.write_raft.exercises import EXERCISES
 
@@ -352,7 +353,7 @@ def _graded_text(slide: Slide) -> list[str]:
     return [
         word
         for directive in slide.directives
-        for word in EXPLANATION.sub("", directive.whole_text).split()
+        for word in EXPLANATION.sub("", first_directive(directive).whole_text).split()
     ]
 
 

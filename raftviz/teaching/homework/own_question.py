@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Q
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
+from raftviz.teaching.lessons.parsing.rewording import without_was
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 
@@ -40,6 +41,7 @@ class WrittenAnswer:
     is_correct: bool = False
     misconception: str = ""
     belief: str = ""
+    was: str = ""
 
 
 @attrs.frozen
@@ -51,6 +53,7 @@ class WrittenQuestion:
     because: str = ""
     is_shuffled: bool = True
     id: str = ""
+    was: str | None = None
 
     @classmethod
     def of(cls, slide: Slide) -> "WrittenQuestion | None":
@@ -65,12 +68,21 @@ class WrittenQuestion:
             ):
                 answers = tuple(
                     WrittenAnswer(
-                        each.text, each.condition is ALWAYS, unescaped(each.because), each.belief
+                        each.text,
+                        each.condition is ALWAYS,
+                        unescaped(each.because),
+                        each.belief,
+                        each.was,
                     )
                     for each in question.options
                 )
                 return cls(
-                    question.question, answers, question.because, question.is_shuffled, question.id
+                    question.question,
+                    answers,
+                    question.because,
+                    question.is_shuffled,
+                    question.id,
+                    question.was,
                 )
         return None
 
@@ -86,7 +98,9 @@ class WrittenQuestion:
         because = one_line(self.because)
         own_id = self.id or id_from(self.text[:100])
         question = Question(0, one_line(self.text), own_id, options, because, is_marked=True)
-        return question_directive(attrs.evolve(question, is_shuffled=self.is_shuffled))
+        return question_directive(
+            attrs.evolve(question, is_shuffled=self.is_shuffled, was=self.was)
+        )
 
 
 def question_of(slide: Slide) -> Directive | None:
@@ -151,12 +165,14 @@ def _decision_lesson(
     move = directive_text("do", lines) if (lines := actions.lines([])) else ""
     flight = question.decision.flight
     # The slide counts its messages from an earlier time than the lesson.
-    settings = [line for line in directive.lines if keyword(line.partition(":")[0]) != "message"]
+    lines = without_was(directive).lines
+    settings = [line for line in lines if keyword(line.partition(":")[0]) != "message"]
+    was = [] if question.was is None else [f"was: {escaped(question.was)}"]
     for nth in count(1):
         message = (
             f"message: {ordinal(nth)} {question.message.kind} S{flight.source} -> S{flight.target}"
         )
-        asking = directive_text("decide", [message, *settings], directive.rest)
+        asking = directive_text("decide", [*was, message, *settings], directive.rest)
         text = _lesson(slide, start, move + asking)
         found = LessonRun(decode_lesson(text.encode(), "")).current.open_decision
         if not start or found is None:
@@ -174,7 +190,6 @@ def _lesson(slide: Slide, start: str, blocks: str) -> str:
 def _option_of(answer: WrittenAnswer) -> Option:
     text = one_line(answer.text)
     if answer.is_correct:
-        return Option(text, ALWAYS, 0)
-    return Option(
-        text, ALWAYS.negated, 0, answer.belief, escaped(one_line(answer.misconception), "`")
-    )
+        return Option(text, ALWAYS, 0, was=answer.was)
+    because = escaped(one_line(answer.misconception), "`")
+    return Option(text, ALWAYS.negated, 0, answer.belief, because, was=answer.was)

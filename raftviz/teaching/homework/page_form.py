@@ -35,7 +35,7 @@ class PageQuestion:
 
     answer: Answer
     key: str
-    """The name under which the page stores the first answer. Other texts or choices change it."""
+    """The name under which the page stores the first answer. Only a rewording of its texts keeps it."""
     change_index: int
     """The index of the answer in ``PageLesson.changes``."""
 
@@ -100,8 +100,8 @@ def _key(item: AssignmentItem, lesson: Lesson, question: Question, data: bytes) 
         number_of_test(lesson.name),
         edition_of(data, with_questions=False),
         question.id,
-        question.question,
-        [option.text + option.hashed_suffix for option in question.options],
+        question.first_question,
+        [option.first_text + option.hashed_suffix for option in question.options],
     )
     return blake2b(ascii(meaning).encode(), digest_size=8).hexdigest()
 

@@ -91,11 +91,12 @@ def _form(question: Question) -> str:
 
 
 def _question_version(question: Question, step: int) -> QuestionVersion:
+    text = question.first_question
     if isinstance(question, PointQuestion):
-        return QuestionVersion(question.id, step, question.question, (), question.where.text)
-    choices = tuple(Choice(option.text, option.condition.text) for option in question.options)
+        return QuestionVersion(question.id, step, text, (), question.where.text)
+    choices = tuple(Choice(option.first_text, option.condition.text) for option in question.options)
     answer = question.answer.text if question.answer else ""
-    return QuestionVersion(question.id, step, question.question, choices, answer)
+    return QuestionVersion(question.id, step, text, choices, answer)
 
 
 @attrs.frozen

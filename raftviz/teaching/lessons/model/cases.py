@@ -15,6 +15,7 @@ from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.state_view import StateView
 from raftviz.raft import rules as raft
 from raftviz.system.class_fields import fields_of
+from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.model.questions import Option, Question
 
 _BRIEF_RULES: Mapping[str, str] = {
@@ -47,7 +48,7 @@ _BRIEF_RULES: Mapping[str, str] = {
     "own-entry-first": "Commit an own entry before a change",
     "expire-sessions": "Give each registration a new session",
 }
-"""The rules that a case can offer, by their ids in the rule book. Stored answers contain these words, so they must not change."""
+"""The rules that a case can offer, by their ids in the rule book."""
 
 CASE_RULES = tuple(_BRIEF_RULES)
 
@@ -187,6 +188,7 @@ def accusation_options(moves: int, rules: tuple[str, ...], line: int) -> tuple[O
             f"Move {move}: {brief_rule(rule)}",
             Condition(f"move {move} breaks {rule}", lambda _: False),
             line,
+            was=f"Move {move}: {first_wording('case rules', rule, brief_rule(rule))}",
         )
         for move in range(1, moves + 1)
         for rule in rules

@@ -24,6 +24,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.teaching.lessons.model.blocks import Block
+from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 
 _DECIDED_MESSAGES = (
@@ -53,6 +54,13 @@ class Option:
     """The settings that earlier releases took for text. Browsers store answers under a hash that has them."""
     idea: WrongIdea | None = attrs.field(default=None, kw_only=True, repr=False, eq=False)
     """If the answer is wrong, the author's run in which it fails. It replaces a ``belief``."""
+    was: str = attrs.field(default="", kw_only=True, repr=False)
+    """The first wording, if the answer was reworded."""
+
+    @property
+    def first_text(self) -> str:
+        """The words under which the answer is stored. Students read ``text``."""
+        return self.was or self.text
 
 
 @attrs.frozen
@@ -97,6 +105,13 @@ class Question(Block):
     """Whether students cannot know the answer yet, so that a wrong answer is no mistake."""
     lists_suspects: bool = False
     """Whether the options are rules of Raft, which students read before they search for the hidden bug."""
+    was: str | None = attrs.field(default=None, kw_only=True, repr=False)
+    """The first wording, if the author has reworded the question."""
+
+    @property
+    def first_question(self) -> str:
+        """The words under which the question is stored. Students read ``question``."""
+        return self.was or self.question
 
     def viewpoint_at(self, moment: Moment) -> Viewpoint | None:
         """Return what students see while the question is asked, or None if they see all servers."""
@@ -174,11 +189,11 @@ class Question(Block):
         """Return the indexes of the options in the order in which ``student`` sees the options.
 
         On handouts, and if a whole class answers together, ``student`` is empty. The order depends
-        only on a hash of the texts, so it is the same on every computer.
+        only on a hash of the first wordings, so it is the same on every computer.
         """
 
         def rank(at: int) -> bytes:
-            key = "\0".join((student, self.question, self.options[at].text))
+            key = "\0".join((student, self.first_question, self.options[at].first_text))
             return blake2b(key.encode(), digest_size=8).digest()
 
         places = list(range(len(self.options)))
@@ -247,6 +262,17 @@ class DecisionQuestion(Question):
             decision=decision,
             servers=servers,
         )
+
+    @property
+    def first_question(self) -> str:
+        """The first wording of the author's question or of the generated one, with what ``posed`` adds."""
+        own = self.own_question if self.was is None else self.was
+        if (decision := self.decision) is None:
+            return own or self.question
+        sender = STANDARD_NAMING.name(decision.flight.source)
+        asked = first_wording("decisions", decision.name, "").format(sender=sender)
+        added = first_wording("decisions", f"after {decision.name}", "").format(term=decision.term)
+        return f"{own or asked} {added}".rstrip()
 
     def viewpoint_at(self, moment: Moment) -> Viewpoint | None:  # noqa: ARG002
         """Return the viewpoint of the decision."""

@@ -22,6 +22,7 @@ from raftviz.raft.server import Persistent, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
 from raftviz.raft.variants import VARIANTS
+from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.model.questions import Option
 from raftviz.teaching.lessons.parsing.bug_evidence import wrong_accusation
 
@@ -286,6 +287,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
             line,
             wrong_accusation(name),
             is_right=name == hidden,
+            was=first_wording("suspect rules", name, ""),
         )
         for name in names
     ]
@@ -310,7 +312,6 @@ def code_options(hidden: str, line: int, *, describes: bool = True) -> list[Opti
 
     Raises SourceMissingError. If ``describes`` is False, the code has no comment that says what it does.
     """
-    code_of = _described_code if describes else short_code
     rule = VARIANTS[hidden].rule
     correct = getattr(RULES, rule)
     variants = sorted(VARIANTS.values(), key=lambda variant: variant.name != hidden)
@@ -319,25 +320,22 @@ def code_options(hidden: str, line: int, *, describes: bool = True) -> list[Opti
         # Before the other variants, so that a further variant of the rule changes no question.
         wrong.insert(1, WRONG_REPAIRS[rule])
     return [
-        _option(code_of(correct, rule), line, is_right=True),
-        *(
-            _option(
-                code_of(function, rule),
-                line,
-                f"With the code that you chose: {_effect(function.__name__)}",
-                is_right=False,
-            )
-            for function in wrong[:2]
-        ),
+        _code_option(function, rule, line, describes=describes)
+        for function in (correct, *wrong[:2])
     ]
 
 
-def _described_code(function: Callable[..., Any], rule: str) -> str:
-    """Return the code of a function, after a comment that says in plain words what the code does."""
-    words = CODE_DESCRIPTIONS.get(function)
-    code = short_code(function, rule)
-    return f"# {words}\n{code}" if words else code
+def _code_option(function: _Function, rule: str, line: int, *, describes: bool) -> Option:
+    """Return a function's code as an answer. If ``describes``, a comment says what the code does."""
+    name, is_right = function.__name__, function is getattr(RULES, rule)
+    because = "" if is_right else f"With the code that you chose: {_effect(name)}"
+    code, words = short_code(function, rule), CODE_DESCRIPTIONS.get(function)
+    if not (describes and words):
+        return _option(code, line, because, is_right=is_right)
+    first = first_wording("right code" if is_right else "wrong code", name, words)
+    return _option(f"# {words}\n{code}", line, because, is_right=is_right, was=f"# {first}\n{code}")
 
 
-def _option(text: str, line: int, because: str = "", *, is_right: bool) -> Option:
-    return Option(text, Condition(str(is_right), lambda _: is_right), line, because=because)
+def _option(text: str, line: int, because: str = "", *, is_right: bool, was: str = "") -> Option:
+    condition = Condition(str(is_right), lambda _: is_right)
+    return Option(text, condition, line, because=because, was=was)

@@ -42,7 +42,8 @@ def parse_decision(
     lesson, at = settings.get("lesson", ("", 0))
     if lesson:
         links.setdefault(("link", f"lesson:{lesson}"), directive.line_at(at))
-    words = id_from(directive.sentence or f"{name or 'decide'} {settings['message'][0]}")
+    sentence = directive.sentence if directive.was is None else directive.was
+    words = id_from(sentence or f"{name or 'decide'} {settings['message'][0]}")
     ids[words] += 1
     words += f"-{ids[words]}" if ids[words] > 1 else ""
     own_id, at = settings.get("id", (None, -1))

@@ -21,6 +21,9 @@ from raftviz.teaching.lessons.markup.window_marks import in_window, outside_wind
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
 _SETTING = re.compile(r"(\w+)\s*[:：]\s*(.*)")
 
+SENTENCE = -1
+"""The index of a directive's first line, which comes before its contents."""
+
 MISSING_COLON = "add a colon after “{}”"
 COLOR_CODES = (
     "this line contains invisible color codes of a terminal; delete the line, and type it again"
@@ -35,6 +38,8 @@ class Directive:
     rest: str
     lines: list[str]
     line: int
+    first_wordings: dict[int, str] = attrs.field(factory=dict, kw_only=True, repr=False)
+    """What ``rewording.without_was`` has found, by the index of the line where each reworded text begins."""
 
     @property
     def text(self) -> str:
@@ -50,6 +55,12 @@ class Directive:
     def sentence(self) -> str:
         """The rest of the first line as plain text, without pointers and the backticks around code."""
         return unescaped(without_pointers(in_window(self.rest)).replace("`", ""))
+
+    @property
+    def was(self) -> str | None:
+        """The first wording of the ``sentence``, or None if it was never reworded."""
+        rest = self.first_wordings.get(SENTENCE)
+        return rest and attrs.evolve(self, rest=rest).sentence
 
     @property
     def linked_sentence(self) -> str:

@@ -17,6 +17,7 @@ from raftviz.compat.archived_lessons import (
     first_edition,
 )
 from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons.markup.fences import WAS
 from raftviz.teaching.lessons.markup.window_marks import in_window
 from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, number_of_test
 
@@ -49,21 +50,32 @@ WorkKeys = tuple[str, ...]
 
 @lru_cache(maxsize=64)
 def edition_of(data: bytes, *, with_questions: bool = True) -> str:
-    """Return a hash of what affects the replay of a lesson. Other prose or other shown details keep the hash.
+    """Return a hash of what affects the replay of a lesson. Other prose, shown details and rewordings keep it.
 
     Progress and handed-in files contain this hash. So the result for a text must never change.
     Without ``with_questions``, only the places of questions affect the hash.
     """
-    text = _WATCH.sub(_without_show, decode_text(data, len(data), "lesson"))
+    text = _WATCH.sub(_without_show, as_first_worded(data))
     lines = _replayed_lines(text, () if with_questions else ("predict", "point"))
     words = in_window(" ".join(lines)).split()
     return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
 
 
 @lru_cache(maxsize=8)
+def as_first_worded(data: bytes) -> str:
+    """Return the text of a lesson as if it had never been reworded."""
+    text = decode_text(data, len(data), "lesson")
+    if not WAS.search(text):
+        return text
+    from raftviz.teaching.lessons.parsing.rewording import first_text  # noqa: PLC0415 - slow to import
+
+    return first_text(text)
+
+
+@lru_cache(maxsize=8)
 def evenly_spaced(data: bytes) -> bytes:
     """Return a lesson without indentation and with single spaces, for a hash that no spacing changes."""
-    lines = decode_text(data, len(data), "lesson").splitlines()
+    lines = as_first_worded(data).splitlines()
     return "".join(f"{' '.join(line.split())}\n" for line in lines).encode()
 
 

@@ -96,6 +96,7 @@ from raftviz.teaching.lessons.parsing.outline import (
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_lines import answer_warnings
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
+from raftviz.teaching.lessons.parsing.rewording import without_was
 from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders, read_sliders
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import RULE_NAMES
@@ -235,7 +236,8 @@ class _LessonReader:
             message = "“cluster” must be a single line of settings, such as “heartbeat=50ms”"
             raise head.error(message, "cluster")
         text, line = head.words("start", ""), head.line_of("start")
-        lines = [*enumerate(text.splitlines(), line + ("\n" in text))]
+        statements = without_was(Directive("do", "", text.splitlines(), line)).lines
+        lines = [*enumerate(statements, line + ("\n" in text))]
         if short := _LEADS.fullmatch(keyword(text)):
             leader, term = f"S{short[1]}", int(short[2])
             servers = range(1, self.servers + 1) if term > 1 else ()
@@ -312,7 +314,7 @@ class _LessonReader:
             directive = read_directive(token, begin) if token.type == "fence" else None
             if directive is None:
                 yield self._prose(begin, end, is_code=token.type in ("fence", "code_block"))
-            elif self._is_for_drawn_bug(directive):
+            elif self._is_for_drawn_bug(directive := without_was(directive)):
                 self.warnings += answer_warnings(directive)
                 block = self._block(directive)
                 if isinstance(block, WrongIdea):
@@ -389,6 +391,8 @@ class _LessonReader:
             return block
         self._check_marks(f"{in_window(directive.rest)}\n{directive.text}", directive.line)
         self._add_links(directive, block)
+        if isinstance(block, Question):
+            block = attrs.evolve(block, was=directive.was)
         return attrs.evolve(
             block, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
         )

@@ -1,17 +1,19 @@
 """Join the lines of a question, and find explanations that have become a part of an answer.
 
-Such an explanation causes only a warning. Stored homework contains the texts of the answers, so they must not change.
+Such an explanation causes only a warning, because stored homework can contain it.
 """
 
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
+from itertools import takewhile
 
 import attrs
 
 from raftviz.core.scenario.typed_text import list_item
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.answer_settings import shown_setting_warning, without_settings
+from raftviz.teaching.lessons.markup.fences import WAS
 from raftviz.teaching.lessons.parsing.directive import MISSING_COLON, Directive
 
 PREDICT_SETTINGS = {
@@ -38,6 +40,10 @@ _COLON_OR_INDENT = f"{MISSING_COLON}; or, if this line continues the previous on
 JOINED_LINE = (
     "students see “{}” as a part of the previous answer; if it is the explanation, write “because:” "
     "before it, or else join both lines"
+)
+
+INDENTED_WAS = (
+    "students see this line as a part of the answer; if it's the first wording, don't indent it"
 )
 
 
@@ -90,8 +96,16 @@ def answer_warnings(directive: Directive) -> Iterator[ScriptError]:
                 continue
             if message := shown_setting_warning(answer):
                 yield directive.error(message, first)
+            elif at := _indented_was(directive.lines, lines, first):
+                yield directive.error(INDENTED_WAS, at)
             elif at := _separate_line(numbered.lines, first, without_settings(answer)):
                 yield directive.error(JOINED_LINE.format(directive.lines[at].strip()), at)
+
+
+def _indented_was(lines: list[str], joined: list[str], first: int) -> int:
+    """Return the index of a line that continues the answer in the line ``first`` with “was:”, or 0."""
+    continued = takewhile(lambda at: not joined[at], range(first + 1, len(lines)))
+    return next((at for at in continued if WAS.match(lines[at].strip())), 0)
 
 
 def _separate_line(lines: list[str], first: int, answer: str) -> int:

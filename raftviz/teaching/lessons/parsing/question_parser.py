@@ -15,6 +15,7 @@ Without any condition, the answer with the mark is correct.
 import re
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial
+from itertools import permutations
 
 import attrs
 
@@ -254,10 +255,11 @@ class QuestionParser:
         return lesson
 
     def question_id(self) -> str:
-        """Return the line ``id``, or else an id from the text of the question."""
+        """Return the line ``id``, or else an id from the question's first wording."""
         own_id, at = self.settings.get("id", (None, -1))
         directive = self.directive
-        return own_or_derived_id(own_id, directive.sentence, QUESTION_ID, directive.line_at(at))
+        words = directive.was or directive.sentence
+        return own_or_derived_id(own_id, words, QUESTION_ID, directive.line_at(at))
 
     def stop_at(self) -> Condition | None:
         """Return the line ``stop_at``: a condition, or an event such as “S2 receives RequestVote”."""
@@ -294,7 +296,15 @@ class QuestionParser:
                     raise self.directive.error(message, at)
             reason = "" if check is ALWAYS else ", because the question has a line “check: …”"
             raise self.directive.error(f"mark exactly one answer with [x]{reason}")
-        return tuple(self._option(at, match, check) for at, match in options)
+        read = tuple(self._option(at, match, check) for at, match in options)
+        for option, other in permutations(read, 2):
+            if option.was and option.was.rstrip(".") == other.first_text.rstrip("."):
+                message = (
+                    f"the answer in line {other.line} also has the first wording “{option.was}”; "
+                    "give each answer its own line “was:”, with the words it had at first"
+                )
+                raise ScriptError(message, option.line, 1)
+        return read
 
     def _option(self, at: int, match: re.Match[str], check: Condition | None) -> Option:
         """Read one answer: its text, the condition under which it is correct, and its explanation."""
@@ -339,6 +349,7 @@ class QuestionParser:
             source=text,
             idea=idea,
             hashed_suffix=unescaped(unusual),
+            was=unescaped(directive.first_wordings.get(at, "")),
         )
 
     def _belief_error(self, belief: str, at: int) -> ScriptError | None:

@@ -6,14 +6,13 @@ Unlike the edition of a lesson, the result is never stored. So these rules can c
 import re
 from collections.abc import Iterator
 
-from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.markup.markdown import block_parser
 from raftviz.teaching.lessons.markup.window_marks import in_window
 from raftviz.teaching.lessons.model.blocks import LessonAction, RunComparison, StatementBlock, Task
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.directive import read_directive
-from raftviz.teaching.lessons.parsing.editions import EXPLANATION
+from raftviz.teaching.lessons.parsing.editions import EXPLANATION, as_first_worded
 
 _IGNORED_LINE = re.compile(
     r"\s*(?:(?:because|guess|id|lesson|shuffle|stop_at|you)\s*[:：]|prepare\s)", re.IGNORECASE
@@ -24,7 +23,7 @@ _SLIDER_LABEL = re.compile(r'^(\s*slider\s[^"“„]*).*', re.IGNORECASE)
 def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[str]:
     """Yield the ids of a step's questions, and the words that define its questions, tasks and actions."""
     yield from (question.id for question in step.predictions)
-    lines = decode_text(lesson.data, len(lesson.data), "lesson").splitlines()
+    lines = as_first_worded(lesson.data).splitlines()
     end = next((later.line - 1 for later in lesson.steps if later.line > step.line), None)
     affects_answer = False
     for block in step.blocks:

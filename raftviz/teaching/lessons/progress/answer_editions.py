@@ -23,10 +23,10 @@ CURRENT = "current edition"
 
 def asked_question(lesson: "Lesson", question: "Question") -> AskedQuestion:
     """Return what the progress keeps about a question of a lesson."""
-    from raftviz.teaching.lessons.running.answers import answer_words
+    from raftviz.teaching.lessons.running.answers import stored_words
 
     options = enumerate(question.options)
-    beliefs = {answer_words(question, at): option.belief for at, option in options if option.belief}
+    beliefs = {stored_words(question, at): option.belief for at, option in options if option.belief}
     length = len(lesson.ids.questions) if lesson.is_test else 0
     edition = edition_of(lesson.data)
     return AskedQuestion(edition, question.question, beliefs, question.lesson, length)

@@ -20,6 +20,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
 )
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.editions import OWN_LESSON
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.answer_editions import (
@@ -29,7 +30,7 @@ from raftviz.teaching.lessons.progress.answer_editions import (
 )
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentAnswer
-from raftviz.teaching.lessons.running.answers import believers_text
+from raftviz.teaching.lessons.running.answers import believers_text, todays_words
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import TOPICS
 
@@ -102,10 +103,22 @@ def _report(title: str, answers: Sequence[StudentAnswer], edition: str = "") -> 
 def _reports_of_editions(lesson: Lesson, stores: Sequence[ProgressStore]) -> Iterator[LessonReport]:
     editions: dict[str, list[StudentAnswer]] = {}
     questions = asked_questions(lesson)
+    todays = {question.id: question for step in lesson.steps for question in step.predictions}
     for answer in _answers(lesson.ids, stores):
         name, asked = edition_of_answer(lesson, questions, answer.question, answer.asked)
-        editions.setdefault(name, []).append(attrs.evolve(answer, asked=asked))
+        shown = _in_todays_words(attrs.evolve(answer, asked=asked), todays.get(answer.question))
+        editions.setdefault(name, []).append(shown)
     return (_report(lesson.title, answers, name) for name, answers in sorted(editions.items()))
+
+
+def _in_todays_words(answer: StudentAnswer, question: Question | None) -> StudentAnswer:
+    if question is None:
+        return answer
+    asked = answer.asked._replace(
+        text=answer.asked.text if question.was is None else question.question,
+        beliefs={todays_words(question, text): bug for text, bug in answer.asked.beliefs.items()},
+    )
+    return attrs.evolve(answer, chosen=todays_words(question, answer.chosen), asked=asked)
 
 
 def _reports_without_text(

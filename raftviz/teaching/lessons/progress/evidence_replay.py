@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressC
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.answers import stored_words
 from raftviz.teaching.lessons.running.assumptions import Place, StepCircumstances
 from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
 from raftviz.teaching.lessons.running.slider_goals import meets_goal, numbered_positions
@@ -174,16 +174,16 @@ def _add_chosen(result: ReplayResult, lesson: Lesson, chosen: dict[str, str]) ->
 
 
 def _value_of(question: Question, text: str) -> float | None:
-    """Return the answer for which ``answer_words`` returns this text, or None."""
+    """Return the answer for which ``stored_words`` returns this text, or None."""
     if question.kind == "choose":
         values = range(len(question.options))
         texts = text, without_settings(text).rstrip(".")
-        return next((at for at in values if answer_words(question, at) in texts), None)
+        return next((at for at in values if stored_words(question, at) in texts), None)
     if question.kind == "several":
         value = sum(
             choice for choice, name in question.choices(0).items() if name in text.split(", ")
         )
-        return value if answer_words(question, value) == text else None
+        return value if stored_words(question, value) == text else None
     with suppress(ValueError):
         if abs(value := float(text.removeprefix("S"))) < 1e308:
             return value

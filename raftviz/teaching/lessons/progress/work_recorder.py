@@ -15,7 +15,7 @@ from raftviz.teaching.lessons.progress.answer_editions import asked_question
 from raftviz.teaching.lessons.progress.evidence_store import FirstTry
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.answers import stored_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
 
@@ -41,7 +41,7 @@ def record_work(store: ProgressStore, run: LessonRun) -> None:
         if not answer.is_own and not run.is_slide:
             store.evidence.forfeit(keys, [id_], Forfeit.VOTE)
         elif answer.is_own and (lesson.is_test or answer.is_scored):
-            chosen = answer_words(answer.question, answer.value)
+            chosen = stored_words(answer.question, answer.value)
             if id_ not in store.answers(lesson.ids):
                 _record_first_answer(store, lesson, answer, chosen)
             # Otherwise, a student could change the cluster, and then try each answer without a risk.

@@ -38,6 +38,19 @@ def answer_words(question: Question, value: float) -> str:
     return name(int(value)) if question.kind == "point" else f"{value:g}"
 
 
+def stored_words(question: Question, value: float) -> str:
+    """Return the text under which an answer is stored, which stays the same if the answer is reworded."""
+    if question.kind == "choose":
+        return question.options[int(value)].first_text.rstrip(".")
+    return answer_words(question, value)
+
+
+def todays_words(question: Question, stored: str) -> str:
+    """Return the text of the answer with these ``stored_words``, or ``stored`` if there's none."""
+    found = (option.text for option in question.options if option.was.rstrip(".") == stored)
+    return stored and next(found, stored).rstrip(".")
+
+
 def answer_prose(question: Question, value: float) -> str:
     """Return an answer as words for a sentence, such as “entries 3 and 4 of S2”."""
     targets = targets_of(question, 0).values()

@@ -81,11 +81,17 @@ class OwnQuestionDialog(ScrollingDialog):
                 self.form.marks[at].isChecked(),
                 self.misconceptions[at].text(),
                 option.belief,
+                option.was,
             )
             for at, option in zip(filled, question.options, strict=True)
         )
         return WrittenQuestion(
-            question.question, answers, question.because, self.shuffle.isChecked(), self._old.id
+            question.question,
+            answers,
+            question.because,
+            self.shuffle.isChecked(),
+            self._old.id,
+            question.was,
         )
 
     def submit(self) -> None:

@@ -20,7 +20,7 @@ from raftviz.teaching.lessons.model.blocks import (
 )
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.teaching.lessons.running.answers import answer_prose
+from raftviz.teaching.lessons.running.answers import answer_prose, todays_words
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
@@ -167,8 +167,9 @@ class QuestionCard(StepCard):
         if lessons.run is None or not lessons.is_homework:
             return ""
         shown = answer_prose(question, answer.value) if answer and answer.is_own else ""
-        tries = first_tries(lessons.progress.store, lessons.run.lesson)
-        if note := question_note(tries.get(question.id), shown):
+        if first := first_tries(lessons.progress.store, lessons.run.lesson).get(question.id):
+            first = first._replace(chosen=todays_words(question, first.chosen))
+        if note := question_note(first, shown):
             self.add(text_label(note, tone="accent"))
         return note
 

@@ -99,13 +99,21 @@ class AnswersForm(QWidget):
         if old is None:
             return Question(0, text, "", tuple(options), because, is_shuffled=False, is_marked=True)
         own_id = "" if old.id == id_from(old.question) else old.id
-        return attrs.evolve(old, question=text, id=own_id, options=tuple(options), because=because)
+        was = old.was if text == old.question else None
+        return attrs.evolve(
+            old, question=text, id=own_id, options=tuple(options), because=because, was=was
+        )
 
     def _option(self, at: int, text: str, *, is_right: bool) -> Option:
         """Return an answer. A wrong answer keeps the bug and the explanation that the file gives it."""
-        if is_right:
-            return Option(text, ALWAYS, 0)
         old = self._current.options if self._current else ()
+        # The form can't tell whether a changed text means the same, so only an unchanged one keeps its identity.
+        was = next((option.was for option in old if option.text == text), "")
+        if is_right:
+            return Option(text, ALWAYS, 0, was=was)
         return attrs.evolve(
-            old[at] if at < len(old) else Option("", ALWAYS, 0), text=text, condition=ALWAYS.negated
+            old[at] if at < len(old) else Option("", ALWAYS, 0),
+            text=text,
+            condition=ALWAYS.negated,
+            was=was,
         )
