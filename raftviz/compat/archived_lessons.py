@@ -3,7 +3,6 @@
 The archives are in ``assets/progress``. They never change.
 """
 
-from collections.abc import Set
 from functools import cache, lru_cache
 from pathlib import Path
 
@@ -57,33 +56,6 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
         summary.ids
         for summary in sorted(summaries, key=lambda summary: (summary.order, summary.name))
     )
-
-
-def was_finished_across_editions(lesson: LessonIds, done: Set[str], stored: Set[str]) -> bool:
-    """Return whether a student has finished a lesson, apart from steps that an update inserted.
-
-    A student who resumes after an update never sees the steps that were inserted before the resumed
-    step. Releases up to 0ecc9d418 did not store such steps as finished.
-    ``done`` has the current ids of the finished steps. ``stored`` has the ids as they were saved.
-    """
-    missing = {*lesson.steps} - done
-    return lesson.steps[-1] in done and any(
-        stored >= {*order[:at]} and missing <= {*lesson.steps_passed_over(order[at], order)}
-        for name in (lesson.name, *lesson.former_names)
-        for order in archived_step_ids(name)
-        for at in range(1, len(order))
-    )
-
-
-@cache
-def archived_step_ids(name: str) -> tuple[tuple[str, ...], ...]:
-    """Return the ids of a lesson's steps in each archived edition, the latest first.
-
-    The first edition is omitted, because it did not save where a student had stopped.
-    """
-    editions = *UNNAMED_EDITIONS, *reversed(ARCHIVED[1:])
-    texts = dict.fromkeys(archived_text(edition, name) for edition in editions)
-    return tuple(lesson_summary(Path(name), text).ids.steps for text in texts if text)
 
 
 def texts_with_own_clients() -> list[str]:

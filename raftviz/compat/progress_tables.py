@@ -2,7 +2,7 @@
 
 Version 1 had no table of students, and version 2 stored positions instead of ids: “#3” is the step with index 3,
 and “#3:46” its question in line 46. Positions in a teacher's lesson stay until a student works on this lesson.
-Attempts of version 5 name no edition, and belong to the first one. Before version 12, a finished lesson could
+Attempts of version 5 name no edition, and belong to the first one. Before version 14, a finished lesson could
 lack its mark. The other versions only lack tables and columns.
 """
 
@@ -23,6 +23,9 @@ _FINISHED, _SEEN = "finished lesson", "solution seen"
 
 REMOVED = "removed question "
 """If a lesson no longer contains a question, its answers are stored under ids that begin with this text."""
+
+PASSED_OVER = "passed over "
+"""Begins the mark for a step that an update inserted behind a student, who can finish the lesson without it."""
 
 _POSITION = re.compile(r"#(\d{1,9})(?::(\d{1,9}))?")
 
@@ -77,6 +80,7 @@ def convert(base: "sqlite3.Connection", version: int, tables: Mapping[str, str])
         if not (old := existing & _FROM_VERSION_2.keys()):
             return False
         _replace_tables(base, old, tables)
+        _mark_finished_lessons(base, 13)  # version-2.json takes the place of the earlier rows
     else:
         _mark_finished_lessons(base, version)
         _extend_tables(base, tables)
@@ -99,17 +103,19 @@ def _mark_finished_lessons(base: "sqlite3.Connection", version: int) -> None:
     """Mark a lesson as finished for each student who has done all steps that it had in an earlier release.
 
     A row of ``finished-lessons.json`` has the last version of the tables for which it holds, the name and the
-    former names of a lesson, and its steps. Each step is a text with its id and its former ids.
+    former names of a lesson, and its steps. Each step is a text with its id and its former ids. If the row
+    ends with more ids, the student gets a ``PASSED_OVER`` mark for each of them instead.
     """
     done: dict[str, dict[str, set[str]]] = {}
     for student, lesson, id_ in base.execute("SELECT student, lesson, id FROM step"):
         done.setdefault(student, {}).setdefault(lesson, set()).add(id_)
     text = asset_path("progress", "finished-lessons.json").read_text(encoding="utf-8")
-    for (last_version, names, steps), student in product(json.loads(text), done):
+    for (last_version, names, steps, *passed), student in product(json.loads(text), done):
         ids = {id_ for name in names for id_ in done[student].get(name, ())}
         if version <= last_version and all(ids.intersection(step.split()) for step in steps):
-            row = student, names[0], _FINISHED
-            base.execute("INSERT OR IGNORE INTO step VALUES (?, ?, ?)", row)
+            for mark in [PASSED_OVER + id_ for id_ in passed] or [_FINISHED]:
+                row = student, names[0], mark
+                base.execute("INSERT OR IGNORE INTO step VALUES (?, ?, ?)", row)
 
 
 def _derived_rows(version: int) -> Iterator[str]:

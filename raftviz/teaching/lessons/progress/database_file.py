@@ -144,6 +144,7 @@ class DatabaseFile:
                 self._recover()
                 self._keep_in_memory(_converted_copy(base))
                 self._copied = status.st_mtime_ns, status.st_size
+        self.problem = ""
         return True
 
     def _execute_on_file(self, statements: list[Statement]) -> list[tuple[Any, ...]]:
@@ -157,7 +158,7 @@ class DatabaseFile:
         with self._connected() as base:
             if not self._is_checked:
                 _check(base)
-            prepare(base)
+            prepare(base, self.path)
             if not self._is_checked:
                 check_tables(base)
                 self._is_checked = True
@@ -232,6 +233,7 @@ def _converted_copy(base: "sqlite3.Connection") -> "sqlite3.Connection":
         # backup() could wait forever.
         base.execute("SELECT COUNT(*) FROM sqlite_master").fetchall()
         base.backup(memory)
+        base.execute("ROLLBACK")  # Other windows can write while this one converts its copy.
         prepare(memory)
         check_tables(memory)
         on_error.pop_all()

@@ -10,8 +10,7 @@ from typing import Any
 
 import attrs
 
-from raftviz.compat.archived_lessons import was_finished_across_editions
-from raftviz.compat.progress_tables import give_ids, id_of
+from raftviz.compat.progress_tables import PASSED_OVER, give_ids, id_of
 from raftviz.system.text_rules import (
     alphabetical,
     as_spreadsheet_text,
@@ -244,7 +243,7 @@ class ProgressStore:
         # The steps of a final test never change, and files can mark an unfinished test as finished.
         if done == steps or number_of_test(lesson.name):
             return done
-        is_finished = FINISHED in stored or was_finished_across_editions(lesson, done, stored)
+        is_finished = FINISHED in stored or all(PASSED_OVER + id_ in stored for id_ in steps - done)
         return steps if is_finished else done
 
     def first_unfinished_step(self, lesson: LessonIds) -> int:
@@ -493,7 +492,7 @@ class ProgressStore:
         )
         for name in {lesson for _, lesson, _ in rows} - known:
             ids = [(table, id_) for table, lesson, id_ in rows if lesson == name]
-            # Only the marks for finished lessons, found bugs and final results contain a space.
+            # Only marks, such as the one for a finished lesson, contain a space.
             steps = tuple(id_ for table, id_ in ids if table == "step" and " " not in id_)
             questions = {id_: (0, 0) for table, id_ in ids if table == "answer"}
             yield LessonIds(name, steps=steps, questions=questions)

@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress import database_file
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.teaching.lessons.progress.read_only import open_read_only
 
 TERMS = LessonIds("terms", (), ("one", "two"))
 
@@ -176,18 +177,6 @@ def test_raftviz_waits_only_once_for_a_locked_file(
     for _ in range(20):
         progress.progress_in(TERMS)
     assert waits.count(0.2) == 1
-
-
-def open_read_only(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Make SQLite open this file read-only."""
-    connect = sqlite3.connect
-
-    def read_only(database: object, **rest: object) -> sqlite3.Connection:
-        if database == path:
-            return connect(f"file:{path}?mode=ro", uri=True, **rest)
-        return connect(database, **rest)
-
-    monkeypatch.setattr(sqlite3, "connect", read_only)
 
 
 def test_a_read_only_file_is_reported_and_its_progress_is_shown(

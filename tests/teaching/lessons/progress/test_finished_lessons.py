@@ -134,13 +134,19 @@ def test_a_finished_lesson_can_gain_a_step(path: Path, edition: str, version: in
 def test_a_lesson_without_its_last_step_gets_no_mark(
     path: Path, edition: str, version: int
 ) -> None:
-    done = {name: steps[:-1] for name, steps in archived_steps(edition).items()}
+    done = {
+        name: steps[:-1]
+        for name, steps in archived_steps(edition).items()
+        # In some lessons, an earlier step leads to today's last one.
+        if len(TODAY[name].steps) - 1 not in map(TODAY[name].step_index, steps[:-1])
+    }
+    assert "why-agree" in done
     store = earlier_store(path, done, version)
     assert [name for name in done if is_finished(store, with_another_step(TODAY[name]))] == []
 
 
 def test_the_steps_of_an_edition_do_not_finish_a_later_one_with_more_steps(path: Path) -> None:
-    lesson = with_another_step(TODAY["who-may-lead"])
+    lesson = with_another_step(TODAY["why-raft-is-safe"])
     done = {lesson.name: archived_steps("second")[lesson.name]}
     assert not is_finished(earlier_store(path, done, 11), lesson)
 
@@ -170,3 +176,19 @@ class TestLessonThatWasContinuedInALaterRelease:
     def test_a_skipped_step_keeps_it_open(self, path: Path, seen: list[str], skipped: int) -> None:
         del seen[skipped]
         assert not is_finished(earlier_store(path, {"why-agree": seen}, 13), self.LESSON)
+
+    def test_it_can_gain_a_step(self, path: Path, seen: list[str]) -> None:
+        store = earlier_store(path, {"why-agree": seen}, 13)
+        assert is_finished(store, with_another_step(self.LESSON))
+
+    def test_it_can_be_finished_after_the_conversion(self, path: Path, seen: list[str]) -> None:
+        store = earlier_store(path, {"why-agree": seen[:-1]}, 13)
+        store.step_done("why-agree", seen[-1])
+        assert is_finished(store, self.LESSON)
+
+    def test_after_a_reset_all_steps_are_needed(self, path: Path, seen: list[str]) -> None:
+        store = earlier_store(path, {"why-agree": seen}, 13)
+        store.forget(self.LESSON)
+        for step in seen:
+            store.step_done("why-agree", step)
+        assert not is_finished(store, self.LESSON)
