@@ -1,6 +1,6 @@
 """The lessons of earlier releases, whose files store the name of a lesson instead of its text.
 
-The archives are in ``assets/progress``. They never change.
+The archives are in ``assets/progress``. They never change, and there won't be any more.
 """
 
 from functools import cache, lru_cache
@@ -11,20 +11,33 @@ from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 
-ARCHIVED = ("first", "second", "third", "fourth", "fifth")
+_EDITIONS = {
+    1: "first",
+    2: "second",
+    3: "third",
+    4: "fourth",
+    5: "fifth",
+    6: "sixth",
+    8: "eighth",
+    9: "ninth",
+    10: "tenth",
+    11: "eleventh",
+    12: "twelfth",
+    13: "thirteenth",
+    14: "fourteenth",
+}
+
+
+def editions_since(first: int) -> tuple[str, ...]:
+    """Return the archives from this edition on, the latest first."""
+    return tuple(name for number, name in reversed(_EDITIONS.items()) if number >= first)
+
+
+ARCHIVED = tuple(name for number, name in _EDITIONS.items() if number <= 5)
 """The editions that stored files name, the oldest first."""
 
-UNNAMED_EDITIONS = (
-    "fourteenth",
-    "thirteenth",
-    "twelfth",
-    "eleventh",
-    "tenth",
-    "ninth",
-    "eighth",
-    "sixth",
-)
-"""The archives for ``{stops} current`` and for places without the text of their lesson, the latest first."""
+UNNAMED_EDITIONS = editions_since(6)
+"""The archives for ``{stops} current`` and for places without the text of their lesson."""
 
 
 def first_edition(name: str, step: str = "") -> tuple[str, str] | None:
@@ -60,8 +73,7 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
 
 def texts_with_own_clients() -> list[str]:
     """Return the archived lessons whose stored copies give each passenger a client of its own."""
-    editions = "tenth", "eleventh", "twelfth", "thirteenth", "fourteenth"
-    return [text for edition in editions for text in _files("lessons", edition).values()]
+    return [text for edition in editions_since(10) for text in _files("lessons", edition).values()]
 
 
 @cache

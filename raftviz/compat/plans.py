@@ -1,67 +1,98 @@
-"""Find the lesson for which a plan of an earlier release has chosen its stops.
+"""Find the archived lesson for a slide that only links to it.
 
-Such a plan only links to the lesson. It names an edition, as in ``{stops} edition 4``. Otherwise, numbered stops
-belong to the second edition, and named stops to the fifth. ``{stops} current`` can belong to a later one.
+The slide can name an edition, as in ``{stops} edition 4``. ``{stops} current`` means the sixth or a later one.
+With neither, numbered stops belong to the second edition and named stops to the fifth. Homework gets the first.
 """
 
 import re
 from collections.abc import Collection, Iterator
+from contextlib import suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, linked_lesson
+import attrs
+
+from raftviz.compat import archived_lessons as archives
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.classes.stop_choices import INSTALLED, read_choices
+from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.ids import LessonIds
-from raftviz.teaching.lessons.parsing.outline import lesson_summary
+from raftviz.teaching.lessons.parsing.outline import lesson_summary, shipped_summaries
+
+if TYPE_CHECKING:
+    from raftviz.teaching.classes.class_plan import Slide
 
 _EDITION = re.compile(r" ?edition ([2-5])$")
+_CURRENT = "current"
 _OF_NUMBERED_STOPS = 2
 
 
-def without_edition(heading: str) -> str:
-    """Return the words after ``{stops}`` without the edition."""
-    return _EDITION.sub("", heading)
+def resolve_link(slide: "Slide") -> "Slide":
+    """Return the slide with the archived texts its link stands for, and with no edition after ``{stops}``."""
+    heading = keyword(slide.stops.rest) if slide.stops else ""
+    if slide.stops:
+        words = (word for word in _EDITION.sub("", heading).split() if word != _CURRENT)
+        slide = attrs.evolve(slide, stops=attrs.evolve(slide.stops, rest=" ".join(words)))
+    name, _, step = slide.lesson.partition("#")
+    if not name:
+        return slide
+    if slide.points:
+        first = archives.first_edition(name, step)
+        in_last = archives.archived_text(archives.UNNAMED_EDITIONS[0], name)
+        was_shipped = bool(in_last or (first and first[0] == name))
+        slide = attrs.evolve(slide, default_homework=first, was_shipped=was_shipped)
+    with suppress(ScriptError):  # The slide reports broken stops when it's shown.
+        if not slide.lesson_copy and INSTALLED not in heading.split():
+            texts = _versions(name, step, heading, read_choices(slide.stops).names)
+            slide = attrs.evolve(slide, lesson_versions=texts)
+    return slide
 
 
-def texts_of_current_stops(link: str) -> Iterator[str]:
-    """Yield the archived texts of a linked lesson that have the linked step, the latest first."""
-    name, _, step = link.partition("#")
-    for edition in UNNAMED_EDITIONS:
-        _, text = linked_lesson(edition, name, step) or ("", "")
-        if text and (not step or lesson_summary(Path(name), text).ids.step_index(step) is not None):
-            yield text
+def _versions(name: str, step: str, heading: str, stops: Collection[str]) -> tuple[str, ...]:
+    """Return the value of ``Slide.lesson_versions``."""
+    if stops and _CURRENT not in heading.split():
+        return (_text_of_stops(name, step, heading, stops),)
+    if weekly_bug.day_of_week(name):
+        return ("",)
+    if stops:
+        return *dict.fromkeys(text for text, _ in _with_step(name, step, since=6)), ""
+    return _text_of_replaced_step(name, step), ""
 
 
-def text_of_replaced_step(link: str, installed: LessonIds) -> str:
-    """Return the archived text of a linked lesson if an update has replaced the linked step.
+def _with_step(name: str, step: str, since: int) -> Iterator[tuple[str, LessonIds]]:
+    """Yield the text and ids of each archived version of a lesson that has the step, the latest first."""
+    for edition in archives.editions_since(since):
+        if found := archives.linked_lesson(edition, name, step):
+            ids = lesson_summary(Path(found[0]), found[1]).ids
+            if not step or ids.step_index(step) is not None:
+                yield found[1], ids
 
-    The text is the latest one that has the step. If the step was not replaced, return "".
-    """
-    name, _, step = link.partition("#")
-    if not step or step in installed.steps:
+
+def _text_of_replaced_step(name: str, step: str) -> str:
+    """Return the latest text with the linked step or lesson, or "" if the installed course still has it."""
+    installed = {summary.name: summary.ids for summary in shipped_summaries()}
+    if name in installed and (not step or step in installed[name].steps):
         return ""
-    for edition in ("fourteenth", "thirteenth", "twelfth"):
-        _, text = linked_lesson(edition, name, step) or ("", "")
-        former = lesson_summary(Path(name), text).ids if text else LessonIds(name)
-        at = former.step_index(step)
-        if at is not None and former.steps[at] not in installed.steps:
+    for text, ids in _with_step(name, step, since=12):
+        heir = installed.get(ids.name)
+        if heir is None or (step and ids.former_steps.get(step, step) not in heir.steps):
             return text
     return ""
 
 
-def text_of_stops(link: str, heading: str, stops: Collection[str]) -> str:
-    """Return the text of the archived lesson that has these stops, or an empty text.
-
-    ``link`` is such as ``split-votes#summary``, and ``heading`` has the words after ``{stops}``.
-    """
-    name, _, step = link.partition("#")
+def _text_of_stops(name: str, step: str, heading: str, stops: Collection[str]) -> str:
+    """Return the text of the lesson in editions 2 to 5 that has these stops, or an empty text."""
     named = _EDITION.search(heading)
     has_numbers = any(stop.partition(" ")[2].isdigit() for stop in stops)
-    guessed = _OF_NUMBERED_STOPS if has_numbers else len(ARCHIVED)
+    guessed = _OF_NUMBERED_STOPS if has_numbers else len(archives.ARCHIVED)
     edition = int(named[1]) if named else guessed
-    _, last = linked_lesson(ARCHIVED[-1], name, step) or ("", "")
+    likeliest = archives.archived_text(archives.ARCHIVED[edition - 1], name)
+    _, last = archives.linked_lesson(archives.ARCHIVED[-1], name, step) or ("", "")
     steps = {stop.partition(" ")[0] for stop in stops}
     # One mistyped step must not change the pictures of all others, unless the edition is only a guess.
     needed = len(steps) if edition == _OF_NUMBERED_STOPS else 1
-    for text, least in ((archived_text(ARCHIVED[edition - 1], name), needed), (last, 1)):
+    for text, least in ((likeliest, needed), (last, 1)):
         ids = lesson_summary(Path(name), text).ids if text else LessonIds(name)
         if len(steps & {*ids.steps}) >= least and (not step or ids.step_index(step) is not None):
             return text

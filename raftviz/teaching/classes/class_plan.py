@@ -13,15 +13,19 @@ These are a page of a PDF file, a step of a lesson, and a slide run from a scena
 A slide that begins like ``- 3 points:`` is homework. Each slide keeps its text. So a change in the window
 rewrites only the slide that has changed. Lines that begin no slide are the teacher's note. If such a line
 was probably meant as something else, the plan still opens, and the slide lists the mistake.
+
+The copies of the slides' lessons are at the end of the file, so the slides stay easy to read.
 """
 
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 
 import attrs
 
+from raftviz.compat.plans import resolve_link
 from raftviz.core.scenario.typed_text import COMMAS, list_item
 from raftviz.files.document_kind import (
     SLIDE_ENDINGS,
@@ -60,6 +64,7 @@ QUESTIONS = ("predict", "point", "decide")
 RUNS = ("session", "recording")
 SLIDE_RUN_DIRECTIVES = ("moment", *QUESTIONS, *RUNS)
 DIRECTIVES = (*SLIDE_RUN_DIRECTIVES, "sliders", STOPS, FILE, POOL)
+_COPIES = "<!-- copies of lessons -->"
 
 _SLIDE = re.compile(
     r"\s*+(?:(?:[-–—•*+]|\d{1,3}[.)])\s++)?(?=\d)(?:(?P<minutes>\d{1,3})\s+min(?:utes?)?(?:\s*,\s*(?=\d))?)?"
@@ -160,6 +165,18 @@ class Slide:
     """Markup that stays plain text, such as images. Only ``markup_mistakes`` fail the check."""
     note_source: str = ""
     """The note as it stands in ``source``, with its escapes."""
+    lesson_versions: tuple[str, ...] = ("",)
+    """The texts the link may stand for, the likeliest first. An empty text means the installed lesson."""
+    default_homework: tuple[str, str] | None = None
+    """The name and text of the lesson students get if the assignment has no copy."""
+    was_shipped: bool = False
+    """Whether this homework's lesson came with raftviz, even if its copy doesn't say so."""
+
+    @property
+    def lesson_copy(self) -> Directive | None:
+        """The directive that contains the slide's lesson, or None if the slide only links to it."""
+        wanted = FILE, f"{self.lesson_name}.md"
+        return next((file for file in self.directives if (file.name, file.rest) == wanted), None)
 
     @property
     def is_reserve(self) -> bool:
@@ -236,18 +253,6 @@ def _note_line(line: str) -> str:
     return escaped_line(line, f"^.|{_FALSE_LINK}" if is_markup else _FALSE_LINK)
 
 
-def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | None:
-    """Return the directive that contains the lesson with this name, or None."""
-    return next(
-        (
-            directive
-            for directive in directives
-            if (directive.name, directive.rest) == (FILE, f"{name}.md")
-        ),
-        None,
-    )
-
-
 def points_text(points: int) -> str:
     """Return a text such as ``1 point`` or ``3 points``."""
     return f"{points} point" if points == 1 else f"{points} points"
@@ -287,7 +292,31 @@ class ClassPlan:
         own_id = f"id: {self.id}\n" if self.id else ""
         form = "form: page\n" if self.is_page else ""
         head = self.head or f"---\ntitle: {title}\n{own_id}{form}---"
-        return "\n\n".join((head, *(slide.text for slide in self.slides))) + "\n"
+        return "\n\n".join((head, *self._paragraphs())) + "\n"
+
+    def _paragraphs(self) -> Iterator[str]:
+        """Yield the text of each slide, and then one copy of each lesson they show."""
+        # A copy at the end would also apply to these slides.
+        linked = {slide.lesson_name for slide in self.slides if not slide.lesson_copy}
+        copies: dict[str, list[str]] = {}
+        for slide in self.slides:
+            name, copy = slide.lesson_name, slide.lesson_copy
+            if copy is None or 0 < copy.line - slide.line < slide.source.count("\n"):
+                yield slide.text
+                continue
+            files = [
+                directive_text(FILE, file.lines, file.rest).strip() for file in slide.directives
+            ]
+            is_plain = slide.directives[0] is copy and all(
+                file.name == FILE for file in slide.directives
+            )
+            can_share = is_plain and not self.has_points and name not in linked
+            if not can_share or copies.setdefault(name, files) != files:
+                yield attrs.evolve(slide, source="").text
+            else:
+                yield attrs.evolve(slide, directives=()).text
+        if copies:
+            yield from chain([_COPIES], *copies.values())
 
 
 def read_plan(data: bytes) -> ClassPlan:
@@ -311,10 +340,33 @@ def _plan(lines: Sequence[str]) -> ClassPlan:
             1,
         )
     ends = (*starts[1:], len(lines))
-    slides = (_slide(lines[at:end], at + 1) for at, end in zip(starts, ends, strict=True))
+    slides, copies = [], dict[str, tuple[Directive, ...]]()
+    for at, end in zip(starts, ends, strict=True):
+        cut = next((cut for cut in range(at, end) if lines[cut].rstrip() == _COPIES), end)
+        slides.append(_slide(lines[at:cut], at + 1))
+        copies |= _copies(enumerate(lines[cut + 1 : end], cut + 2))
+    for at, slide in enumerate(slides):
+        files = slide.directives or copies.get(f"{slide.lesson_name}.md", ())
+        slides[at] = resolve_link(attrs.evolve(slide, directives=files))
     return ClassPlan(
         head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page"
     )
+
+
+def _copies(lines: Iterable[tuple[int, str]]) -> dict[str, tuple[Directive, ...]]:
+    """Return each lesson with the pictures that follow it, by its file name. Raises ScriptError."""
+    copies: dict[str, tuple[Directive, ...]] = {}
+    name = ""
+    for block in _blocks(lines):
+        if isinstance(block, ScriptError):
+            raise block
+        if isinstance(block, Directive) and block.name == FILE:
+            name = block.rest if block.rest.endswith(".md") else name
+            copies[name] = *copies.get(name, ()), block
+        elif isinstance(block, Directive) or block[1].strip():
+            line = block.line if isinstance(block, Directive) else block[0]
+            raise ScriptError(f"this belongs to no slide; move it above “{_COPIES}”", line, 1)
+    return copies
 
 
 def _slide_starts(lines: Sequence[str], first: int) -> Iterator[int]:

@@ -11,17 +11,19 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.compat.archived_lessons import first_edition
-from raftviz.compat.plans import text_of_replaced_step, text_of_stops, texts_of_current_stops
-from raftviz.core.scenario.typed_text import keyword
-from raftviz.teaching.classes.class_plan import FILE, Slide, lesson_directive
-from raftviz.teaching.classes.stop_choices import read_choices
+from raftviz.teaching.classes.class_plan import FILE, Slide
+from raftviz.teaching.classes.needed_files import picture_paths
 from raftviz.teaching.lessons.library import catalog
-from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonSource, final_test_source
+from raftviz.teaching.lessons.library.source import (
+    GeneratedLesson,
+    LessonNotFoundError,
+    LessonSource,
+    final_test_source,
+)
 from raftviz.teaching.lessons.markup.markdown import is_safe_picture
 from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, number_of_test
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.parsing.editions import COPY_OF
 
 
 def file_directives(name: str, text: str, pictures: Mapping[str, bytes]) -> tuple[Directive, ...]:
@@ -33,11 +35,11 @@ def file_directives(name: str, text: str, pictures: Mapping[str, bytes]) -> tupl
     )
 
 
-def is_of_raftviz(name: str) -> bool:
-    """Return whether a lesson or a test with this name comes with raftviz."""
-    first = first_edition(name)
-    is_shipped = name in (summary.name for summary in shipped_summaries())
-    return is_shipped or bool(number_of_test(name) or (first and first[0] == name))
+def is_of_raftviz(slide: Slide) -> bool:
+    """Return whether the lesson or test of a slide with points came with raftviz."""
+    name, copy = slide.lesson_name, slide.lesson_copy
+    is_marked = copy is not None and f"{COPY_OF}{name}@" in copy.text
+    return is_marked or slide.was_shipped or bool(number_of_test(name))
 
 
 def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
@@ -45,55 +47,42 @@ def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
 
     Progress in a teacher's own lesson is stored under a name that begins with ``prefix``.
     """
-    name, _, step = slide.lesson.partition("#")
-    first = first_edition(name, step)
-    if embedded := embedded_lesson(slide.directives, name):
-        if is_of_raftviz(name):
+    name, default = slide.lesson_name, slide.default_homework
+    if embedded := embedded_lesson(slide):
+        if is_of_raftviz(slide):
             return attrs.evolve(embedded, embedded_name=prefix and prefix + name)
         return attrs.evolve(embedded, name=prefix + name)
     if is_frozen_test(number := number_of_test(name)):
         return final_test_source(number)
-    return None if first is None else GeneratedLesson(first[0], lambda: first[1])
+    return None if default is None else GeneratedLesson(default[0], lambda: default[1])
 
 
-def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
-    """If the stops of a slide belong to an archived lesson, return this lesson. Raises ScriptError."""
-    choices = read_choices(slide.stops)
-    if not slide.stops or not choices.names or choices.is_current or slide.directives:
-        return None
-    text = text_of_stops(slide.lesson, keyword(slide.stops.rest), choices.names)
-    return GeneratedLesson(slide.lesson_name, lambda: text) if text else None
-
-
-def linked_source(slide: Slide, folders: Sequence[Path]) -> LessonSource:
-    """Return the lesson that a slide links to.
-
-    If an update has replaced the step or the stops that the slide names, return the archived
-    lesson. Raises ScriptError and LessonNotFoundError.
-    """
-    if archived := lesson_of_stops(slide):
-        return archived
+def linked_sources(slide: Slide, folders: Sequence[Path]) -> list[LessonSource]:
+    """Return the lessons a slide's link may stand for, the likeliest first. Raises LessonNotFoundError."""
     name, _, step = slide.lesson.partition("#")
-    source = catalog.find_lesson(name, folders, step)
-    installed = next((found.ids for found in shipped_summaries() if found.path == source), None)
-    if installed is None or read_choices(slide.stops).names:
-        return source  # With named stops, ``lessons_before_updates`` has the alternatives.
-    text = text_of_replaced_step(slide.lesson, installed)
-    return GeneratedLesson(name, lambda: text) if text else source
+    sources: list[LessonSource] = [
+        GeneratedLesson(name, partial(str, text), _shipped_pictures(text))
+        for text in filter(None, slide.lesson_versions)
+    ]
+    if "" not in slide.lesson_versions:
+        return sources
+    try:
+        found = catalog.find_lesson(name, folders, step)
+    except LessonNotFoundError:
+        if sources:
+            return sources
+        raise
+    return [found] if catalog.own_file(found) else [*sources, found]
 
 
-def lessons_before_updates(slide: Slide, source: LessonSource) -> list[GeneratedLesson]:
-    """Return the archived lessons for which ``{stops} current`` may have been written. Raises ScriptError."""
-    choices = read_choices(slide.stops)
-    if not (choices.is_current and isinstance(source, Path) and catalog.is_bundled(source)):
-        return []
-    texts = texts_of_current_stops(slide.lesson)
-    return [GeneratedLesson(slide.lesson_name, partial(str, text)) for text in texts]
+def _shipped_pictures(text: str) -> dict[str, bytes]:
+    paths = picture_paths(text, catalog.shipped_folder())
+    return {source: file.read_bytes() for source, file in paths}
 
 
-def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLesson | None:
-    """Return the lesson with this name, or None if the directives lack it. Raises ScriptError."""
-    lesson = lesson_directive(directives, name)
+def embedded_lesson(slide: Slide) -> GeneratedLesson | None:
+    """Return the slide's copy of its lesson, or None. Raises ScriptError."""
+    lesson = slide.lesson_copy
     if lesson is None:
         return None
     for at, line in enumerate(lesson.lines):
@@ -102,10 +91,10 @@ def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLess
     text = "".join(f"{line[1:].removeprefix(' ')}\n" for line in lesson.lines)
     pictures = {
         directive.rest: _picture(directive)
-        for directive in directives
+        for directive in slide.directives
         if directive.name == FILE and directive is not lesson
     }
-    return GeneratedLesson(name, lambda: text, pictures)
+    return GeneratedLesson(slide.lesson_name, lambda: text, pictures)
 
 
 def _picture(directive: Directive) -> bytes:

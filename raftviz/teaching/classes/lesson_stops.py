@@ -12,12 +12,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.case_stops import with_case_stops
 from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.embedded_files import (
-    embedded_lesson,
-    homework_lesson,
-    lessons_before_updates,
-    linked_source,
-)
+from raftviz.teaching.classes.embedded_files import embedded_lesson, homework_lesson, linked_sources
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slide_diagrams import stage_diagrams
 from raftviz.teaching.classes.slider_stops import slider_lesson, with_slider_stops
@@ -41,22 +36,22 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
     name = slide.lesson_name
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
-    embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
-    source = slider_lesson(slide) or embedded or linked_source(slide, folders)
-    return (yield from preparing_best_edition(slide, source))
+    embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide)
+    own = slider_lesson(slide) or embedded
+    return (yield from preparing_best(slide, [own] if own else linked_sources(slide, folders)))
 
 
-def preparing_best_edition(
-    slide: Slide, source: LessonSource
+def preparing_best(
+    slide: Slide, sources: Sequence[LessonSource]
 ) -> Generator[None, None, PreparedSlide]:
-    """Prepare a slide with this lesson, or with an archived one if that restores named stops and loses none."""
-    prepared = yield from _preparing(slide, source)
-    for archived in lessons_before_updates(slide, source):
+    """Prepare a slide with the first lesson, or with a later one if that restores named stops and loses none."""
+    prepared = yield from _preparing(slide, sources[0])
+    for source in sources[1:]:
         if not (missing := (yield from _missing_names(slide, prepared))):
             break
-        earlier = yield from _preparing(slide, archived)
-        if (yield from _missing_names(slide, earlier)) < missing:
-            prepared = earlier
+        other = yield from _preparing(slide, source)
+        if (yield from _missing_names(slide, other)) < missing:
+            prepared = other
     return prepared
 
 

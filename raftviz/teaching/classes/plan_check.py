@@ -8,7 +8,7 @@ from pathlib import Path
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import Slide, lesson_directive, read_plan, read_plan_bytes
+from raftviz.teaching.classes.class_plan import Slide, read_plan, read_plan_bytes
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slide_pictures import SlidePicture, moved_page_warning, page_titles
 from raftviz.teaching.classes.slide_runs import parse_slide_question, question_in, reading_slide_run
@@ -53,7 +53,7 @@ def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> li
     faults += (LessonFault(mistake.line, mistake.message) for mistake in broken)
     for part in parts:
         faults += (LessonFault(mistake.line, mistake.message) for mistake in part.mistakes)
-        has_slide_run = part.directives and not lesson_directive(part.directives, part.lesson_name)
+        has_slide_run = part.directives and not part.lesson_copy
         try:
             if sliders := sliders_of(part):
                 faults += check_sliders(read_sliders(sliders), sliders.line)
@@ -87,7 +87,7 @@ def picture_warnings(path: Path) -> Iterator[LessonFault]:
             if moved := moved_page_warning(slide.title, found.page, titles_of(found.path)):
                 yield LessonFault(slide.line, moved)
         yield from (LessonFault(warning.line, warning.message) for warning in slide.warnings)
-        # The slide's own link shows a removed step from the archives.
+        # The slide's own link still shows a removed step.
         in_note = (link for link in slide.links if link != f"lesson:{slide.lesson}")
         yield from link_warnings(dict.fromkeys(in_note, slide.line), [path.parent])
 

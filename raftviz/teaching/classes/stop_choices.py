@@ -13,14 +13,13 @@ from collections.abc import Collection, Iterator, Mapping
 
 import attrs
 
-from raftviz.compat.plans import without_edition
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.escapes import escaped, one_line, unescaped
 from raftviz.teaching.lessons.parsing.directive import Directive
 
-STOPS = "stops"
-_BOOKMARKS, _CURRENT, _REMOVE = "bookmarks", "current", "remove"
+STOPS, INSTALLED = "stops", "installed"
+_BOOKMARKS, _REMOVE = "bookmarks", "remove"
 _OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST = "other-answer", "other-ending", "on-request"
 
 
@@ -31,8 +30,6 @@ class StopChoices:
     only_bookmarks: bool = False
     sentences: Mapping[str, str] = attrs.field(factory=dict)
     removed: frozenset[str] = frozenset()
-    is_current: bool = False
-    """Whether the stops belong to the linked lesson as it is now, unless an update has removed some of them."""
     shows_other_answer: bool = False
     """Whether the effects of a wrong answer follow the right answer, even if no votes were entered."""
     skips_to_ending: bool = False
@@ -61,7 +58,6 @@ class StopChoices:
         lines += [f"{name}: {_REMOVE}" for name in sorted(self.removed)]
         words = {
             _BOOKMARKS: self.only_bookmarks,
-            _CURRENT: self.is_current,
             _OTHER_ENDING if self.skips_to_ending else _OTHER_ANSWER: self.shows_other_answer,
             _ON_REQUEST: self.waits_for_request and not self.shows_other_answer,
         }
@@ -85,10 +81,10 @@ def read_choices(directive: Directive | None) -> StopChoices:
     """Read the directive ``{stops}``. Raises ScriptError."""
     if directive is None:
         return StopChoices()
-    words = without_edition(keyword(directive.rest)).split()
-    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST}:
+    words = keyword(directive.rest).split()
+    if {*words} - {_BOOKMARKS, INSTALLED, _OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST}:
         raise directive.error(
-            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, “{_OTHER_ANSWER}”, “{_OTHER_ENDING}”, "
+            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{INSTALLED}”, “{_OTHER_ANSWER}”, “{_OTHER_ENDING}”, "
             f"“{_ON_REQUEST}”, several of them or nothing"
         )
     shows_other_answer = _OTHER_ANSWER in words or _OTHER_ENDING in words
@@ -103,7 +99,6 @@ def read_choices(directive: Directive | None) -> StopChoices:
         _BOOKMARKS in words,
         sentences,
         removed,
-        is_current=_CURRENT in words,
         shows_other_answer=shows_other_answer,
         skips_to_ending=_OTHER_ENDING in words,
         waits_for_request=_ON_REQUEST in words,

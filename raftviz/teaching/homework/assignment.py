@@ -12,10 +12,9 @@ from hashlib import blake2b, sha256
 
 import attrs
 
-from raftviz.compat.archived_lessons import first_edition
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_rules import page_id, spelling_key
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide, lesson_directive, read_plan
+from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
 from raftviz.teaching.classes.embedded_files import homework_lesson
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
@@ -41,6 +40,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.parsing.editions import (
+    COPY_OF,
     EXPLANATION,
     OWN_LESSON,
     WorkKeys,
@@ -346,8 +346,8 @@ def _digest(value: object) -> str:
 def _graded_text(slide: Slide) -> list[str]:
     """Return the teacher's own texts that affect the points of a slide."""
     if slide.lesson:
-        lesson = lesson_directive(slide.directives, slide.lesson_name)
-        return lesson.text.split() if lesson else []
+        lines = slide.lesson_copy.lines if slide.lesson_copy else []
+        return " ".join(line for line in lines if not line.startswith(f"| {COPY_OF}")).split()
     if slide.pool:
         return slide.pool.text.split()
     return [
@@ -403,7 +403,7 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
         raise ScriptError(message, slide.line, 1)
     source = homework_lesson(slide, prefix)
     if source is None:
-        known = [summary.name for summary in shipped_summaries() if first_edition(summary.name)]
+        known = [summary.name for summary in shipped_summaries() if summary.name != name]
         message = (
             f"lesson “{name}” not found{did_you_mean(name, known) or '.'} To put a lesson into this file, "
             "save it with “Set homework…”"
@@ -433,6 +433,6 @@ def _lines_in_plan(slide: Slide) -> Iterator[None]:
     try:
         yield
     except ScriptError as error:
-        embedded = lesson_directive(slide.directives, slide.lesson_name)
+        embedded = slide.lesson_copy
         line = embedded.line + error.line if embedded else slide.line
         raise ScriptError(error.message, line, 1) from error

@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.files.document_kind import is_assignment_page
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import ENDING, lesson_directive, read_plan, read_plan_bytes
+from raftviz.teaching.classes.class_plan import ENDING, read_plan, read_plan_bytes
 from raftviz.teaching.classes.embedded_files import embedded_lesson
 from raftviz.teaching.classes.plan_check import check_lesson_or_plan
 from raftviz.teaching.classes.slides import stop_faults
@@ -75,8 +75,8 @@ def _faults(path: Path, lessons: set[str], runs: int) -> Iterator[LessonFault]:
     for slide in plan.slides:
         yield from stop_faults(slide, path.parent)
         name = slide.lesson_name
-        file = lesson_directive(slide.directives, name)
-        source = embedded_lesson(slide.directives, name)
+        file = slide.lesson_copy
+        source = embedded_lesson(slide)
         if file and source and name not in checked:
             checked.add(name)
             faults = check_lesson(LessonText.read(source).decode, lessons, runs)

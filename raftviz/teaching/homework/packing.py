@@ -5,12 +5,11 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.compat.archived_lessons import first_edition
 from raftviz.files import scenario_files
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import POOL, QUESTIONS, ClassPlan, Slide, lesson_directive
+from raftviz.teaching.classes.class_plan import POOL, QUESTIONS, ClassPlan, Slide
 from raftviz.teaching.classes.embedded_files import homework_lesson, is_of_raftviz
-from raftviz.teaching.classes.lesson_copies import lesson_files, with_lesson, with_lessons_of_stops
+from raftviz.teaching.classes.lesson_copies import lesson_files, with_lesson, with_lessons
 from raftviz.teaching.classes.slide_runs import SETTINGS, moment_directive, own_scenario
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework import quiz_pool
@@ -38,7 +37,7 @@ def packed(
         slide
         for slide in earlier
         if slide.points
-        and (is_of_raftviz(slide.lesson_name) or first_edition(slide.lesson_name))
+        and (is_of_raftviz(slide) or slide.default_homework)
         and homework_lesson(slide)
     ]
     files = {weekly_bug.NAME: (), **{slide.lesson_name: slide.directives for slide in assigned}}
@@ -46,8 +45,9 @@ def packed(
     try:
         for slide in plan.slides:
             name = slide.lesson_name
-            if name and name not in files and not lesson_directive(slide.directives, name):
-                files[name] = lesson_files(attrs.evolve(slide, stops=None), folders)
+            is_linked = name and name not in files and not slide.lesson_copy
+            if is_linked and not read_choices(slide.stops).names:
+                files[name] = lesson_files(slide, folders)
         for slide in plan.slides:
             directives = _fixed_files(slide, assigned, folders)
             if directives is None:
@@ -58,7 +58,7 @@ def packed(
             )
     except (LessonNotFoundError, scenario_files.UnreadableError, OSError) as error:
         raise ScriptError(str(error)) from error
-    return with_lessons_of_stops(attrs.evolve(plan, slides=tuple(slides)), folders)
+    return with_lessons(attrs.evolve(plan, slides=tuple(slides)), folders)
 
 
 def drawing_pools(

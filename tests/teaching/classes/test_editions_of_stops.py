@@ -9,12 +9,12 @@ from raftviz.resources import DATA_VARIABLE
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.embedded_files import lesson_of_stops
-from raftviz.teaching.classes.lesson_copies import with_lessons_of_stops
+from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.library.catalog import find_lesson, shipped_folder
+from raftviz.teaching.lessons.parsing.editions import marked_as_copy
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
@@ -59,7 +59,7 @@ def test_stops_do_not_change_a_lesson_that_students_already_have():
 
 
 def test_an_unknown_edition_is_an_error():
-    with pytest.raises(ScriptError, match="“bookmarks”, “current”, “other-answer”"):
+    with pytest.raises(ScriptError, match="“bookmarks”, “installed”, “other-answer”"):
         read_choices(plan("edition 9").slides[0].stops)
 
 
@@ -85,15 +85,26 @@ class TestAfterTheLessonHasChanged:
         (slide,) = plan(heading, stop="start").slides
         assert shown_text(slide) == archived_text("fifth", NAME)
 
-    def test_current_stops_follow_the_lesson(self, change):
+    def test_installed_stops_follow_the_lesson(self, change):
         changed = change()
-        assert shown_text(plan("current", stop="start").slides[0]) == changed
+        assert shown_text(plan("installed", stop="start").slides[0]) == changed
+
+    def test_current_stops_keep_the_last_archive(self, change):
+        change()
+        assert shown_text(plan("current", stop="start").slides[0]) == archived_text(
+            "fourteenth", NAME
+        )
+
+    def test_current_stops_that_no_archive_has_show_the_installed_lesson(self, change):
+        changed = change()
+        text = plan("current", stop="start").text.replace("an-entry", "a-later-step")
+        assert shown_text(read_plan(text.encode()).slides[0]) == changed
 
     def test_a_saved_plan_keeps_a_lesson_that_no_archive_has(self, change):
         seen = change()
-        saved = with_lessons_of_stops(plan("current", stop="start"), ()).text
+        saved = with_lessons(plan("installed", stop="start"), ()).text
         assert change() != seen
-        assert shown_text(read_plan(saved.encode()).slides[0]) == seen
+        assert shown_text(read_plan(saved.encode()).slides[0]) == marked_as_copy(NAME, seen)
 
 
 @pytest.mark.parametrize("start", ["1 min", "1 point"])
@@ -104,26 +115,19 @@ def test_a_saved_assignment_names_no_edition(start):
 
 def test_saving_a_plan_does_not_change_the_lesson_of_its_homework():
     homework = plan("edition 3", "1 point")
-    assert with_lessons_of_stops(homework, ()).text == homework.text
+    assert with_lessons(homework, ()).text == homework.text
 
 
 @pytest.mark.parametrize("name", ["missing", "../lessons/01-why-agree.md"])
 def test_a_slide_whose_lesson_cannot_be_found_is_saved_as_it_is(name):
     broken = read_plan(plan().text.replace(NAME, name).encode())
-    assert with_lessons_of_stops(broken, ()).text == broken.text
+    assert with_lessons(broken, ()).text == broken.text
 
 
 def test_the_included_plans_show_todays_lessons():
     for path in shipped_folder().glob("*.plan.md"):
-        assert not any(map(lesson_of_stops, read_plan(path.read_bytes()).slides)), path.name
-
-
-@pytest.mark.slow
-def test_the_current_stops_of_the_included_plans_need_no_archive():
-    for path in shipped_folder().glob("*.plan.md"):
         for slide in read_plan(path.read_bytes()).slides:
-            if slide.lesson and read_choices(slide.stops).is_current:
-                assert result_of(preparing(slide, None, ())).text.path, slide.lesson
+            assert not any(slide.lesson_versions), slide.title
 
 
 @pytest.mark.slow
@@ -142,18 +146,21 @@ class TestCurrentStopsOfARewrittenLesson:
         assert shown_text(self.plan(*names).slides[0]) == archived_text("sixth", "clients")
 
     @pytest.mark.parametrize("names", [[ADDED], [TYPO], [ADDED, REMOVED], ["no-such-step start"]])
-    def test_other_stops_keep_the_installed_lesson(self, names):
-        prepared = result_of(preparing(self.plan(*names).slides[0], None, ()))
-        assert prepared.text.path == find_lesson("clients")
+    def test_other_stops_keep_the_last_archive(self, names):
+        assert shown_text(self.plan(*names).slides[0]) == archived_text("fourteenth", "clients")
 
-    def test_a_link_to_a_new_step_keeps_the_installed_lesson(self):
+    def test_a_link_to_a_newer_step_keeps_the_last_archive(self):
         (slide,) = self.plan(self.REMOVED, link="clients#find-the-cure").slides
-        assert result_of(preparing(slide, None, ())).text.path == find_lesson("clients")
+        assert shown_text(slide) == archived_text("fourteenth", "clients")
 
     @pytest.mark.parametrize("start", ["1 min", "1 point"])
     def test_saving_copies_the_archived_lesson(self, start):
         (slide,) = packed(self.plan(self.REMOVED, start=start), None, ()).slides
         assert shown_text(slide) == archived_text("sixth", "clients")
+
+    def test_the_archived_lesson_has_its_picture(self):
+        (slide,) = self.plan("typo start", link="why-raft-is-safe").slides
+        assert result_of(preparing(slide, None, ())).run.lesson.pictures
 
     def test_a_teachers_lesson_of_the_same_name_stays(self, tmp_path):
         own = tmp_path / "reads.md"

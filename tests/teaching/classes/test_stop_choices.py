@@ -5,6 +5,7 @@ import pytest
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
+from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.stop_choices import StopChoices, read_choices
 from raftviz.teaching.classes.stop_pages import stop_pages
@@ -45,10 +46,9 @@ def test_stops_can_be_removed_and_rewritten(slide: Slide) -> None:
     choices = StopChoices(
         sentences={second.name: "Mine: a text."},
         removed=frozenset({first.name}),
-        is_current=True,
     )
     changed = attrs.evolve(slide, title="A", stops=choices.directive, source="")
-    (read,) = read_plan(ClassPlan("A", (changed,)).text.encode()).slides
+    (read,) = read_plan(with_lessons(ClassPlan("A", (changed,)), ()).text.encode()).slides
     assert read_choices(read.stops) == choices
     stops = prepared(read).stops
     assert [stop.name for stop in stops] == [stop.name for stop in (second, *rest)]

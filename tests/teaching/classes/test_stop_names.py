@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide
-from raftviz.teaching.classes.embedded_files import file_directives, lesson_of_stops
+from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
+from raftviz.teaching.classes.embedded_files import file_directives
 from raftviz.teaching.classes.stop_choices import StopChoices
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.lessons.parsing.directive import Directive
@@ -58,15 +58,6 @@ def test_the_check_of_a_plan_finds_the_line_of_a_missing_stop(tmp_path):
     assert "step question" in text.splitlines()[fault.line - 1]
 
 
-@pytest.mark.parametrize(
-    ("heading", "is_archived"), [("current", False), ("", True), ("edition 2", True)]
-)
-def test_named_stops_show_todays_lesson_only_if_they_are_current(heading, is_archived):
-    stops = Directive("stops", heading, ["an-entry start: Mine."], 0)
-    slide = Slide(1, "A", lesson="replicating-a-command", stops=stops)
-    assert bool(lesson_of_stops(slide)) == is_archived
-
-
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize(
@@ -82,5 +73,6 @@ def test_named_stops_show_todays_lesson_only_if_they_are_current(heading, is_arc
 )
 def test_the_numbered_stops_of_saved_plans_have_not_shifted(lesson, step, number, subject):
     stops = Directive("stops", "edition 5", [f"{step} {number}: Mine."], 0)
-    slide = Slide(1, "A", lesson=f"{lesson}#{step}", stops=stops)
+    saved = ClassPlan("A", (Slide(1, "A", lesson=f"{lesson}#{step}", stops=stops),))
+    (slide,) = read_plan(saved.text.encode()).slides
     assert stops_with_a_sentence(slide) == [(f"{step} {subject}", f"{step} {number}")]

@@ -22,7 +22,7 @@ from raftviz.teaching.homework.submission import SeenResult, read_submission
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressChange
-from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import edition_of, marked_as_copy
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
 from tests.teaching.lessons.progress.student import Student
@@ -144,9 +144,8 @@ class TestAnotherRelease:
 
     def test_new_homework_has_the_current_lesson(self, release):
         release(SWAPPED)
-        assert (
-            read_assignment(set_homework().encode()).items[0].text_for("1").data.decode() == SWAPPED
-        )
+        text = read_assignment(set_homework().encode()).items[0].text_for("1")
+        assert text.data.decode() == marked_as_copy("a-leader-falls", SWAPPED)
 
     def test_saving_again_keeps_the_lessons_that_students_have(self, release):
         release(SWAPPED)

@@ -15,6 +15,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.library.source import LessonSource, LessonText
+from raftviz.teaching.lessons.parsing.editions import marked_as_copy
 from raftviz.teaching.lessons.parsing.outline import FrontMatter, name_of
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -287,7 +288,8 @@ def free_path(folder: Path, name: str) -> Path:
 def copy_lesson(source: LessonSource, folder: Path) -> Path:
     """Copy a lesson that comes with raftviz into a folder, and return the copy. Raises OSError."""
     text = LessonText.read(source)
-    lines = text.data.decode().splitlines()
+    original = text.data.decode()
+    lines = (marked_as_copy(text.name, original) if text.path else original).splitlines()
     head = FrontMatter(lines)
     kept = [line for line in lines[1 : head.end] if not _NOT_COPIED.match(line)]
     title = json.dumps(f"{head.title} (copy)", ensure_ascii=False)

@@ -6,7 +6,7 @@ the name and the *edition* of the lesson, which is a hash of this text. An assig
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
+from functools import cache, lru_cache
 from hashlib import blake2b
 from typing import TYPE_CHECKING
 
@@ -15,6 +15,7 @@ from raftviz.compat.archived_lessons import (
     UNNAMED_EDITIONS,
     archived_text,
     first_edition,
+    texts_with_own_clients,
 )
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.markup.fences import WAS
@@ -31,7 +32,7 @@ _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
 _HEADING = re.compile(r"#(?:\s|$)")
 _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _SETTING_FOR_LISTS = re.compile(
-    r"(?:title|about|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
+    r"(?:title|about|part|order|minutes|goals|former_names|former_links|copy_of|needs|show|hide):"
 )
 _ONLY_SHOWN = ("hint", "notes", "proof", "claim", "chain", "attempt", "labels", "idea")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
@@ -43,6 +44,9 @@ OWN_LESSON = "homework-"
 
 UNSTORED = "series/part"
 """The name of each lesson of a series. No file has this name, and no progress is stored under it."""
+
+COPY_OF = "copy_of: "
+"""Begins the setting in which a copy of a shipped lesson records the original, as ``NAME@EDITION``."""
 
 WorkKeys = tuple[str, ...]
 """The names under which the progress has a student's work on one edition. New work gets the first name."""
@@ -114,6 +118,23 @@ def archived_edition(name: str, edition: str) -> bytes:
     archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
     texts = (archived_text(archive, name).encode() for archive in archives)
     return next((data for data in texts if edition_of(data) == edition), b"")
+
+
+def marked_as_copy(name: str, text: str) -> str:
+    """Return a shipped lesson with the setting ``copy_of``, which doesn't change its edition."""
+    return text.replace("\n", f"\n{COPY_OF}{name}@{edition_of(text.encode())}\n", 1)
+
+
+def is_shipped_copy(data: bytes) -> bool:
+    """Return whether a lesson has the same run as the shipped lesson it was copied from."""
+    edition = edition_of(data)
+    is_marked = re.search(rf"^{COPY_OF}\S+@{edition}".encode(), data, re.MULTILINE)
+    return bool(is_marked) or edition in _unmarked_editions()
+
+
+@cache
+def _unmarked_editions() -> frozenset[str]:
+    return frozenset(edition_of(text.encode()) for text in texts_with_own_clients())
 
 
 def work_keys(lesson: "Lesson") -> WorkKeys:

@@ -279,13 +279,13 @@ class ClassPlans(QObject):
 
     def _replace(self, slides: Sequence["Slide"], number: int, title: str) -> str:
         from raftviz.teaching.classes.class_plan import MAX_SLIDES, ClassPlan, read_plan
-        from raftviz.teaching.classes.lesson_copies import with_lessons_of_stops
+        from raftviz.teaching.classes.lesson_copies import with_lessons
 
         old = self.plan or ClassPlan(_NEW_TITLE, ())
         is_shipped = self.path is not None and self.path not in self._own_path()
         title = title or (f"{old.title[:60]} (my copy)" if is_shipped else "")
         plan = old.renamed(title) if title else old
-        plan = with_lessons_of_stops(attrs.evolve(plan, slides=tuple(slides)), self.lesson_folders)
+        plan = with_lessons(attrs.evolve(plan, slides=tuple(slides)), self.lesson_folders)
         data = plan.text.encode()
         try:
             plan = read_plan(data)
@@ -316,11 +316,11 @@ class ClassPlans(QObject):
     def save_as(self, path: Path) -> None:
         """Save the plan to another file, and continue with this file. Copy the files that the plan needs."""
         from raftviz.teaching.classes.class_plan import read_plan
-        from raftviz.teaching.classes.lesson_copies import with_lessons_of_stops
+        from raftviz.teaching.classes.lesson_copies import with_lessons
         from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
 
         assert self.plan is not None
-        data = with_lessons_of_stops(self.plan, self.lesson_folders).text.encode()
+        data = with_lessons(self.plan, self.lesson_folders).text.encode()
         filing = self._context.get(DocumentController)
 
         def save(copies: Sequence["FileCopy"]) -> None:

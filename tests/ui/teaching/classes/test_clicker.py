@@ -232,7 +232,7 @@ def test_the_arrows_and_home_page_from_the_field_of_a_poll(
 class TestSliders:
     @pytest.fixture
     def show(self, person: Person, tmp_path: Path, one_screen: None) -> SlideShow:
-        stops = "```{stops} current\n  sliders start: Slow.\n  sliders position 2: Faster.\n  ```"
+        stops = "```{stops} installed\n  sliders start: Slow.\n  sliders position 2: Faster.\n  ```"
         plan = plan_text().replace("```{sliders}", stops + "\n\n  ```{sliders}")
         (tmp_path / "class.plan.md").write_text(plan, encoding="utf-8")
         show = begin(person)

@@ -129,7 +129,7 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
 @pytest.mark.usefixtures("one_screen", "shipped")
 def test_a_vote_that_only_delays_plays_before_rafts_ending(person: Person, tmp_path: Path) -> None:
     slide = "[Again](lesson:a-leader-falls#the-candidate-asks-again)"
-    stops = "  ```{stops} current other-answer\n  the-candidate-asks-again question: Vote.\n  ```"
+    stops = "  ```{stops} installed other-answer\n  the-candidate-asks-again question: Vote.\n  ```"
     show = ask(person, tmp_path, f"{slide}\n\n{stops}", presents=True)
     decide(person, right=1, wrong=2)
     show.forward()

@@ -39,7 +39,7 @@ def present_ticket(person: Person, folder: Path) -> SlideShow:
     slide = (
         "- 1 min: Welcome\n- 2 min: [A commit](lesson:replicating-a-command#how-many-are-enough)\n"
     )
-    slide += "  ```{stops} current\n  how-many-are-enough answer: S1 commits.\n  ```\n"
+    slide += "  ```{stops} installed\n  how-many-are-enough answer: S1 commits.\n  ```\n"
     (folder / "ticket.plan.md").write_text(f"---\ntitle: A\n---\n\n{slide}", encoding="utf-8")
     return present(person, "ticket", 1, -1, folder)
 
