@@ -29,6 +29,7 @@ def trace_of(name: str) -> str:
 
 def main() -> None:
     """Write all of them."""
+    from tests.compat.quotable_words import extended_record
     from tests.core.explain.explained_run import explanations
     from tests.core.reason_words.reason_forms import reason_forms
     from tests.core.reason_words.told_runs import told_runs
@@ -38,6 +39,7 @@ def main() -> None:
     texts = {name: trace_of(name) for name in GOLDEN}
     texts |= {
         "explanations": explanations(),
+        "quotable-words": extended_record(),
         "reasons": reason_forms(),
         "scenario-errors": messages(),
         "secrecy": rule_table(),

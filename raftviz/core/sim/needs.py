@@ -1,8 +1,6 @@
 """What the texts of a step or a slide need on the screen. The table in ``need_words.py`` describes each kind."""
 
 import re
-from collections import defaultdict
-from collections.abc import Sequence
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
@@ -26,6 +24,9 @@ Needs = frozenset[Need]
 
 NO_NEEDS: Needs = frozenset()
 
+BLANK = "___"
+"""In a quote, this stands for any name, number or range."""
+
 
 def subjects(needs: Needs, kind: NeedKind) -> list[str]:
     """Return the subjects of the needs of this kind, in no particular order."""
@@ -38,23 +39,8 @@ def spaced(label: str) -> str:
     return " {} ".format(" ".join(re.findall(r"\w+|\S", with_word_gaps(label).casefold())))
 
 
-def former_wordings(text: str, quote: str, reworded: Sequence[tuple[str, str]]) -> list[str]:
-    """Return a drawn text, followed by the wordings that it had in earlier releases.
-
-    ``reworded`` holds pairs of an old template and its successor. If an old template has a field that its successor
-    lacks, the value is taken from ``quote``.
-    """
-    texts = [" ".join(text.split())]
-    for former, successor in reversed(reworded):
-        for found in [it for known in texts for it in _pattern(successor).finditer(known)]:
-            quoted = _pattern(former).search(quote)
-            values = defaultdict(lambda: "…", quoted.groupdict() if quoted else {})
-            words = former.format_map(values | found.groupdict())
-            texts.append(found.string[: found.start()] + words + found.string[found.end() :])
-    return texts
-
-
-def _pattern(words: str) -> re.Pattern[str]:
-    escaped = re.sub(r"[^\w\s{}]", lambda sign: f" ?{re.escape(sign[0])} ?", words)
-    groups = re.sub(r"{(\w+)}", r"(?P<\1>[\\w–]+)", escaped)
-    return re.compile(rf"(?<!\w){groups}(?!\w)", re.IGNORECASE)
+def has_quote(text: str, quote: str) -> bool:
+    """Return whether a text contains a quote as whole words. For example, “x=10” doesn't contain “x=1”."""
+    words = re.escape(with_word_gaps(quote)).replace(BLANK, r"\w+(?: ?– ?\w+)?")
+    line = " ".join(with_word_gaps(text).split())
+    return not quote or bool(re.search(rf"(?<!\w){words}(?!\w)", line, re.IGNORECASE))

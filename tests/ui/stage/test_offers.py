@@ -10,7 +10,6 @@ from raftviz.core.sim.staging import ONLY_WATCHING, Permissions, Staging
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.shell.lesson_view.lost_words import quotes_lost_words
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 
@@ -67,7 +66,7 @@ def test_a_refused_action_in_the_past_opens_no_branch(switch, action):
     ],
 )
 def test_a_lesson_may_point_at_the_former_title_of_a_button(words, is_former):
-    assert quotes_lost_words("button", read_pointer(f"button:{words}", 5).words) == is_former
+    assert read_pointer(f"button:{words}", 5).quote.may_be_gone == is_former
 
 
 @pytest.mark.slow

@@ -65,6 +65,17 @@ _TOOL_IDS = {
     **dict.fromkeys(("Network", "Network and timers", "Network and settings"), "load"),
 }
 
+
+def _titles(name: str) -> list[str]:
+    """Return a tool's name and its rewordings. The last one is today's title."""
+    return [it.rstrip("…") for it in read_pointer(f"button:{name}", MAX_SERVERS).quote.wordings]
+
+
+def _tool_id(title: str) -> str | None:
+    renamed = (tool for name, tool in _TOOL_IDS.items() if title in _titles(name))
+    return _TOOL_IDS.get(title) or next(renamed, None)
+
+
 _ON_PICTURE = WordPlace.QUESTION | WordPlace.SLIDE | WordPlace.QUOTE
 _SERVER = r"(\bS\d+\b|(?<=:)leader\b)"
 
@@ -97,9 +108,9 @@ NEED_WORDS = (
               "“S2”, a link to “leader”", "The highlight returns with the explanation.", str),
     NeedWords("offered_server", WordPlace.ANSWERS, r"\bS(\d)\b",
               "“S1” and “S2” in two answers", "These servers get no highlight, unless the question names them.", str),
-    NeedWords("tool", WordPlace.TEXT, f"[“*]({'|'.join(_TOOL_IDS)})(?=[…”*])",
-              ", ".join(f"“*{name}*”" for name in _TOOL_IDS),
-              "A step with a task has this button. Curly quotation marks work, too.", _TOOL_IDS.get),
+    NeedWords("tool", WordPlace.TEXT, r"[“*]([A-Z][^“”*…]*)(?=[…”*])",
+              ", ".join(f"“*{_titles(name)[-1]}*”" for name in _TOOL_IDS),
+              "A step with a task has this button. Curly quotation marks work, too.", _tool_id),
     NeedWords("timeline", WordPlace.TEXT, r"(?i)timeline",
               "“timeline”", "The window and pages keep room for the timeline."),
     NeedWords("rewinding", WordPlace.TEXT, r"slider|(?i:timeline)",
@@ -170,4 +181,7 @@ def _of_pointers(text: str) -> Iterator[Need]:
         yield from needs_in(link, WordPlace.POINTER)
         if link.startswith(("client:", "value:", "text:")):
             with suppress(ScriptError):  # The check of the lesson reports this link.
-                yield from needs_in(read_pointer(link, MAX_SERVERS).words, WordPlace.QUOTE)
+                quote = read_pointer(link, MAX_SERVERS).quote
+                for wording in quote.wordings:
+                    yield from needs_in(wording, WordPlace.QUOTE)
+                yield from (Need("quote", spaced(guess)) for guess in quote.guesses)

@@ -4,6 +4,7 @@ import re
 
 import attrs
 
+from raftviz.compat.quotes import Quote, read_quote
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.tokens import MESSAGE_KINDS
 from raftviz.core.scenario.typed_text import known_word
@@ -33,6 +34,8 @@ class TextPointer:
     ends: tuple[str, ...] = ()
     """The names of the sender and the receiver of a message."""
     fact: Condition | None = None
+    quote: Quote = attrs.Factory(Quote)
+    """The ``words`` as the stage says them today."""
 
 
 def read_pointer(link: str, servers: int) -> TextPointer:
@@ -58,7 +61,8 @@ def read_pointer(link: str, servers: int) -> TextPointer:
             raise _error(f"unknown message type “{words}”{did_you_mean(words, MESSAGE_KINDS)}")
         ends = tuple(_name(parts[end], servers) for end in ("source", "target") if parts[end])
         return TextPointer(kind, words=known, ends=ends)
-    return TextPointer(kind, server, words)
+    quote = Quote((words,)) if kind == "client" else read_quote(kind, words)
+    return TextPointer(kind, server, words, quote=quote)
 
 
 def _name(word: str, servers: int) -> str:

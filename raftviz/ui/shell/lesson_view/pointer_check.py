@@ -25,7 +25,6 @@ from raftviz.teaching.lessons.model.pointers import TextPointer, read_pointer
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.markdown import pointers_in_html
 from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
-from raftviz.ui.shell.lesson_view.lost_words import quotes_lost_words
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
@@ -186,7 +185,7 @@ class PointerCheck:
         # Earlier releases drew the seat of a harm even on servers that had not sold it.
         table = self._window.stage.logs.table
         is_harmed_key = table and pointer.words and pointer.words == table.harm.key
-        if is_harmed_key or quotes_lost_words(pointer.kind, pointer.words):
+        if is_harmed_key or pointer.quote.may_be_gone:
             advice = "raftviz may have reworded this text, so quote what the picture says now"
             return PointerWarning(line, f"{sentence}; {advice}")
         return LessonFault(line, sentence)

@@ -11,7 +11,7 @@ import msgspec
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.needs import spaced
+from raftviz.core.sim.needs import has_quote, spaced
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.detail_words import (
     applied_wordings,
@@ -19,7 +19,6 @@ from raftviz.ui.stage.model.detail_words import (
     repeat_wordings,
     value_text,
 )
-from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.servers import Surroundings
 
 DetailId = (
@@ -53,9 +52,8 @@ class KeptDetails(msgspec.Struct, frozen=True):
             return False
         if self._is_needed(detail):
             return True
-        pairs = ((text, quote) for quote in secrecy.quotes for text in self._wordings(detail))
-        labels = ((spaced(it), quote) for text, quote in pairs for it in wordings_of(text, quote))
-        return any(label in quote or quote in label for label, quote in labels)
+        pairs = ((spaced(it), quote) for quote in secrecy.quotes for it in self._wordings(detail))
+        return any(label in quote or has_quote(label, quote.strip()) for label, quote in pairs)
 
     def _is_needed(self, detail: DetailId) -> bool:
         keeps = self.moment.secrecy.keeps

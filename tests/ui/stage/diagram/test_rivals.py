@@ -5,6 +5,7 @@ from itertools import pairwise
 import attrs
 import pytest
 
+from raftviz.compat.quotes import read_quote
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
@@ -12,7 +13,6 @@ from raftviz.ui.stage.diagram.events.marks import meanings_of
 from raftviz.ui.stage.diagram.events.model import SHORTFALL
 from raftviz.ui.stage.diagram.layout.growth import shown_items, signs_without_arrows
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
-from raftviz.ui.stage.model.former_words import wordings_of
 from tests.ui.stage.diagram import oracle
 from tests.ui.stage.diagram.sheets import after_script, moment_at, scope_of, sheet_of
 
@@ -137,7 +137,7 @@ def test_a_lesson_can_quote_an_answer_as_earlier_releases_drew_it():
     places = places_after(f"{THREE}; run 25ms")
     _, refusal = (it.mark for it in places.marks if it.mark.lane == 2)
     assert "no: voted S1" in meanings_of(refusal, places.diagram.scope.end)
-    assert "yes S1" in wordings_of(answers(places, 2)[0], "yes S1")
+    assert answers(places, 2)[0] in read_quote("text", "yes S1").wordings
 
 
 @pytest.mark.parametrize("width", range(500, 1000, 100))

@@ -4,6 +4,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.compat.quotes import read_quote
 from raftviz.core.session.session import Session
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
@@ -15,7 +16,6 @@ from raftviz.ui.stage.logs.key import key_line, key_symbols
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import TextLook
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
-from raftviz.ui.stage.model.former_words import wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
 
@@ -60,7 +60,7 @@ def test_hatching_is_explained() -> None:
 def test_a_link_to_former_words_finds_the_key(quote: str) -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
     rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)
-    assert any(quote in wordings_of(text, quote) for text in words(attrs.evolve(table, rows=rows)))
+    assert {*read_quote("text", quote).wordings} & {*words(attrs.evolve(table, rows=rows))}
 
 
 @pytest.mark.parametrize("width", range(450, 900, 50))

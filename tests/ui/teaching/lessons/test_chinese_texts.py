@@ -4,9 +4,9 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.needs import has_quote
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.theme import missing_font
-from raftviz.ui.teaching.lessons.pointers.pointed_places import _contains
 from tests.teaching.lessons.sample_lessons import lesson_file
 
 STEP = "# 选举\n\n请看。\n\n```{predict} 会吗？\n- [x] 会。\n- [ ] 不。\n```\n"
@@ -55,4 +55,4 @@ def test_the_correct_answer_gets_no_second_full_stop(person, tmp_path):
 
 
 def test_a_pointer_finds_words_inside_a_label():
-    assert _contains("已经投票给S2了", "S2")
+    assert has_quote("已经投票给S2了", "S2")

@@ -5,7 +5,7 @@ what is hidden, folded or left out for lack of room. The outline and the check o
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from PySide6.QtCore import QPoint
@@ -18,7 +18,7 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight
-from raftviz.system.wide_text import with_word_gaps
+from raftviz.core.sim.needs import BLANK, has_quote
 from raftviz.teaching.lessons.model.highlights import named_servers
 from raftviz.teaching.lessons.model.pointers import TextPointer
 from raftviz.ui.base.theme.entry_tile import TileLook
@@ -43,7 +43,6 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
 from raftviz.ui.stage.model.detail_words import applied_wordings
-from raftviz.ui.stage.model.former_words import lines_of_read, wordings_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
@@ -60,7 +59,7 @@ _SHELF_TITLES = (
     re.compile(r"(on )?disk\b(?!:? (full|damaged|\d))|lost\b", re.IGNORECASE),
     re.compile(r"(only )?(in |from )?memory\b|wiped\b", re.IGNORECASE),
 )
-"""Match link texts that point to a card's disk or memory, also in earlier releases' words."""
+"""The names by which a link points to a card's disk or memory, whatever the card says there."""
 
 
 class PointedPlace(NamedTuple):
@@ -79,11 +78,16 @@ def pointed_places(pointer: TextPointer, stage: Stage) -> list[PointedPlace]:
     server = next(iter(named_servers([pointer.server], moment)), 0)
     if pointer.server and not server:
         return found
-    search = _StageSearch(pointer, server, stage, moment)
-    if stage.diagram and stage.shows_diagram and (sheet := stage.diagram.sheet):
-        return [*found, *_in_window(map(PointedPlace, search.in_diagram(sheet)), stage.diagram)]
-    found += _in_window(map(PointedPlace, search.in_cards()), stage.logs.viewport())
-    return [*found, *_in_window(search.on_ring(picture), stage.canvas)]
+    for quotes in filter(None, (pointer.quote.wordings, pointer.quote.guesses)):
+        search = _StageSearch(pointer, quotes, server, stage, moment)
+        if stage.diagram and stage.shows_diagram and (sheet := stage.diagram.sheet):
+            found += _in_window(map(PointedPlace, search.in_diagram(sheet)), stage.diagram)
+        else:
+            found += _in_window(map(PointedPlace, search.in_cards()), stage.logs.viewport())
+            found += _in_window(search.on_ring(picture), stage.canvas)
+        if found:
+            break
+    return found
 
 
 def pointer_holds(pointer: TextPointer, stage: Stage, session: Session) -> bool:
@@ -98,7 +102,7 @@ def pointer_holds(pointer: TextPointer, stage: Stage, session: Session) -> bool:
 def _buttons(pointer: TextPointer, window: QWidget) -> Iterator[PointedPlace]:
     if pointer.kind == "button" and not pointer.server:
         for button in window.findChildren(QAbstractButton):
-            if _is_title(pointer.words, button.text() or button.accessibleName()):
+            if _is_title(pointer.quote.wordings, button.text() or button.accessibleName()):
                 whole = PointedPlace(Box(0, 0, button.width(), button.height()))
                 yield from _in_window([whole], button)
 
@@ -115,10 +119,12 @@ def _in_window(places: Iterable[PointedPlace], widget: QWidget) -> Iterator[Poin
 
 
 class _StageSearch:
-    """Looks for the target of one pointer. ``server`` is 0 if the pointer names none."""
+    """Looks for the target of one pointer by any of ``quotes``. ``server`` is 0 if the pointer names none."""
 
-    def __init__(self, pointer: TextPointer, server: int, stage: Stage, moment: Moment) -> None:
-        self._pointer, self._server, self._moment = pointer, server, moment
+    def __init__(
+        self, pointer: TextPointer, quotes: Sequence[str], server: int, stage: Stage, moment: Moment
+    ) -> None:
+        self._pointer, self._quotes, self._server, self._moment = pointer, quotes, server, moment
         self._logs, self._theme = stage.logs, stage.theme
         self._typeface = QtTypeface(stage.logs.font().family())
 
@@ -154,12 +160,12 @@ class _StageSearch:
             for (_, note, spot), box in bar.words.items():
                 is_there = not self._server or (spot and spot[1] == self._server)
                 is_wanted = (self._pointer.kind == "ticket") == (note.form == "ticket")
-                if is_there and is_wanted and _contains(note.text, self._pointer.words):
+                if is_there and is_wanted and _contains(note.text, self._quotes):
                     yield box
 
     def _in_mark(self, placed: PlacedMark) -> list[Box]:
         """Return the parts of a mark that have the quoted words, or else its signs if they mean these words."""
-        words, wants_ticket = self._pointer.words, self._pointer.kind == "ticket"
+        words, wants_ticket = self._quotes, self._pointer.kind == "ticket"
         parts: list[tuple[LaneSign | LaneNote, Box]] = [*placed.signs, *placed.notes]
         found = [
             box
@@ -210,7 +216,7 @@ class _StageSearch:
 
     def _shelves(self) -> Iterator[Box]:
         """Yield the box of each disk or memory that the link quotes, or else its card's head."""
-        table, grid, quote = self._logs.table, self._logs.grid, self._pointer.words
+        table, grid, quotes = self._logs.table, self._logs.grid, self._quotes
         if table is None or self._pointer.kind != "text":
             return
         for at in grid.places.visible:
@@ -219,7 +225,7 @@ class _StageSearch:
                 shelf = grid.disk_shelf.moved(0, head.y) if grid.places.shelf else head
                 texts = " ".join((on_disk, *disk.saving)), in_memory
                 for title, text, box in zip(_SHELF_TITLES, texts, (shelf, head), strict=True):
-                    if title.match(quote) or _contains(text, quote):
+                    if title.match(self._pointer.words) or _contains(text, quotes):
                         yield box
 
     def _entries(self, drawn: list[pieces.Piece]) -> Iterator[Box]:
@@ -259,17 +265,19 @@ class _StageSearch:
         return kind == "text" and not is_key
 
     def _in_piece(self, piece: pieces.Piece) -> Iterator[Box]:
-        kind, words, look = self._pointer.kind, self._pointer.words, piece.look
+        kind, words, look = self._pointer.kind, self._quotes, piece.look
         labels = _labels(draw_look(look, piece.box, self._theme, self._typeface))
         text = " ".join(label.text for label in labels)
         if kind == "button":
             title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
-            if any(_is_title(words, wording) for wording in wordings_of(title, words)):
+            if _is_title(words, title):
                 yield piece.box
         elif kind != "count" and (meanings := _meanings(look)):
             if any(_contains(wording, words) for wording in (text, *meanings)):
                 yield piece.box
-        elif (kind == "value" and words) or (kind == "text" and not isinstance(look, _WHOLE_LOOKS)):
+        elif (kind == "value" and any(words)) or (
+            kind == "text" and not isinstance(look, _WHOLE_LOOKS)
+        ):
             yield from _places_of(words, labels)
         elif kind == "count":
             if labels and _contains(text, words):
@@ -292,7 +300,7 @@ class _StageSearch:
         elif kind == "text" and not server:
             for shape, x, y in shapes.whole(picture):
                 labels = _labels(shape.draw(self._theme, self._typeface))
-                for box in _places_of(self._pointer.words, labels):
+                for box in _places_of(self._quotes, labels):
                     yield PointedPlace(box.moved(x - shape.center[0], y - shape.center[1]))
 
     def _is_named_tally(self, tally: Tally) -> bool:
@@ -304,25 +312,25 @@ class _StageSearch:
         lines = tally.words, *vote_count(state, host), *waits_of(state, host)
         if flag := read_flag(state, host):
             lines += _meanings(pieces.FlagLook(flag, 0))
-        return any(_contains(line, self._pointer.words) for line in lines)
+        return any(_contains(line, self._quotes) for line in lines)
 
     def _signs(self, picture: ClusterPicture) -> Iterable[Sign]:
         servers = [sign for sign in picture.servers if sign.id == self._server]
-        quote = self._pointer.words
+        quotes = self._quotes
         match self._pointer.kind:
             case "card" | "server":
                 return servers
             case "timer":
                 return [sign for sign in servers if sign.timer is not None]
             case "client":
-                return [sign for sign in picture.clients if _is_title(quote, sign.client.name)]
+                return [sign for sign in picture.clients if _is_title(quotes, sign.client.name)]
             case "message":
                 return [sign for sign in picture.messages if self._is_named_message(sign.id)]
             case "text" if not self._server:
                 # A small request shows only “?” instead of its label.
                 small = (it for it in picture.tokens if it.face.is_request and not it.face.text)
                 labelled = ((sign, sign.trajectory.look.words) for sign in small)
-                return [it for it, words in labelled if words and _contains(words.label, quote)]
+                return [it for it, words in labelled if words and _contains(words.label, quotes)]
         return ()
 
     def _is_named_message(self, flight_id: int) -> bool:
@@ -334,7 +342,7 @@ class _StageSearch:
         if not is_of_kind(flight.message, self._pointer.words):
             return False
         return all(
-            end in named_servers([name], moment) or _is_title(name, moment.naming.name(end))
+            end in named_servers([name], moment) or _is_title([name], moment.naming.name(end))
             for name, end in zip(self._pointer.ends, (flight.source, flight.target), strict=False)
         )
 
@@ -343,11 +351,11 @@ def _labels(drawing: Drawing) -> list[Label]:
     return [label for label in drawing if isinstance(label, Label) and label.text]
 
 
-def _places_of(words: str, labels: list[Label]) -> list[Box]:
+def _places_of(words: Sequence[str], labels: list[Label]) -> list[Box]:
     """Return the boxes of the labels that contain these words. The words can continue in the next label."""
     found = [_box_of(label) for label in labels if _contains(label.text, words)]
     # A line can end at a space, or between two Chinese characters.
-    gaps = (" ",) if words.isascii() else (" ", "")
+    gaps = (" ",) if all(map(str.isascii, words)) else (" ", "")
     joined = (gap.join(label.text for label in labels) for gap in gaps)
     if not found and any(_contains(text, words) for text in joined):
         return [_enclosing([*map(_box_of, labels)])]
@@ -355,15 +363,14 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
 
 
 def _meanings(look: pieces.Look) -> tuple[str, ...]:
-    """Return the further words with which a link can quote a symbol, such as those that it has replaced."""
+    """Return the further words with which a link can quote a symbol."""
     match look:
         case pieces.SessionsLook(rows=rows):
             return tuple(wording for row in rows for wording in row.wordings)
         case pieces.AppliedLook(index=index):
             return applied_wordings(index)
         case pieces.FlagLook(flag=flag):
-            texts = [text for condition in flag.conditions for text in condition.wordings]
-            return *flag.words, *texts, *lines_of_read(flag.index, texts[0] if texts else "")
+            return *flag.words, *(text for it in flag.conditions for text in it.wordings)
         case TileLook(shorter=shorter) | pieces.CommittedLook(shorter=shorter):
             return shorter
         case pieces.ListPointerLook(words=words):
@@ -371,19 +378,18 @@ def _meanings(look: pieces.Look) -> tuple[str, ...]:
     return ()
 
 
-def _contains(text: str, words: str) -> bool:
-    """Return whether a text, or a former wording of it, contains ``words`` as whole words.
-
-    For example, “x=10” does not contain “x=1”.
-    """
-    pattern = re.compile(rf"(?<!\w){re.escape(with_word_gaps(words))}(?!\w)", re.IGNORECASE)
-    return not words or any(map(pattern.search, wordings_of(with_word_gaps(text), words)))
+def _contains(text: str, quotes: Sequence[str]) -> bool:
+    return any(has_quote(text, quote) for quote in quotes)
 
 
-def _is_title(words: str, title: str) -> bool:
-    """Return whether words equal a title, apart from capitals and from signs such as “…”."""
-    first, second = (re.findall(r"\w+", text.replace("&", "").lower()) for text in (words, title))
-    return first == second if first else words == title
+def _is_title(quotes: Sequence[str], title: str) -> bool:
+    """Return whether a quote equals a title, apart from capitals and from signs such as “…”."""
+    *patterns, words = (
+        " ".join(re.findall(r"\w+", text.replace("&", "").lower())) for text in (*quotes, title)
+    )
+    return title in quotes or any(
+        re.fullmatch(pattern.replace(BLANK, r"\w+"), words) for pattern in patterns if pattern
+    )
 
 
 def _box_of(label: Label) -> Box:

@@ -9,7 +9,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.cli.lessons import check
+from raftviz.compat import former_words
+from raftviz.core.offers import listing
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.authoring.lesson_fault import PointerWarning
 from raftviz.teaching.lessons.library.source import LessonText
@@ -19,7 +22,6 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.folding import PassageFolder
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
-from raftviz.ui.stage.model import former_words
 from raftviz.ui.stage.model.cards import news
 from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
@@ -194,6 +196,32 @@ def test_a_line_in_the_table_keeps_the_links_to_a_reworded_text(window, broken, 
     assert former == successor != []
 
 
+def test_one_row_keeps_the_links_to_a_reworded_button_on_a_card(broken, monkeypatch):
+    id_, old, title = listing._WORDS[acts.Crash]
+    body = CRASH.replace("Crash S2.", f"[Crash](button:S2 {old}) S2.")
+    monkeypatch.setitem(listing._WORDS, acts.Crash, (id_, "Switch off", title))
+    assert broken(body) == [f"button:S2 {old}"]
+    add_rewording(monkeypatch, old, "Switch off")
+    assert broken(body) == []
+
+
+def test_a_row_keeps_the_links_to_a_reworded_button_of_the_window(broken, monkeypatch):
+    add_rewording(monkeypatch, "Open the toolbox…", "Show all tools")
+    assert broken(links("button:Open the toolbox")) == []
+
+
+def test_a_drawn_word_ignores_the_former_labels_that_contained_it(window, broken, monkeypatch):
+    assert broken(links("text:leader")) == []
+    before = pointed_places(read_pointer("text:leader", 3), window.stage)
+    add_rewording(monkeypatch, "obeys the leader", "follower")
+    assert pointed_places(read_pointer("text:leader", 3), window.stage) == before != []
+
+
+def test_a_quote_of_a_removed_text_is_only_a_warning(warning, monkeypatch):
+    add_rewording(monkeypatch, "purple haze", "")
+    assert "may have reworded" in warning(links("text:S1 purple haze"))
+
+
 def test_a_quote_of_former_words_keeps_their_note_on_the_card(broken, monkeypatch):
     script = "partition S1\nrequest y=1 to S1\nrun 20ms\ntimeout S2\nrun 100ms\nheal\nuntil S1.last_log_term == 2"
     body = block("do", script) + links("text:S1 deleted y=1")
@@ -201,7 +229,7 @@ def test_a_quote_of_former_words_keeps_their_note_on_the_card(broken, monkeypatc
     monkeypatch.setattr(news, "entries_words", lambda entries: f"entry {entries[0].index}")
     assert broken(body) == ["text:S1 deleted y=1"]
     add_rewording(monkeypatch, "deleted {key}={value}", "deleted entry {index}")
-    assert broken(body) == []
+    assert broken(body + "\n") == []  # Parsed lessons are cached by their bytes.
 
 
 def test_a_folded_fact_may_become_false(broken):

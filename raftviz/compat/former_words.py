@@ -1,6 +1,6 @@
-"""The words that earlier releases drew on the stage. Links in users' lessons still quote them."""
+"""The labels and buttons of earlier releases, which users' lessons and plans still quote."""
 
-from raftviz.core.sim.needs import former_wordings
+import re
 
 REWORDED = (
     ("committed to #{index}", "committed"),
@@ -53,35 +53,44 @@ REWORDED = (
     ("marked as committed", "marked committed"),
     ("times out", "forced timeout"),
     ("marks no-op committed", "marks no-op (#{index}) committed"),
+    (", needs", " · needs"),
+    ("a read waits: leadership", "leadership"),
+    ("read confirmed", "leadership confirmed"),
+    ("read not confirmed", "leadership not confirmed"),
+    ("checks that it leads", "{client}'s read"),
+    ("a read needs {count} more {confirmations}", "{client}'s read"),
+    ("the leader check needs {count} more {confirmations}", "{client}'s read"),
+    ("a read waits until #{index} is applied", "the read index {index}"),
+    ("waits to apply #{index}", "the read index {index}"),
+    ("has a read with read index {index}", "the read index {index}"),
 )
-"""Former words and their successors, oldest first. A placeholder stands for one name, number or range."""
+"""Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 
+A placeholder stands for one name, number or range. If you remove a text, its new wording is "".
+"""
 
-def lines_of_read(index: int | None, leadership: str) -> tuple[str, ...]:
-    """Return the lines that the flag of a read has replaced. ``leadership`` is its first condition."""
-    need = leadership.rpartition(" · ")[2]
-    counts = (
-        f"{subject} {need} {noun}"
-        for subject in ("a read", "the leader check")
-        for noun in ("confirmation", "confirmations")
-    )
-    lines = (
-        f"a read waits: {leadership}",
-        leadership.replace(" · ", ", "),
-        "checks that it leads",
-        *counts,
-    )
-    if index is None:
-        return lines
-    waits = f"a read waits until #{index} is applied", f"waits to apply #{index}"
-    return (
-        *lines,
-        *waits,
-        f"has a read with read index {index}",
-        leadership.replace("leadership", "read"),
-    )
+LOST_WORDS = (
+    # What a server waits for
+    "vote votes pre from has its own needs more confirmed by not yet copy copies count read waits for",
+    "leadership leads check checks entry newer unknown number enough catch up confirm",
+    # The sides of a partition
+    "of server servers running can cannot may still no commit commits elect",
+    # The lines above the columns
+    "committed to this is was with as at client clients got told",
+    # Harm
+    "led without lost executed again stored same different became log says sent missed first second",
+    "empty config ✗ booked too early miscounted",
+    # Members, votes and state machines
+    "voter voters old new names voted refuses refused ignores ignored applied skipped request +",
+    "free none members",
+    # The marks of a diagram
+    "stores timeouts tickets results",
+)
+"""Words from removed texts that have no row."""
 
-
-def wordings_of(text: str, quote: str) -> list[str]:
-    """Return a drawn text and the wordings that it had in earlier releases."""
-    return former_wordings(text, quote, REWORDED)
+LOST_BUTTONS = re.compile(
+    r"ask (all )?to vote|copy here|send the snapshot|heartbeat|(cut|restore) this link"
+    r"|(add to|remove from) the cluster|(lose|hold) the .+"
+    r"|restart step|try again|try the next term|finish|back"
+)
+"""Removed buttons that have no row, without the names of servers."""
