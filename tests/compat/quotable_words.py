@@ -40,6 +40,9 @@ from tests.ui.stage.random_runs import random_sale
 
 RECORDED = golden_path("quotable-words")
 
+_OLDER_ROWS = 60
+"""These rows are older than the record, so they can't explain why a recorded text is gone."""
+
 _REMOVED = "removed"
 _NAME = re.compile(r"\b(?:Ann|Bob|Cy|Dan|Eve|Fay|[A-Z]?\d+)\b(?:,? S\d)*|\d+|\b[xyz](?==)")
 
@@ -91,17 +94,18 @@ def extended_record() -> str:
 
 def missing_rows(recorded: Iterable[str], drawn: set[str]) -> str:
     """Return advice about each recorded text that a lesson's quote would no longer find, or else ""."""
-    rows = tuple((old, new or _REMOVED) for old, new in former_words.REWORDED)
+    rows = tuple((old, new or _REMOVED) for old, new in former_words.REWORDED[_OLDER_ROWS:])
     shapes_drawn = {*map(_shape, drawn)}
     with patch.object(former_words, "REWORDED", rows):
         lost = [it for it in recorded if _shape(it) not in shapes_drawn and not _has_row(it, drawn)]
+        proposals = "\n".join(map(_proposed_row, lost))
     if not lost:
         return ""
     return (
         "Lessons can quote these texts, but raftviz no longer draws them. Add a row for each at the end of "
         'REWORDED in raftviz/compat/former_words.py. Write names and numbers like {server}, and "" for a '
         f"removed text. If a text only left the sample runs, delete its line in {RECORDED.name}.\n"
-    ) + "\n".join(map(_proposed_row, lost))
+    ) + proposals
 
 
 def _proposed_row(line: str) -> str:

@@ -123,3 +123,8 @@ def test_a_forgotten_row_is_named_until_it_is_added(monkeypatch):
         assert f'("{old}", "the new words"),  # card button' in missing_rows_of_buttons()
         monkeypatch.setattr(former_words, "REWORDED", (*former_words.REWORDED, (old, new)))
         assert missing_rows_of_buttons() == ""
+
+
+def test_an_older_row_with_the_same_words_does_not_hide_a_forgotten_row():
+    drawn = {"card text: chose S1", "card text: voted for itself"}
+    assert '("voted S1", ' in missing_rows(["card text: voted S1"], drawn)
