@@ -39,6 +39,7 @@ def test_saving_again_changes_nothing():
     assert with_lessons(read(saved()), ()).text == saved()
 
 
+@pytest.mark.long
 def test_a_copy_keeps_its_pictures():
     (slide,) = read(saved("- 1 min: [Proof](lesson:why-raft-is-safe)\n")).slides
     assert embedded_lesson(slide).pictures

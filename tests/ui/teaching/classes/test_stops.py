@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.compat.archived_lessons import archived_text
+from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.shell.figure_view import FigureView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
@@ -94,7 +95,9 @@ def own_plan(person: Person, tmp_path: Path) -> Path:
 
 
 def copies_in(path: Path) -> int:
-    return path.read_text(encoding="utf-8").count("| The first text.")
+    """Return how many slides of a saved plan have a copy of the lesson."""
+    copies = (slide.lesson_copy for slide in read_plan(path.read_bytes()).slides)
+    return sum("| The first text." in copy.lines for copy in copies if copy)
 
 
 class TestSavedPlanContainsTheLessonsOfItsStops:
