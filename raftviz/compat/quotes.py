@@ -55,7 +55,7 @@ def _translated(kind: str, words: str, rows: tuple[tuple[str, str], ...]) -> Quo
 
 def _new_titles(title: str, old: str, new: str) -> Iterator[tuple[str, bool]]:
     """Yield the new title if ``title`` is the old one, apart from signs such as “…”."""
-    words, parts = (_TITLE_WORD.findall(text) or [text] for text in (title, old))
+    words, parts = (_TITLE_WORD.findall(it) if _has_word(it) else [it] for it in (title, old))
     if len(words) == len(parts) and (wording := _filled(new, parts, words)) is not None:
         yield wording, True
 
@@ -75,10 +75,13 @@ def _new_labels(
         wording = (quote[: covered[0].start()] + filled + quote[covered[-1].end() :]).strip()
         if shared == parts:
             yield wording, True
-        elif re.search(r"\w", _PLACEHOLDER.sub("", "".join(shared))) and not has_quote(
-            wording, quote
-        ):
+        elif _has_word("".join(shared)) and not has_quote(wording, quote):
             yield wording, False
+
+
+def _has_word(template: str) -> bool:
+    """Return whether a text has more than placeholders and signs, which would fit almost any quote."""
+    return bool(re.search(r"\w", _PLACEHOLDER.sub("", template)))
 
 
 def _filled(new: str, parts: Sequence[str], words: Sequence[str]) -> str | None:

@@ -88,6 +88,10 @@ def test_a_step_gets_a_renamed_tool_by_any_of_its_titles(title):
     assert Need("tool", "heal") in {*needs_in(f"Click *{title}*.", WordPlace.TEXT)}
 
 
+def test_a_row_of_placeholders_does_not_reword_every_button_of_two_words():
+    assert read_quote("button", "Purple haze").wordings == ("Purple haze",)
+
+
 def test_a_word_is_not_mistaken_for_a_letter_with_a_number():
     assert read_quote("text", "stores in term 2").wordings == ("stores in term 2",)
 
