@@ -192,6 +192,15 @@ def test_the_last_page_fits_at_each_moment():
         assert sheet_of(scope, width=600, height=HEIGHT).width == 600
 
 
+@pytest.mark.slow
+def test_the_logs_of_the_last_page_do_not_give_way_to_labels_in_flight():
+    end = end_of("; ".join(f"request x={number} to leader; run 120ms" for number in range(4)))
+    index = index_of(end)
+    for now in (moment_at(end, event.number + 1) for event in index.drawn_events[-10:]):
+        scope = index.scope_of(pages_of(now, 700, index=index)[-1], now)
+        assert sheet_of(scope, width=700, height=HEIGHT).log_columns
+
+
 def test_a_page_ends_where_no_drawn_message_is_in_flight():
     _, *later = map(diagram_on, sheets_of(end_of(WRITES), 700))
     assert later
@@ -244,6 +253,14 @@ class TestAnEstimateThatIsTooLow:
         sheets = sheets_of(end, 700)
         assert sheets[0].width > 700
         read_pages(end, sheets)
+
+
+def test_the_estimates_leave_room_for_the_label_of_a_delayed_message():
+    def copy_width(action):
+        end = end_of(f"crash S3; request x=1 to S1; run 15ms; {action}; run 40ms")
+        return [event.width for event in index_of(end).drawn_events if event.kind is Kind.COPY][-1]
+
+    assert copy_width("delay AppendEntries S1 -> S2 by 20ms") > copy_width("run 1ms")
 
 
 def test_only_the_first_pages_are_measured(monkeypatch):

@@ -28,6 +28,9 @@ _WIDTHS = {
 
 _OTHER_WIDTH, _ACTION_WIDTH = 0.25, 2.5
 
+_DELAY_WIDTH = 5.0
+"""A message the user held back has its own arrow and label."""
+
 _WITHOUT_LEADER = {
     *ELECTIONS, *QUIET, Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REDIRECT, Kind.DECISION, Kind.VOTE, Kind.REPEATED_VOTE,
     Kind.PRE_VOTE, Kind.GIVE_UP, Kind.STOP_ASKING, Kind.TERM, Kind.OWN_VOTE,
@@ -86,6 +89,8 @@ class DrawnEventIndex(BranchIndex):
         is_further = any((it.origin, it.kind) == (origin, kind) for it in self.drawn_events[-8:])
         width = _OTHER_WIDTH if is_further else _WIDTHS.get(kind, _OTHER_WIDTH)
         width = _ACTION_WIDTH if is_action else width
+        if (flight := ended_flight(record)) and flight.since_us >= 0:
+            width += _DELAY_WIDTH
         is_timeout = kind in ELECTIONS and isinstance(record.event, TimedOut)
         is_electing = kinds <= _WITHOUT_LEADER and not is_action
         opens_round = is_timeout and not self._is_voting(number)

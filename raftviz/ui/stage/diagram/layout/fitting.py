@@ -336,11 +336,6 @@ def lay_out(
         frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes, may_cut=cuts)
     if only is not None and (fit is None or _is_cut(fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes, may_cut=may_cut)
-    if fit is None and drafts[0].scope.changes and not drafts[0].scope.continues:
-        # A run's last page was cut without the labels of messages in flight, which come and go.
-        unlabeled = [type(draft)(attrs.evolve(draft.scope, continues=True)) for draft in drafts]
-        if (sheet := lay_out(unlabeled, width, height, sizes)).width == width:
-            return sheet
     if fit is None and drafts[0].scope.is_page:
         return lay_out(drafts, round(_WIDENING * width) + sizes.font, height, sizes)
     if fit is None:

@@ -197,15 +197,19 @@ def _shortened(mark: EventMark) -> EventMark:
 
 
 def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> bool:
-    """Return False if a sign says what a message contains, or if the next page does."""
-    if diagram.scope.continues and arrow.fate == "flying":
+    """Return False if a sign says what a message contains, or if the next page does.
+
+    A run's pages are cut without the labels of messages in flight, so a crowded last page omits them too.
+    """
+    scope = diagram.scope
+    if arrow.fate == "flying" and (scope.continues or (scope.changes and diagram.is_crowded)):
         return False
     if arrow.is_response:
         return arrow.broadcast < diagram.since or arrow.broadcast == arrow.origin
     if arrow.has_rivals:
         return False  # The mark of the candidate has the token.
     is_evident = arrow.start in evident and carries_data(arrow.flight.message)
-    return not is_evident or arrow.end in (None, diagram.scope.focus)
+    return not is_evident or arrow.end in (None, scope.focus)
 
 
 def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None:
