@@ -1,17 +1,17 @@
 """Everything that exists only to open the files of earlier releases. Only loaders import it.
 
-These files store a name, a number or a seed instead of their content. So the results of this package must
+These files store a name, a number or a seed instead of their content, so what this package returns for them must
 never change. An *edition* is the set of lessons or questions that one release had.
 
-- ``archived_lessons`` reads the editions of lessons from ``assets/progress``. An assignment without a copy
-  of its lesson gets the first edition. If progress lacks the text of a half-done lesson, the archives
-  supply it, or else the step begins again. They also tell which step had a number that no longer exists.
-- ``plans`` chooses the edition for a slide whose step or stops the installed lesson lacks.
+- ``archived_lessons`` reads the editions of lessons from ``assets/progress``. New files contain their lessons, so
+  no more archives are needed.
+- ``plans`` finds the archived lesson for a slide or a homework item that only has a link.
 - ``old_tests`` and ``rounds`` repeat the questions of ``test:personal``, ``test:personal-2`` and
-  ``test:practice``, of final tests up to number 29999, and of exams with a seed.
+  ``test:practice``, and of final tests up to number 29999.
 - ``guessed_versions`` matches handed-in homework to an assignment's comments ``# former version: …``.
 - ``progress_tables`` and ``answers`` convert progress, and ``layouts`` reads which panels were open.
+- ``early_recordings`` reads reasons without ids, and the bytes of damaged disks.
 
-Early recordings are read by ``core/recordings/early_versions.py``. The former names of panels are in
-``core/reference/panel_titles.py``.
+Two tables grow by one row whenever you reword something that lessons can quote: ``former_words`` for labels and
+buttons, which ``quotes`` applies to a pointer, and ``panels`` for the titles of panels.
 """
