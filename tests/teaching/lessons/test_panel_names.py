@@ -61,9 +61,9 @@ def test_a_lesson_with_former_ids_gets_todays_panels() -> None:
 
 @pytest.mark.parametrize("hides_bug", [False, True])
 @pytest.mark.parametrize("name", ["variants", "rules"])
-def test_a_page_describes_the_bug_unless_it_is_hidden(name: str, hides_bug: bool) -> None:
+def test_the_panel_with_the_rules_gives_no_bug_away_on_a_page(name: str, hides_bug: bool) -> None:
     parts = parts_of_step(lesson_with(name), 0, hides_bug=hides_bug)
-    assert (PagePart.BUGS in parts) != hides_bug
+    assert PagePart.BUGS not in parts
 
 
 @pytest.mark.parametrize(("name", "stored"), [("history", "story"), ("selection", "inspector")])

@@ -22,7 +22,7 @@ class PagePart(StrEnum):
     VIOLATIONS = "violations"
     """The explanations of violated properties."""
     BUGS = "bugs"
-    """The descriptions of enabled bugs."""
+    """The descriptions of enabled bugs. They could answer a lesson's question, so no step shows them."""
     BUG_BADGE = "badge"
 
 
@@ -35,10 +35,9 @@ def parts_of_step(lesson: Lesson, number: int, *, hides_bug: bool) -> frozenset[
         PagePart.CHRONICLE: PanelId.HISTORY in panels,
         PagePart.REASONS: step_needs.uses_rules(lesson, step) or PanelId.WHY in panels,
         PagePart.VIOLATIONS: PanelId.WHY in panels,
-        PagePart.BUGS: PanelId.RULES in panels and not (hides_bug or lesson.hides_bug),
         PagePart.BUG_BADGE: step_needs.has_mentioned_bugs(lesson, number) or not hides_bug,
     }
-    return frozenset(part for part in PagePart if is_shown[part])
+    return frozenset(part for part in is_shown if is_shown[part])
 
 
 def panels_below_stage(step: LessonStep) -> tuple[str, ...]:
