@@ -1,4 +1,7 @@
-"""Write a puzzle as a lesson, or as a step of a test."""
+r"""Write a puzzle as a lesson, or as a step of a test.
+
+To reword a question or an answer, end its string with the first wording: ``"They can\nwas: Yes"``.
+"""
 
 from collections.abc import Iterable, Sequence
 from textwrap import indent
@@ -110,7 +113,8 @@ def _disks(puzzle: Puzzle) -> list[str]:
 def _question(puzzle: Puzzle, settings: Sequence[str] = ()) -> str:
     ending = [f"because: {puzzle.reason}", *settings]
     if puzzle.topic == OCCUR:
-        answers = ["- [x] Yes", "- [ ] No"] if puzzle.can_occur else ["- [ ] Yes", "- [x] No"]
+        yes, no = ("[x]", "[ ]") if puzzle.can_occur else ("[ ]", "[x]")
+        answers = [f"- {yes} Yes", f"- {no} No"]
         text = "Can correct servers have these logs at the same time?"
         return directive_text("predict", [*answers, "shuffle: no", *ending], text)
     if puzzle.topic == SAFE:

@@ -1,7 +1,8 @@
-"""Generate the questions of a test. In one release, the same number always gives the same questions.
+r"""Generate the questions of a test. In one release, the same number always gives the same questions.
 
 Each function here changes a random cluster and then creates a question about it. Frozen tests use these
 functions, too, so only their sentences can change. For another question, write another function.
+To reword a question or an answer, end its string with the first wording: ``"Not at all\nwas: Never"``.
 
 To add a question to the final test:
 
@@ -345,6 +346,7 @@ def _endings(entries: list[str], has: str, kept: int) -> dict[str, str]:
 # Crashes of servers
 
 _NUMBERS = ("none", "one", "two", "three", "four")
+_HOW_MANY = ("None", "One", "Two", "Three")
 
 
 def remaining_crashes(build: ScenarioBuilder) -> GeneratedQuestion:
@@ -371,10 +373,7 @@ def remaining_crashes(build: ScenarioBuilder) -> GeneratedQuestion:
         lesson="replicating-a-command",
         text=" ".join([f"{name(leader)} is the leader.", *build.crashes, *isolation]),
         question=f"{name(leader)} must still commit new commands. How many of {names(victims)} can crash?",
-        choices={
-            _NUMBERS[count].capitalize(): exactly(count, commits)
-            for count in range(len(victims) + 1)
-        },
+        choices={_HOW_MANY[count]: exactly(count, commits) for count in range(len(victims) + 1)},
         expected=left,
         is_shuffled=False,
         after=after,

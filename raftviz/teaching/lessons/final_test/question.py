@@ -101,7 +101,10 @@ class GeneratedQuestion:
             "within": self.within,
             "because": self.because,
         }
-        options = [f"- {text} `if {condition}`" for text, condition in self.choices.items()]
+        options = []
+        for choice, condition in self.choices.items():
+            text, *was = choice.splitlines()
+            options += [f"- {text} `if {condition}`", *was]
         lines = [*options, *(f"{key}: {value}" for key, value in settings.items() if value)]
         view = f"panels: {self.panel}", f"speed: {self.speed}", "pause: yes"
         start = f'branch "question {number}" from "{START}"'

@@ -24,6 +24,7 @@ from raftviz.teaching.rounds.topics import SUBJECTS
 from tests.teaching.homework.graded_class import HEAD, assignment, submission, with_pools, work
 
 PRACTICE = f"{HEAD}- 6 points: [A](test:practice?topics=terms,commit&questions=3)\n"
+CHANGED = "stored tests need this edition; if you reworded a text, test_first_wordings.py names the line to add"
 
 
 def test_tests_and_exams_have_the_same_topics():
@@ -99,12 +100,12 @@ def test_a_wrong_link_is_refused(link):
     ],
 )  # fmt: skip
 def test_the_questions_of_a_link_never_change(link, place, edition):
-    assert edition_of(final_test(read_link(link).numbers[place]).encode()) == edition
+    assert edition_of(final_test(read_link(link).numbers[place]).encode()) == edition, CHANGED
 
 
 @pytest.mark.slow
 def test_a_suggested_final_test_keeps_its_questions():
-    assert edition_of(final_test(30_007).encode()) == "e1e0bc2d88d55200"
+    assert edition_of(final_test(30_007).encode()) == "e1e0bc2d88d55200", CHANGED
 
 
 @pytest.mark.slow
