@@ -44,9 +44,11 @@ _QUESTIONS = {
     d.KEEP: "Which entries stay in your log?",
 }
 
-_NO_AND_YES = {
+NO_AND_YES = {
     d.VOTE: ("No, I refuse", "Yes, I <vote> for {sender} in <term> {term}"),
     d.ACCEPT: ("No, I reject it", "Yes, I accept it in <term> {term}"),
+    d.DELETE: ("I delete nothing", "From {answer:entry}"),
+    d.COMMIT: ("Nothing new", "Up to {answer:entry}"),
     d.LEAD: ("No, I stay a <candidate>", "Yes, I lead"),
     d.STEP_DOWN: ("No, I lead <term> {term}", "Yes, I become a <follower>"),
     d.SAVE: ("No, I respond at once", "Yes, I write first"),
@@ -71,19 +73,13 @@ def question_text(decision: OpenDecision, own_question: str = "") -> Phrase:
 
 def answer_text(decision: OpenDecision, answer: int) -> Phrase:
     """Return the text of an answer, such as “Yes, I vote for S5 in term 2”."""
-    if decision.name == d.DELETE:
-        return say("From {answer:entry}", answer=answer) if answer else say("I delete nothing")
-    if decision.name == d.COMMIT:
-        return (
-            say("Up to {answer:entry}", answer=answer)
-            if answer > decision.server.commit_index
-            else say("Nothing new")
-        )
-    return say(
-        _NO_AND_YES[decision.name][answer],
-        sender=mention(decision.flight.source),
-        term=decision.term,
-    )
+    template = NO_AND_YES[decision.name][is_yes(decision, answer)]
+    return say(template, sender=mention(decision.flight.source), term=decision.term, answer=answer)
+
+
+def is_yes(decision: OpenDecision, answer: int) -> bool:
+    """Return whether an answer gets the second text in ``NO_AND_YES``."""
+    return answer > (decision.server.commit_index if decision.name == d.COMMIT else 0)
 
 
 def verdict_title(decision: OpenDecision, answer: int) -> str:

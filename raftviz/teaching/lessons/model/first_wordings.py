@@ -10,7 +10,7 @@ from typing import Literal
 
 from raftviz.resources import asset_path
 
-Table = Literal["case rules", "decisions", "suspect rules", "right code", "wrong code"]
+Table = Literal["case rules", "decisions", "no", "yes", "suspect rules", "right code", "wrong code"]
 
 
 def first_wording(table: Table, key: str, todays: str) -> str:

@@ -30,7 +30,7 @@ from raftviz.teaching.lessons.progress.answer_editions import (
 )
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentAnswer
-from raftviz.teaching.lessons.running.answers import believers_text, todays_words
+from raftviz.teaching.lessons.running.answers import believers_text, todays_decision, todays_words
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import TOPICS
 
@@ -111,9 +111,9 @@ def _reports_of_editions(lesson: Lesson, stores: Sequence[ProgressStore]) -> Ite
     return (_report(lesson.title, answers, name) for name, answers in sorted(editions.items()))
 
 
-def _in_todays_words(answer: StudentAnswer, question: Question | None) -> StudentAnswer:
+def _in_todays_words(answer: StudentAnswer, question: Question | None = None) -> StudentAnswer:
     if question is None:
-        return answer
+        return attrs.evolve(answer, chosen=todays_decision(answer.chosen))
     asked = answer.asked._replace(
         text=answer.asked.text if question.was is None else question.question,
         beliefs={todays_words(question, text): bug for text, bug in answer.asked.beliefs.items()},
@@ -128,7 +128,9 @@ def _reports_without_text(
     by_title: dict[str, list[StudentAnswer]] = {}
     for name in names:
         title = "Your own questions in homework" if name.startswith(OWN_LESSON) else name
-        by_title.setdefault(title, []).extend(_answers(LessonIds(name), stores))
+        by_title.setdefault(title, []).extend(
+            map(_in_todays_words, _answers(LessonIds(name), stores))
+        )
     return (_report(title, answers) for title, answers in by_title.items() if answers)
 
 
@@ -141,7 +143,7 @@ def _reports_of_tests(
     for number in numbers:
         if answers := _answers(ids_of_test(number), stores):
             tests = finals if number <= MAX_NUMBER else kinds.setdefault(selection_of(number), {})
-            tests[number] = answers
+            tests[number] = [*map(_in_todays_words, answers)]
     single = {number: answers for number, answers in finals.items() if _students(answers) == 1}
     for number, answers in finals.items():
         if number not in single or len(single) == 1:

@@ -4,14 +4,18 @@ Each variant is a version of Raft with one bug. If a wrong answer is correct for
 believe that Raft works like this variant. A lesson's file can name the variant for an answer.
 """
 
+import re
 from collections import Counter
 from collections.abc import Mapping
 from itertools import chain
 
+from raftviz.core.explain.decisions.decision_text import NO_AND_YES, is_yes
 from raftviz.raft.addresses import name
+from raftviz.raft.sentences import say
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import page_id
+from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.model.pointing import EntryTarget, marked_words, targets_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -42,13 +46,33 @@ def stored_words(question: Question, value: float) -> str:
     """Return the text under which an answer is stored, which stays the same if the answer is reworded."""
     if question.kind == "choose":
         return question.options[int(value)].first_text.rstrip(".")
+    decision = question.decision if isinstance(question, DecisionQuestion) else None
+    if decision and decision.is_possible(value):
+        first = first_wording("yes" if is_yes(decision, int(value)) else "no", decision.name, "")
+        return first.format(sender=decision.flight.source, term=decision.term, answer=int(value))
     return answer_words(question, value)
 
 
 def todays_words(question: Question, stored: str) -> str:
     """Return the text of the answer with these ``stored_words``, or ``stored`` if there's none."""
+    if isinstance(question, DecisionQuestion):
+        return todays_decision(stored)
     found = (option.text for option in question.options if option.was.rstrip(".") == stored)
     return stored and next(found, stored).rstrip(".")
+
+
+def todays_decision(stored: str) -> str:
+    """Return ``todays_words`` for any decision. The numbers come from ``stored``, so no run is needed."""
+    for decision, templates in NO_AND_YES.items():
+        firsts = first_wording("no", decision, ""), first_wording("yes", decision, "")
+        for first, todays in zip(firsts, templates, strict=True):
+            if found := re.fullmatch(re.sub(r"\{(\w+)\}", r"(?P<\1>\\d{1,9})", first), stored):
+                values = {
+                    field: name(int(digits)) if field == "sender" else int(digits)
+                    for field, digits in found.groupdict().items()
+                }
+                return str(say(todays, **values))
+    return stored
 
 
 def answer_prose(question: Question, value: float) -> str:
