@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 from raftviz.resources import DATA_VARIABLE, lesson_path
+from raftviz.system.generators import result_of
+from raftviz.teaching.classes.slides import lesson_slide, preparing
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
@@ -193,3 +195,18 @@ def test_a_page_of_lessons_keeps_its_keys(homework):
 def test_without_was_a_page_has_other_keys(homework):
     lost = assignment(homework, SAMPLE_PLAN, with_was=False)
     assert browser_keys(lost) != browser_keys(assignment(homework, SAMPLE_PLAN))
+
+
+@pytest.mark.parametrize("lesson", ["partitions", "why-raft-is-safe", "two-leaders"])
+def test_reworded_bookmarks_keep_the_names_of_a_plans_stops(reword_course, lesson):
+    def names() -> list[str]:
+        slide = lesson_slide(installed(lesson).parse())
+        prepared = result_of(preparing(slide, None, []))
+        while prepared.find_more_stops():
+            pass
+        return [stop.name for stop in prepared.all_stops]
+
+    before = names()
+    reword_course()
+    assert f'bookmark "{NEW}' in installed(lesson).parse().data.decode()
+    assert names() == before

@@ -7,13 +7,14 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QAbstractButton, QSpinBox
 
 from raftviz.teaching.classes.class_plan import Slide
+from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.own_question import WrittenQuestion
 from raftviz.teaching.lessons.final_test.links import link_of
 from raftviz.teaching.lessons.model.final_test_numbers import Selection
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog, quiz_slide
-from tests.ui.teaching.classes.assignment_dialog import dialog, saved, tick
+from tests.ui.teaching.classes.assignment_dialog import dialog, question_of, saved, tick
 from tests.ui.teaching.classes.class_window import person
 
 __all__ = ["dialog", "person"]  # fixtures
@@ -241,3 +242,68 @@ def test_saved_homework_appears_on_the_home_page_behind_the_dialog(person, dialo
     tick(dialog, "mine")
     saved(dialog, path := tmp_path / "week.plan.md", qtbot)
     assert person.window.home.page.sheet.findChild(QAbstractButton, "recent").toolTip() == str(path)
+
+
+REWORDED = """---
+title: A
+---
+- 1 point: **Votes**
+
+  ```{predict} How many votes?
+  was: How many?
+  - [x] Two votes
+  was: Two
+  - [ ] Three votes
+  was: Three
+  ```
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("changed", "first_wordings"),
+    [
+        ("because", ["How many?", "Two", "Three"]),
+        ("text", ["Changed", "Two", "Three"]),
+        ("answer", ["How many?", "Two", "Changed"]),
+    ],
+)
+def test_only_a_changed_text_loses_its_first_wording(
+    dialog, tmp_path: Path, qtbot, changed: str, first_wordings: list[str]
+) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text(REWORDED, "utf-8")
+    dialog.load(path)
+    dialog.edit()
+    asking = dialog.findChild(OwnQuestionDialog)
+    form = asking.form
+    {"because": form.because, "text": form.text, "answer": form.answers[1]}[changed].setText(
+        "Changed"
+    )
+    asking.submit()
+    (item,) = saved(dialog, path, qtbot).items
+    (asked,) = item.lesson_for("1").steps[0].predictions
+    assert item.id == "question:how-many"
+    assert [
+        asked.first_question,
+        *(option.first_text for option in asked.options),
+    ] == first_wordings
+
+
+@pytest.mark.slow
+def test_a_second_rewording_can_be_saved_as_a_rewording(dialog, tmp_path: Path, qtbot) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text(REWORDED, "utf-8")
+    dialog.load(path)
+    dialog.edit()
+    asking = dialog.findChild(OwnQuestionDialog)
+    asking.form.answers[0].setText("A majority")
+    asking.submit()
+    dialog.save(path)
+    (button,) = (
+        each for each in question_of(dialog, qtbot).buttons if each.objectName() == "reword"
+    )
+    button.click()
+    qtbot.waitUntil(lambda: "A majority" in path.read_text("utf-8"))
+    (version,) = read_assignment(path.read_bytes()).former_versions
+    assert version.items[0].questions[0].means("Two", "A majority")
