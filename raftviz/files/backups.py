@@ -128,8 +128,6 @@ class UnsavedSession:
     """The number of servers in the cluster."""
     changed_s: float
     """The time at which the backup was written, in seconds since 1970."""
-    was_closed: bool
-    """False if raftviz ended while the session was open, for example in a crash."""
     has_run: bool = True
     """False if the backup contains only a draft."""
 
@@ -227,7 +225,6 @@ def _read_copy(folder: Path) -> UnsavedSession:
         title["title"] if title else "",
         int(servers["servers"]) if servers else 0,
         path.stat().st_mtime,
-        (folder / _CLOSED).exists(),
         has_run,
     )
 

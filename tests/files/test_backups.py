@@ -150,9 +150,10 @@ def test_a_copy_contains_the_title_and_the_number_of_servers(tmp_path: Path) -> 
 
 def test_a_copy_records_if_its_session_was_closed(tmp_path: Path) -> None:
     abandon(tmp_path, TEXT)
-    assert not only_copy_in(tmp_path).was_closed
+    assert [*unsaved_sessions(tmp_path, only_crashed=True)] == [only_copy_in(tmp_path)]
     only_copy_in(tmp_path).close()
-    assert only_copy_in(tmp_path).was_closed
+    assert copies_in(tmp_path)
+    assert [*unsaved_sessions(tmp_path, only_crashed=True)] == []
 
 
 def test_a_restored_session_that_crashes_again_is_not_marked_as_closed(tmp_path: Path) -> None:
@@ -160,7 +161,7 @@ def test_a_restored_session_that_crashes_again_is_not_marked_as_closed(tmp_path:
     only_copy_in(tmp_path).close()
     copies = only_copy_in(tmp_path).take()
     copies.release()
-    assert not only_copy_in(tmp_path).was_closed
+    assert [*unsaved_sessions(tmp_path, only_crashed=True)] == [only_copy_in(tmp_path)]
 
 
 def test_deleting_a_copy_removes_all_its_files(tmp_path: Path) -> None:
@@ -207,7 +208,7 @@ def test_a_start_opens_only_the_newest_copy_and_those_of_a_crash(
     next(unsaved_sessions(tmp_path))
     (crashed,) = unsaved_sessions(tmp_path, only_crashed=True)
 
-    assert not crashed.was_closed
+    assert not (crashed.folder / "closed").exists()
     assert len(opened) == 2
 
 
