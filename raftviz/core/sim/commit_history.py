@@ -11,6 +11,7 @@ same index. Then both entries are committed.
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable
+from functools import partial
 from operator import attrgetter
 
 import attrs
@@ -250,17 +251,11 @@ def are_rivals(entry: Entry, other: Entry) -> bool:
 
 def _last_same(commits: _Commits, known: int, log: Log) -> int:
     """Return the index up to which a log has the same entries as the first ``known`` commits."""
-    low, high = 0, min(commits[known - 1].index, log.last_index)
+    high = min(commits[known - 1].index, log.last_index)
     if high and _is_same(commits, log, high):
         return high
     # The logs have the same entries at the beginning. So find the last one with a binary search.
-    while low < high:
-        middle = (low + high + 1) // 2
-        if _is_same(commits, log, middle):
-            low = middle
-        else:
-            high = middle - 1
-    return low
+    return high - bisect_left(range(high, 0, -1), x=True, key=partial(_is_same, commits, log))
 
 
 def _is_same(commits: _Commits, log: Log, index: int) -> bool:
