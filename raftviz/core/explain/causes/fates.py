@@ -157,7 +157,6 @@ def exchanges_between(
     receiver: Address,
     since: int = 0,
     types: Iterable[type] = RESPONSE_TYPES,
-    most: int = MOST_EXCHANGES,
 ) -> Iterator[Exchange]:
     """Yield the exchanges of the requests that were sent in the event ``since`` or later, the latest first.
 
@@ -167,7 +166,7 @@ def exchanges_between(
     sent = merge(
         *(facts.backwards((kind, sender, receiver), count) for kind in types), reverse=True
     )
-    for _, flight_id in islice(takewhile(lambda found: found[0] >= since, sent), most):
+    for _, flight_id in islice(takewhile(lambda found: found[0] >= since, sent), MOST_EXCHANGES):
         yield exchange_of(past, _as_sent(past, flight_id))
 
 

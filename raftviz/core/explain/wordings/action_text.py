@@ -47,15 +47,9 @@ def naming_targets(words: str, act: acts.Action) -> Phrase:
     return needing("other_servers", named) if named.servers - {1} else named
 
 
-def act_sentence(
-    event: ActionPerformed, part: Address, message: Text = "", *, naming: Naming
-) -> Phrase:
+def act_sentence(event: ActionPerformed, part: Address, *, naming: Naming) -> Phrase:
     """Return an action as a sentence for a list of events."""
     if isinstance(act := event.act, acts.SetRequests) and act.every_us and not event.note:
         # The commands get no captions during playback, so this sentence stays, and must not read as an order.
         return say("A client now writes every {interval}.", interval=ms_words(act.every_us))
-    return say(
-        "{label}{words}.",
-        label=ACTION_LABEL,
-        words=event_words(event, part, message, naming=naming),
-    )
+    return say("{label}{words}.", label=ACTION_LABEL, words=event_words(event, part, naming=naming))
