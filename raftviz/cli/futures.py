@@ -114,9 +114,7 @@ def futures_command(
     if source.kind in _NO_FUTURES:
         raise FuturesError(_NO_FUTURES[source.kind])
     relax_gc()
-    session = session_of(
-        source, None, branch, lambda text: click.echo(f"raftviz: {text}", err=True)
-    )
+    session = session_of(source, None, branch, output.print_warning)
     futures = futures_of(session, at_us, question, jobs, scheduler)
     with progress_bar(total=runs, unit=" futures", disable=json_wanted or None, leave=False) as bar:
         summary = futures.complete(lambda finished: bar.update(finished - bar.n))

@@ -13,7 +13,7 @@ from raftviz.core.recordings.schema import MAX_NUMBER, MAX_SENTENCE, MAX_TERM, M
 from raftviz.core.scenario.typed_text import known_word
 from raftviz.core.sim.units import NEVER
 from raftviz.system.input_errors import did_you_mean
-from raftviz.system.text_rules import name_fault, without_control_characters
+from raftviz.system.text_rules import elided, name_fault, without_control_characters
 from raftviz.system.word_lists import listed
 
 Json = Any
@@ -59,8 +59,7 @@ def shown(value: Json) -> str:
         text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
     except (ValueError, RecursionError):
         text = "a very large value"
-    text = without_control_characters(text[: _SHOWN + 1])
-    return f"“{text[:_SHOWN]}…”" if len(text) > _SHOWN else f"“{text}”"
+    return f"“{without_control_characters(elided(text, _SHOWN))}”"
 
 
 def integer(value: Json, low: int = 0, high: int = MAX_NUMBER) -> int:

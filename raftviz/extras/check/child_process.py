@@ -16,7 +16,7 @@ from typing import IO, NamedTuple, Self
 
 from raftviz.extras.check.program import CheckCancelledError
 from raftviz.system.platforms.process_tree import ProcessorUse, ProcessTree, unread_bytes
-from raftviz.system.text_rules import without_control_characters
+from raftviz.system.text_rules import elided, without_control_characters
 
 LONGEST_LINE = 1 << 20
 """A longer line arrives cut to this number of bytes."""
@@ -86,7 +86,7 @@ def readable(line: bytes) -> str:
     """Return a line of a program as a short text without colors and control characters."""
     text = COLOR.sub("", line[: 8 * _SHOWN_CHARACTERS].decode("utf-8", "replace"))
     text = without_control_characters(text.expandtabs(4)).rstrip()
-    return text if len(text) <= _SHOWN_CHARACTERS else f"{text[:_SHOWN_CHARACTERS]}…"
+    return elided(text, _SHOWN_CHARACTERS)
 
 
 class ChildProcess:

@@ -1,7 +1,5 @@
 """Collect the sentences of an answer about an entry, and keep the answer within its length limit."""
 
-from collections.abc import Iterable
-
 import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
@@ -11,6 +9,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
+from raftviz.core.explain.pages.election_words import word_count
 from raftviz.core.explain.pages.entry_questions import entry_name
 from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, line_of, sum_up
 from raftviz.core.explain.wordings.bug_text import bug_words
@@ -80,7 +79,7 @@ class EntryPage:
         room = (
             MOST_WORDS
             - spare
-            - _words([*self.parts, WhyFragment(self.say(template, summary="", **values))])
+            - word_count(*self.parts, WhyFragment(self.say(template, summary="", **values)))
         )
         if summary := self.roll_call and sum_up(then, self.roll_call, min(room, 26)):
             text = self.say(template, summary=summary.text, **values)
@@ -108,7 +107,7 @@ class EntryPage:
     def finished(self) -> WhyAnswer:
         """Return the finished answer. Sentences are dropped from its end until it fits the length limit."""
         parts = [part for part in self.parts if part][:MOST_SENTENCES]
-        while parts[1:] and _words(parts) > MOST_WORDS:
+        while parts[1:] and word_count(*parts) > MOST_WORDS:
             parts.pop()
         moment, entry = self.past.moment, self.entry
         event = self.picked.event if self.picked.event >= 0 else self.event
@@ -124,10 +123,6 @@ class EntryPage:
             blamed=blamed_by(part.blamed for part in parts),
             what_follows=NOTHING_SAID if self.past.is_over else self.what_follows,
         )
-
-
-def _words(parts: Iterable[WhyFragment]) -> int:
-    return sum(len(str(part.text).split()) for part in parts)
 
 
 def next_heartbeat(past: RunPast, leader: Host) -> str:

@@ -15,6 +15,7 @@ from raftviz.extras.check.maelstrom.wire import WireMessage
 from raftviz.extras.check.program import FIRST_VALUE
 from raftviz.extras.check.transcript import Event, EventKind, OtherMessage, SentMessage
 from raftviz.raft.log import Command
+from raftviz.system.text_rules import elided
 
 SERVERS = (1, 2, 3)
 
@@ -162,9 +163,7 @@ class MaelstromCluster(MaelstromGroup):
             for name, value in body.items()
             if name not in ("type", *wire.ID_FIELDS)
         )
-        if len(values) > _SHOWN_CHARACTERS:
-            values = f"{values[:_SHOWN_CHARACTERS]}…"
-        message = OtherMessage(body["type"], values)
+        message = OtherMessage(body["type"], elided(values, _SHOWN_CHARACTERS))
         if self._latest.get((sender, receiver)) == message or len(self.events) > _MOST_EVENTS:
             return
         self._latest[sender, receiver] = message

@@ -9,7 +9,7 @@ from raftviz.extras.report.patterns.log_pattern import LogPattern
 from raftviz.extras.report.reading.line_matching import LONGEST_MATCH, plain_text
 from raftviz.extras.report.reading.log_lines import RawLine
 from raftviz.extras.report.reading.unknown_lines import UnknownLines
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _MOST_PARTS = 4
 
@@ -84,8 +84,6 @@ def _gravest_message(texts: Sequence[str]) -> str:
         for text in texts:
             if found := level.search(text):
                 field = _MESSAGE.search(text)
-                message = for_display(
-                    " ".join((field[1] if field else text[found.end() :]).split())
-                )
-                return f"{message[:_LONGEST_QUOTE]}…" if len(message) > _LONGEST_QUOTE else message
+                message = " ".join((field[1] if field else text[found.end() :]).split())
+                return elided(for_display(message), _LONGEST_QUOTE)
     return ""

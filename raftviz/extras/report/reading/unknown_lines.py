@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.extras.report.patterns.log_pattern import LogPattern
 from raftviz.extras.report.reading.log_levels import LogLevel, severity_of
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _MOST_KINDS = 200
 """The number of kinds that are kept for each severity."""
@@ -35,7 +35,7 @@ class SimilarLines:
     def quoted(self) -> str:
         """The beginning of the first line in quotation marks."""
         text = for_display(" ".join(self.text.split()))
-        return f"“{text[:_LONGEST_QUOTE]}…”" if len(text) > _LONGEST_QUOTE else f"“{text}”"
+        return f"“{elided(text, _LONGEST_QUOTE)}”"
 
     @property
     def words(self) -> tuple[str, ...]:
