@@ -9,6 +9,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import read_start
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.final_test_numbers import name_of_test, number_of_test
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead
@@ -89,14 +90,10 @@ def read_bytes(source: LessonSource, max_size: int = MAX_SIZE) -> bytes:
     if isinstance(source, GeneratedLesson):
         return source.generate().encode()
     try:
-        # Read only regular files, because reading from a named pipe could take forever.
-        if source.is_file():
-            with source.open("rb") as file:
-                return file.read(max_size + 1)
+        return read_start(source, max_size + 1)
     except (OSError, ValueError) as error:
         reason = error.strerror if isinstance(error, OSError) and error.strerror else error
         raise UnreadableLessonError(source, reason) from error
-    raise UnreadableLessonError(source, "this is not a regular file")
 
 
 @contextmanager

@@ -26,6 +26,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.desktop import NO_FONT_STATUS, NoFontError
 from raftviz.system.platforms.processes import Watchdog, end_with_this_process
 from raftviz.system.platforms.python_command import console_flags, python_command
+from raftviz.system.text_file import read_start
 from raftviz.teaching.lessons.markup.markdown import is_safe_picture, references
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -138,12 +139,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
             return None
         if not path.resolve().is_relative_to(folder.resolve()):
             raise PictureError("the file is a symbolic link to a file outside the lesson's folder")
-        # Accept only regular files, because reading from a named pipe or a device could take
-        # forever.
-        if not path.is_file():
-            raise PictureError("this is not a regular file")
-        with path.open("rb") as file:
-            data = file.read(MAX_BYTES + 1)
+        data = read_start(path, MAX_BYTES + 1)
     except OSError as error:
         raise PictureError(f"the file cannot be read ({error.strerror or error})") from error
     _check_total(0, len(data))

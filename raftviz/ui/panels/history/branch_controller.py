@@ -27,7 +27,7 @@ from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items
-from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.base.widgets.plain_text import as_sentence, literal
 from raftviz.ui.stage.timeline.click_target import ClickTarget
 from raftviz.ui.stage.timeline.widget import TimelineView
 
@@ -375,8 +375,7 @@ class NameAndNoteDialog(ScrollingDialog):
         try:
             self._change(BranchLabel(self.name.text(), self.note.toPlainText(), color))
         except EditError as error:
-            words = str(error)
-            self._error.setText(f"{words[0].upper()}{words[1:]}.")
+            self._error.setText(as_sentence(str(error)))
             self.name.setFocus()
             return
         self.accept()

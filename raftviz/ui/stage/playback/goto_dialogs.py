@@ -23,7 +23,7 @@ from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import LinkLabel, text_label
 from raftviz.ui.base.widgets.layouts import add_items
-from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.plain_text import as_sentence
 
 EXAMPLES = (
     "leader.term >= 2",
@@ -137,8 +137,7 @@ class RunUntilDialog(_Asks):
         try:
             condition = parse_condition(text, self._servers)
         except ScriptError as error:
-            words = error.message if text.strip() else NO_CONDITION
-            self.error.setText(with_full_stop(f"{words[0].upper()}{words[1:]}"))
+            self.error.setText(as_sentence(error.message if text.strip() else NO_CONDITION))
             return
         self.accept()
         self._go(condition, back=back)

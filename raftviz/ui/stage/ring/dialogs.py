@@ -13,7 +13,7 @@ from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items
-from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.plain_text import as_sentence
 
 
 class ActPrompt(ScrollingDialog):
@@ -68,8 +68,7 @@ class ActPrompt(ScrollingDialog):
             text = without_control_characters(self.line.text())
             act = act_from_text(text, self._servers, self._machine, self._naming)
         except ScriptError as error:
-            message = error.message[0].upper() + error.message[1:]
-            self._error.setText(with_full_stop(message))
+            self._error.setText(as_sentence(error.message))
             self.line.setCursorPosition(max(0, error.column - 1))
             return
         self.act_wanted.emit(act)

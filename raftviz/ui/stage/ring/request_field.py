@@ -24,7 +24,7 @@ from raftviz.ui.base.widgets.buttons import (
 )
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
+from raftviz.ui.base.widgets.plain_text import as_sentence, literal
 from raftviz.ui.stage.ring.request_text import (
     FINDS_LEADER,
     role_word,
@@ -191,7 +191,7 @@ class RequestField(QFrame):
                 self._moment.naming,
             )
         except ScriptError as error:
-            self._show_error(with_full_stop(error.cause[0].upper() + error.cause[1:]))
+            self._show_error(as_sentence(error.cause))
             self.line.setFocus()
             return
         assert isinstance(typed, Request)
