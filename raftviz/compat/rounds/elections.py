@@ -41,11 +41,11 @@ def second_candidate(s: RoundBuilder, decision: str = VOTE) -> OpenDecision:
     return s.ask(decision, _vote_request(s, s.b))
 
 
-def next_term(s: RoundBuilder, decision: str = VOTE) -> OpenDecision:
+def next_term(s: RoundBuilder) -> OpenDecision:
     """A candidate asks for a vote in a new term. The server has voted only in the term before."""
     _without_leader(s)
     s.elect(s.a, s.me, s.b)
-    return s.ask(decision, _vote_request(s, s.b))
+    return s.ask(VOTE, _vote_request(s, s.b))
 
 
 def first_vote(s: RoundBuilder) -> OpenDecision:
@@ -113,12 +113,12 @@ def stale_vote(s: RoundBuilder) -> OpenDecision:
     s.side(s.me, s.a)
     vote = _response(s, s.a)
     s.run()
-    twin = [s.twins[s.a]] if s.twins else []
-    s.side(s.me, *twin)
+    twin = s.twins[s.a]
+    s.side(s.me, twin)
     s.do(acts.Timeout(s.me))
     s.run()
-    s.elect(s.b, s.a, without=twin)
-    s.side(s.me, s.a, without=twin)
+    s.elect(s.b, s.a, without=(twin,))
+    s.side(s.me, s.a, without=(twin,))
     return s.ask(LEAD, vote)
 
 

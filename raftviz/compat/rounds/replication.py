@@ -13,10 +13,10 @@ def _new_entry(s: RoundBuilder, leader: int, *without: int) -> int:
     return s.catch("AppendEntries", leader, where=entries_of, beats=leader)
 
 
-def _with_own_entries(s: RoundBuilder, most: int = 2) -> None:
+def _with_own_entries(s: RoundBuilder) -> None:
     """``me`` has entries from its time as a leader, which no other server has. ``a`` leads now."""
     s.begin(s.me)
-    s.write(s.me, times=s.chance.randint(1, most))
+    s.write(s.me, times=s.chance.randint(1, 2))
     s.forget_role(s.me)
     s.elect(s.a, s.b)
 

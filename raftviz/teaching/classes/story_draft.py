@@ -151,15 +151,6 @@ class StoryDraft:
         """Let the story begin with a step."""
         return self.keeping(range(index), [index, *range(index, self.kept[0])])
 
-    def ending_at(self, index: int) -> Drafting:
-        """Let the story end with a step."""
-        later = range(index + 1, len(self.steps))
-        return self.keeping(later, [*range(self.kept[-1], index), index])
-
-    def leaving_out(self, index: int, *, is_left_out: bool = True) -> Drafting:
-        """Play a step without stopping at it, or stop at it again."""
-        return self.keeping([index], []) if is_left_out else self.keeping([], [index])
-
     def rewording(self, index: int, text: str) -> Drafting:
         """Give a step the teacher's sentence. An empty text restores the usual one."""
         sentences = {**self.choices.sentences, self.steps[index].name: text}

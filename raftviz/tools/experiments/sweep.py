@@ -182,19 +182,18 @@ def curve_label(study: SliderStudy) -> str:
 
 
 def curve_steps(
-    study: SliderStudy, positions: Positions, slider: int = 0
+    study: SliderStudy, positions: Positions
 ) -> Iterator[tuple[CurvePoint, ...] | None]:
-    """Move one slider through its values, with the seeds from 1 to ``study.seeds``.
+    """Move the first slider through its values, with the seeds from 1 to ``study.seeds``.
 
     Yield None after each small step, and the whole curve so far after each seed.
     """
     key = study.measures[0]
-    results: list[list[float]] = [[] for _ in study.sliders[slider].values]
+    results: list[list[float]] = [[] for _ in study.sliders[0].values]
     unfinished = [0] * len(results)
     for seed in range(1, study.seeds + 1):
         for position, values in enumerate(results):
-            moved = (*positions[:slider], position, *positions[slider + 1 :])
-            result = yield from running_study(study, moved, seed)
+            result = yield from running_study(study, (position, *positions[1:]), seed)
             unfinished[position] += result.numbers.values[key] is None or result.has_stopped
             values.append(result.curve_value)
         yield tuple(

@@ -70,8 +70,9 @@ def random_story(seed):
     draft = story_of(session)
     draft = result_of(draft.beginning_at(rng.randint(0, draft.kept[0])))
     if len(draft.kept) > 4:
-        draft = result_of(draft.ending_at(rng.choice(draft.kept[-3:])))
-        draft = result_of(draft.leaving_out(rng.choice(draft.kept)))
+        last = rng.choice(draft.kept[-3:])
+        draft = result_of(draft.keeping(range(last + 1, len(draft.steps)), [last]))
+        draft = result_of(draft.keeping([rng.choice(draft.kept)], []))
     draft = result_of(draft.rewording(rng.choice(draft.kept), "Look *here*."))
     questions = [(at, question) for at in draft.kept for question in draft.decisions(at)]
     if not questions or seed % 7 == 0:

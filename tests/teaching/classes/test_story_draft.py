@@ -169,7 +169,7 @@ def test_an_own_bookmark_keeps_its_note_before_a_vote(name):
 
 
 def test_a_bookmark_whose_name_ends_with_a_time_can_be_left_out():
-    assert 6 not in reopened(result_of(with_bookmark("after 200 ms").leaving_out(6))).kept
+    assert 6 not in reopened(result_of(with_bookmark("after 200 ms").keeping([6], []))).kept
 
 
 @pytest.mark.parametrize("name", ["question", "answer", "question:"])
@@ -259,7 +259,7 @@ def test_the_step_after_a_vote_gives_rafts_reason():
 def test_leaving_out_the_vote_restores_the_story():
     draft = story_of(played(REPEATED_REQUEST))
     voting = with_vote(draft, 7)
-    assert shown(result_of(voting.leaving_out(voting.asked))) == shown(draft)
+    assert shown(result_of(voting.keeping([voting.asked], []))) == shown(draft)
 
 
 def test_a_saved_story_runs_on_until_an_event():

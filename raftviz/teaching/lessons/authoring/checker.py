@@ -281,6 +281,4 @@ def check_file(source: LessonSource, names: set[str], runs: int = 0) -> list[Les
         text = LessonText.read(source)
     except UnreadableLessonError as error:
         return [LessonFault(0, error.problem)]
-    except OSError as error:
-        return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
     return check_lesson(text.decode, names, runs)

@@ -18,7 +18,7 @@ from raftviz.core.session.significance import age_us
 from raftviz.core.session.steps import last_step
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
-from raftviz.raft.reasons import Explanation, Reason, cited_sections
+from raftviz.raft.reasons import Reason
 from raftviz.raft.sentences import NOTHING_SAID, as_phrase, split_reason
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.wide_text import SENTENCE_END
@@ -388,11 +388,3 @@ def _decision_at(moment: Moment, reason: Reason | None) -> Decision | None:
             return None
         moment = last_step(moment)
     return decision_at(moment, reason)
-
-
-def sections(because: tuple[Explanation, ...]) -> str:
-    """Return the sections of the Raft paper that these explanations mention, such as ``"§5.1 · §5.2"``."""
-    seen = dict.fromkeys(
-        section for reason in because for section in cited_sections(reason.reason.section)
-    )
-    return " · ".join(seen)

@@ -46,9 +46,9 @@ def floor(box: Box, theme: Theme) -> Drawing:
     yield Figure(rounded(box, FLOOR_CORNER_PX), fill=theme.floor)
 
 
-def server_outline(face: symbol_data.ServerFace, gap: float = OUTLINE_GAP) -> Contour:
+def server_outline(face: symbol_data.ServerFace) -> Contour:
     """Return a line that follows the shape of a server at a distance."""
-    return cluster_symbols.body_contour((0, 0), face.body + gap, face.form)
+    return cluster_symbols.body_contour((0, 0), face.body + OUTLINE_GAP, face.form)
 
 
 def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:

@@ -190,10 +190,9 @@ def _enlarged(painter: QPainter, origin: QPointF, zoom: float) -> Iterator[None]
     painter.restore()
 
 
-def page_picture(page: StopPage, size: QSize, theme: Theme, ratio: float = 1.0) -> QPixmap:
-    """Return a page as a picture. ``ratio`` is the device pixel ratio."""
-    picture = QPixmap(size * ratio)
-    picture.setDevicePixelRatio(ratio)
+def page_picture(page: StopPage, size: QSize, theme: Theme) -> QPixmap:
+    """Return a page as a picture."""
+    picture = QPixmap(size)
     with QPainter(picture) as painter:
         _paint_page(painter, size, page, theme)
     return picture
