@@ -13,7 +13,6 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import check_liveness, heal_all
 from raftviz.core.properties.properties import (
     LIVENESS,
-    NO_PANIC,
     PROPERTIES,
     TIMELY_REPLICATION,
     Violation,
@@ -47,9 +46,6 @@ ANY_PROPERTY = "any"
 
 PROPERTY_NAMES = (ANY_PROPERTY, *(raft_property.name for raft_property in PROPERTIES))
 """The names of all properties that a search can have as its goal."""
-
-_PROPERTY_ALIASES = {"panic": NO_PANIC.name}
-"""Short names in ``Variant.violates``, each with the full name of the property."""
 
 SNAPSHOT_RULES = frozenset(
     {"compaction_index", "retains_suffix", "needs_snapshot", "installed_state", "prev_log_term"}
@@ -88,9 +84,7 @@ class SearchGoal:
         if falls or variant == NO_VARIANT or len(several) > 1:
             return cls(variant, falls or ANY_PROPERTY)
         told = variant_named(variant).violates
-        return cls(
-            variant, told if told in PROPERTY_NAMES else _PROPERTY_ALIASES.get(told, ANY_PROPERTY)
-        )
+        return cls(variant, told if told in PROPERTY_NAMES else ANY_PROPERTY)
 
     @property
     def variants(self) -> tuple[str, ...]:
