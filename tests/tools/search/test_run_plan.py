@@ -4,19 +4,7 @@ import pytest
 
 from raftviz.core.sim.actions.types import Request, Timeout, Wake
 from raftviz.core.sim.settings import Settings
-from raftviz.tools.search.run_plan import (
-    _FORMER_PROPERTY_NAMES,
-    Plan,
-    PlannedAction,
-    SearchGoal,
-    run_to_violation,
-)
-
-
-@pytest.mark.parametrize("former", _FORMER_PROPERTY_NAMES)
-def test_renamed_properties_are_found_by_their_former_names(former: str) -> None:
-    goal = SearchGoal.of("no_log_check", former)
-    assert goal.property_name == _FORMER_PROPERTY_NAMES[former]
+from raftviz.tools.search.run_plan import Plan, PlannedAction, SearchGoal, run_to_violation
 
 
 @pytest.mark.parametrize("former", ["correct_responses", "applied_in_order"])
