@@ -12,4 +12,4 @@ class LessonFault:
 
 
 class PointerWarning(LessonFault):
-    """A pointer or a fact fails in a way that earlier releases accepted, so the lesson stays valid."""
+    """A pointer or a fact that fails only in a later picture, or through no fault of its author."""

@@ -24,7 +24,7 @@ from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.pointers import TextPointer, read_pointer
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.markdown import pointers_in_html
-from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
+from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
@@ -56,8 +56,6 @@ class PointerCheck:
         self._seen: set[tuple[int, str]] = set()
         """The texts that have appeared, with the numbers of their steps."""
         self._reported: dict[tuple[int, str], LessonFault] = {}
-        self._fitted_early: set[tuple[int, str]] = set()
-        """The links that have held while their words were waiting for a task or for a click."""
         self._steps = dict(enumerate(self._lesson.steps, 1))
         self._in_hints = {
             (number, link): hint.line
@@ -93,9 +91,6 @@ class PointerCheck:
                 if known is None or (_is_error(fault) and not _is_error(known)):
                     self._reported[picture.step, link] = fault
                     yield fault
-        if picture.is_direct:
-            fitting = filter(self._fits, self._waiting_links())
-            self._fitted_early.update((picture.step, link) for link in fitting)
         if isinstance(picture, ExploredPicture):
             return
         for number, link in [*self._in_hints]:
@@ -133,20 +128,12 @@ class PointerCheck:
         work = (blocks[at].linked_text for at in self._run.folding.work)
         return _links_in([*proof, *(line.claim for line in won), *work])
 
-    def _waiting_links(self) -> set[str]:
-        """Return the links that an author may have written for this picture, although they appear later."""
-        progress = self._run.current
-        blocks = progress.step.blocks
-        hidden = progress.step.passages[progress.passage] if self._run.passages.waits else ()
-        sentences = _links_in(block.linked_text for block in blocks)
-        return {*sentences, *links_of(blocks[at] for at in hidden)}
-
     def _fits(self, link: str) -> bool:
         pointer = read_pointer(link, self._lesson.servers)
         return pointer_holds(pointer, self._window.stage, self._window.controller.session)
 
     def _is_crowded_out(self, pointer: TextPointer) -> bool:
-        """Return whether a drawn state machine has a value, for which earlier releases may have had room."""
+        """Return whether a drawn state machine has the value, but no room to show it."""
         logs, moment = self._window.stage.logs, self._window.stage.canvas.moment
         if pointer.kind != "value" or not (moment and logs.table and logs.grid.machine):
             return False
@@ -163,10 +150,7 @@ class PointerCheck:
         step, place = self._steps[picture.step], f"(step {picture.step}, {picture.name})"
         first = min((step.blocks[at].line for at in self._run.folding.blocks), default=step.line)
         is_foreseen = picture.is_direct or link in _links_after_wrong_answers(step)
-        # Earlier releases tested a text between two tasks only after both.
-        is_halfway = self._run.current.done_tasks and self._run.current.current_tasks
-        may_have_passed = is_halfway or (picture.step, link) in self._fitted_early
-        if is_new and is_foreseen and not may_have_passed:
+        if is_new and is_foreseen:
             return self._fault(link, f"when its words appear {place}", first)
         fault = self._fault(link, f"while its words are shown {place}", first)
         return PointerWarning(fault.line, fault.sentence)

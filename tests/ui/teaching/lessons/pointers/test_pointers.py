@@ -259,8 +259,10 @@ def test_a_passage_that_reopens_beside_another_moment_is_a_warning(warning, monk
 
 
 @pytest.mark.long
-def test_a_question_that_fits_only_before_its_task_is_a_warning(warning):
-    assert "timer:S2" in warning("Text." + CRASH + question("Why [this](timer:S2)?"))
+def test_a_question_that_fits_only_before_its_task_is_an_error(window, lesson):
+    [fault] = check_pointers(window, lesson("Text." + CRASH + question("Why [this](timer:S2)?")))
+    assert not isinstance(fault, PointerWarning)
+    assert "timer:S2" in fault.sentence
 
 
 @pytest.mark.long
