@@ -81,12 +81,6 @@ def write_class_handout(
     return warning
 
 
-def handout(lesson: Lesson, *, answers: bool = False) -> str:
-    """Return the handout of a lesson as HTML. Raises ScriptError."""
-    data, _ = result_of(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers))
-    return data.decode()
-
-
 def ask_for_handout(context: AppContext, lesson: Lesson) -> None:
     """Ask for a file name, and save the handout of a lesson."""
     _ask(context, lesson.title, _parts_of(lesson), lesson.name)

@@ -24,7 +24,6 @@ from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.cards.boxes import CodeComparison, TaskCard
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_navigation import ALL_LESSONS
-from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.teaching.lessons.sample_lessons import (
     CRASH,
@@ -35,6 +34,7 @@ from tests.teaching.lessons.sample_lessons import (
     watching,
 )
 from tests.ui.answering import give_answer
+from tests.ui.teaching.lessons.handouts.handout_html import handout
 from tests.ui.teaching.lessons.lesson_panel import card, choice, click, play, runs, words
 from tests.ui.user import Person, SharedWindow, open_window
 

@@ -5,9 +5,9 @@ from html import unescape
 import pytest
 
 from raftviz.teaching.lessons.model.cases import brief_rule
-from raftviz.ui.teaching.lessons.handouts.handout import handout
 from tests.teaching.lessons.sample_cases import LATE_RESPONSE, case_head, case_step, start_case
 from tests.teaching.lessons.sample_lessons import start_lesson
+from tests.ui.teaching.lessons.handouts.handout_html import handout
 
 pytestmark = pytest.mark.slow
 

@@ -22,12 +22,12 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.stage import drawing
 from raftviz.ui.teaching.lessons.handouts.handout import (
     ask_for_class_handout,
-    handout,
     write_class_handout,
 )
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.ui.base.files.file_dialogs import choose_file, file_dialog
+from tests.ui.teaching.lessons.handouts.handout_html import handout
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("qapp")

@@ -15,10 +15,10 @@ from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 from raftviz.ui.teaching.decisions.cards import VerdictCard
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
-from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.questions.decide_card import DecideCard, DecidedCard
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 from tests.ui.answering import give_answer
+from tests.ui.teaching.lessons.handouts.handout_html import handout
 from tests.ui.teaching.lessons.lesson_panel import card
 
 pytestmark = pytest.mark.slow

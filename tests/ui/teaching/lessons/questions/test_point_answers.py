@@ -15,12 +15,12 @@ from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.marks import answer_marks, box_of, fold_of
-from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.questions.point_answers import PointResult
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, MESSAGES, SERVERS
 from tests.teaching.lessons.sample_lessons import lesson
 from tests.ui.answering import give_answer, open_form
+from tests.ui.teaching.lessons.handouts.handout_html import handout
 from tests.ui.teaching.share.pages import everything_in, write_page
 from tests.ui.user import Person, SharedWindow
 
