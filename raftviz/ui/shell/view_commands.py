@@ -264,7 +264,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
         _show_about,
     ),
-    WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
+    WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "Show what has happened so far, by term or as numbered moves."),
     WindowCommand.for_panel(PanelId.SELECTION, "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
     WindowCommand(
         "logs", panel_title(PanelId.LOGS), "View", ("Ctrl+5",),

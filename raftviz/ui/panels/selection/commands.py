@@ -136,8 +136,4 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Let the first pending event of the selected message, server or client happen now.",
         _let_happen, _selection_has_event, acts=(Deliver,),
     ),
-    WindowCommand.for_panel(
-        PanelId.HISTORY, "View", (), "Show the numbered moves of the whiteboard, and go to one of them.",
-        id="moves", title="Moves",
-    ),
 )  # fmt: skip

@@ -48,13 +48,6 @@ def test_a_selection_leaves_the_list_visible(person):
     assert person.window.context.is_panel_shown("story")
 
 
-def test_the_command_for_moves_opens_history(person):
-    context = person.window.context
-    context.hide_panel("story")
-    context.actions["moves"].trigger()
-    assert context.is_panel_shown("story")
-
-
 def test_the_lines_are_grouped_by_term(person):
     assert [*dict.fromkeys(row.term for row in rows(person))] == [1, 2, 3]
 
