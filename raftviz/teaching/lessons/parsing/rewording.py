@@ -19,7 +19,7 @@ from typing import NamedTuple
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS
+from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, without_settings
 from raftviz.teaching.lessons.markup.fences import WAS
 from raftviz.teaching.lessons.markup.markdown import block_parser
 from raftviz.teaching.lessons.parsing.directive import SENTENCE, Directive, read_directive
@@ -40,6 +40,7 @@ _WITH_SENTENCE = (*_QUESTIONS, "futures", "measure", "sliders", "until", "play")
 _WITH_STATEMENTS = ("do", "play", "solution", "sliders", "idea")
 
 _ANSWER = re.compile(rf"\s*(?:\(?\d+[.)]|\S)\s*(?:\[\s?\S?\s?\]\s*)?{TEXT_AND_SETTINGS}", re.DOTALL)
+_MARK = re.compile(r"^(?:-\s+)?(?:\[\s?\S?\s?\]\s+)?")
 _WITH_CAPTION = re.compile(r"(?:bookmark|branch|omits|slider)\s", re.IGNORECASE)
 _CAPTION = re.compile(r'["“„](?:\\.|[^"“”\\])*["“”]')
 
@@ -65,6 +66,8 @@ def _rewordings(directive: Directive) -> Iterator[_Rewording]:
     for above, at, end in zip([SENTENCE, *starts], starts, [*starts[1:], len(lines)], strict=False):
         if found := WAS.match(lines[at]):
             words = lines[at][found.end() :].strip()
+            if directive.name == "predict" and above != SENTENCE:
+                words = without_settings(_MARK.sub("", words))  # Authors paste the whole old line.
             if mistake := _mistake(
                 directive.name, "" if above == SENTENCE else lines[above], words
             ):

@@ -44,6 +44,11 @@ def plan(directive: str) -> bytes:
     return f"---\ntitle: Homework\nid: one\n---\n\n- 1 point: **Votes**\n\n{lines}".encode()
 
 
+@pytest.mark.parametrize("pasted", ["- [x] Two", "[x] Two", "- [x] Two `because: Count.`"])
+def test_the_whole_old_line_of_an_answer_can_follow_was(pasted):
+    assert edition(REWORDED.replace("was: Two", f"was: {pasted}")) == edition(FIRST)
+
+
 def test_students_read_todays_words():
     asked = question(REWORDED)
     assert asked.question == "How many votes?"
