@@ -54,7 +54,7 @@
         fault = "another name and id means another student, so go back and change the student. If both have a typo, correct one at a time";
       }
       const isTaken = known && (corrected ? known.id !== corrected.id : !isSame(known.name, name));
-      if (isTaken) fault = `${known.name} already uses this id in this browser`;
+      if (isTaken) fault = `${known.name} has this id. If that's you, enter that name`;
       message.textContent = fault && `Check your name and id: ${fault}.`;
       if (fault) return;
       if (corrected) store.rename(store.student(corrected.id) ?? corrected, name, id);

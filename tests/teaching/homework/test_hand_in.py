@@ -238,3 +238,12 @@ def test_a_challenge_that_counts_moves_is_replayed(tmp_path: Path) -> None:
     (item,), store = read_assignment(text.encode()).items, ProgressStore()
     Student(item.lesson_for("1"), store).work(random.Random(1))
     assert len(replayed(store, item).tasks) == 1
+
+
+def test_work_without_a_name_is_listed_in_the_order_it_was_started():
+    store = ProgressStore()
+    store.answered("votes", "first", right=True)
+    store.set_unnamed_work_aside()
+    store.answered("votes", "first", right=True)
+    store.answered("votes", "second", right=True)
+    assert [*store.unnamed_work().values()] == [1, 2]

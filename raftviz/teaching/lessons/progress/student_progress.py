@@ -430,12 +430,15 @@ class ProgressStore:
             return
         for other, other_id in self._file.execute("SELECT student, id FROM student_id"):
             if _is_same(other_id, student_id):
-                raise StudentNameError(f"“{other}” already uses this id on this computer")
+                raise StudentNameError(f"“{other}” has this id. If that's you, enter that name")
 
     def unnamed_work(self) -> dict[str, int]:
-        """Return the students who have worked without a name, each with the number of answers."""
-        answers = dict(self._file.execute("SELECT student, COUNT(*) FROM answer GROUP BY student"))
-        return {name: answers.get(name, 0) for name in self.students() if is_unnamed(name)}
+        """Return how many answers each student without a name gave, in the order they started answering."""
+        query = "SELECT student, COUNT(*) FROM answer GROUP BY student ORDER BY MIN(rowid)"
+        answers = dict(self._file.execute(query))
+        return {
+            name: answers.get(name, 0) for name in (*answers, *self.students()) if is_unnamed(name)
+        }
 
     def set_unnamed_work_aside(self) -> None:
         """Let the next student without a name start with nothing. The earlier one can still claim the work."""

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QRadioButton
 
-from raftviz.system.plurals import counted
+from raftviz.system.plurals import counted, ordinal
 from raftviz.system.text_rules import LONGEST_NAME, id_fault, name_fault, normal_id
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
@@ -105,9 +105,10 @@ class IdentityDialog(_NameDialog):
         super().__init__(context, title, about, word, then)
         self.claims: dict[str | None, QRadioButton] = {}
         """A button for each student without a name. The key None claims nothing."""
-        for student, answers in self._store.unnamed_work().items():
-            work = f"{visible_name(student)}, {counted(answers, 'answer')}"
-            self.claims[student] = QRadioButton(f"Yes, this work is mine: {work}")
+        work = self._store.unnamed_work()
+        for number, (student, answers) in enumerate(work.items(), 1):
+            who = f"I was the {ordinal(number)} to start" if len(work) > 1 else "that was me"
+            self.claims[student] = QRadioButton(f"Yes, {who} ({counted(answers, 'answer')})")
         if self.claims:
             self.claims[None] = QRadioButton("No, that was someone else")
             question = "Someone has worked on this computer without a name. Was that you?"
