@@ -1,6 +1,8 @@
 """The buttons of a presentation without slides, in which the toolbar is hidden."""
 
 from PySide6.QtCore import Qt
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QPushButton
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import small_button
@@ -13,13 +15,11 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 _SCALE = 1.5
 """The buttons are as large as the sentence above them."""
 
-_TEXTS = {
-    "request": "Write",
-    "crash-leader": "Crash leader",
-    "partition": "Partition",
-    "heal": "Heal",
-}
-"""The commands that have a button, with their texts."""
+_COMMANDS = ("request", "crash-leader", "partition", "heal")
+
+
+def _button(command: str, action: QAction) -> QPushButton:
+    return small_button(f"demo-{command}", action.iconText(), action.trigger, action.statusTip())
 
 
 class DemoBar(FlowRow):
@@ -27,12 +27,7 @@ class DemoBar(FlowRow):
 
     def __init__(self, window: WindowParts) -> None:
         context, actions = window.context, window.context.actions
-        buttons = {
-            command: small_button(
-                f"demo-{command}", text, actions[command].trigger, actions[command].statusTip()
-            )
-            for command, text in _TEXTS.items()
-        }
+        buttons = {command: _button(command, actions[command]) for command in _COMMANDS}
         super().__init__(*buttons.values(), spacing=4)
         self.buttons, self._window, self._context = buttons, window, context
         self._plans, self._lessons = context.get(ClassPlans), context.get(LessonController)
