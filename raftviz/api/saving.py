@@ -21,8 +21,8 @@ from raftviz.api.errors import Error, as_error
 from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import in_ms
-from raftviz.files.export_marks import marked_run
-from raftviz.files.output_file import OutputFile, OutputKind, ProtectedFileError
+from raftviz.files.export_marks import TextMark
+from raftviz.files.output_file import EXPORTS, PICTURES, OutputFile, OutputKind, ProtectedFileError
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.files.trace_files import FORMATS, Export
 from raftviz.resources import PACKAGE_FOLDER
@@ -34,16 +34,9 @@ from raftviz.system.plurals import counted
 KINDS = {
     "raft": OutputKind.SESSION,
     **{ending: form.kind for ending, form in FORMATS.items()},
-    "html": OutputKind.PAGE,
-    "htm": OutputKind.PAGE,
-    "gif": OutputKind.GIF,
-    "png": OutputKind.PNG,
-    "svg": OutputKind.SVG,
-    "pdf": OutputKind.PDF,
+    **{ending.removeprefix("."): kind for ending, kind in EXPORTS.items()},
 }
 """What a file contains, by the ending of its name."""
-
-_PICTURES = (OutputKind.PNG, OutputKind.SVG, OutputKind.PDF)
 
 
 def save(
@@ -84,11 +77,11 @@ def _time_options(
     times_us = {key: duration_us(at) for key, at in times_ms.items() if at is not None}
     if times_us.keys() - {"at"} and kind not in (OutputKind.PAGE, OutputKind.GIF):
         raise Error("from_ms and to_ms are for pages (.html) and animations (.gif)")
-    if "at" in times_us and kind not in _PICTURES:
+    if "at" in times_us and kind not in PICTURES.values():
         raise Error("at_ms is for pictures (.png, .svg and .pdf)")
     if times_us.get("at", 0) > session.time_us:
         raise Error(f"at_ms is after the end of the run, which is at {in_ms(session.time_us)} ms")
-    if kind in _PICTURES and not session.time_us:
+    if kind in PICTURES.values() and not session.time_us:
         times_us["at"] = 0  # without a time, the command line would first run the cluster
     return [f"--{key}={in_ms(at_us)}" for key, at_us in times_us.items()]
 
@@ -123,7 +116,7 @@ def show(session: Session, *, wait: bool) -> None:
 
 def _write(session: Session, path: Path, ending: str) -> None:
     if ending not in FORMATS:
-        write_atomically(path, marked_run(session_text(session)).encode())
+        write_atomically(path, TextMark.RUN.add_to(session_text(session)))
         return
     for _ in Export(session.history, session.title, path, ending, is_marked=True).working():
         pass

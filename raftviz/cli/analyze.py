@@ -14,7 +14,7 @@ from raftviz.core.explain.wordings import answer_text
 from raftviz.core.session.positions import origin_session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
-from raftviz.files.export_marks import marked_run
+from raftviz.files.export_marks import TextMark
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.position_files import given_position
 from raftviz.files.scenario_files import SUFFIX, UnreadableError, path_exists
@@ -124,4 +124,4 @@ def _save(answers: PositionAnswers, out: OutputFile) -> None:
     session = origin_session(answers)
     text = SessionWriter(session.history).write(outline_of(session))
     with output.writing(out) as path:
-        write_atomically(path, marked_run(text).encode())
+        write_atomically(path, TextMark.RUN.add_to(text))

@@ -119,11 +119,12 @@ def exam(
 
 def _check_files(out: Path, known: exams.Exam | None, inputs: list[Path]) -> None:
     """Exit if any of the three files can't be written. ``known`` is None if questions still have to be drawn."""
-    advice = f"To print that exam again, run: {_reprint_command(out)}"
+    reprint = f"To print that exam again, run: {_reprint_command(out)}"
     for file in exam_outputs(out, known):
-        output.checked(
-            attrs.evolve(file, inputs=inputs), advice if file.path == exam_path(out) else ""
-        )
+        content = "exam's key" if file.path == key_path(out) else "new exam"
+        remedy = f"The {content} would go there, so choose another name for {out}"
+        advice = reprint if file.path == exam_path(out) else ""
+        output.checked(attrs.evolve(file, inputs=inputs), remedy, advice)
 
 
 def _reprint_command(out: Path) -> str:

@@ -26,8 +26,8 @@ from raftviz.teaching.homework.changed_points import (
 from raftviz.teaching.homework.grade_table import (
     as_csv,
     import_hint,
-    is_table_for,
     left_out,
+    lost_cells,
     student_count,
 )
 from raftviz.teaching.homework.gradebook import (
@@ -130,8 +130,7 @@ def grades(
     """
     inputs = [assignment, *files, *filter(None, [roster, original])]
     homework, students = _read(assignment), _read_roster(roster) if roster else None
-    is_own = partial(is_table_for, homework.title)
-    table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs, is_own))
+    table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs))
     with output.exit_on(ScriptError):
         changes = read_changes(changes_path(assignment), homework.id)
         authors = read_authors(changes_path(assignment), homework.id)
@@ -230,8 +229,9 @@ def _corrected(
 
 
 def _save(book: Gradebook, table: OutputFile, form: TableForm, *, is_quiet: bool) -> None:
-    with output.writing(table) as path:
-        write_atomically(path, as_csv(book, form))
+    data = as_csv(book, form)
+    with output.writing(attrs.evolve(table, objection=partial(lost_cells, data))) as path:
+        write_atomically(path, data)
     for name, reason in left_out(book, form):
         output.print_warning(f"the table omits {name}: {reason}")
     if not is_quiet:

@@ -1,7 +1,6 @@
 """``raftviz lessons``: list, check, create, print and open lessons, and report the answers of a class."""
 
 import sys
-from functools import partial
 from pathlib import Path
 
 import attrs
@@ -294,9 +293,8 @@ def _save_pictures(
             )
         check_picture_files(source, folder, step)
     for source in (source for source in wrong if source not in sound):
-        output.print_warning(
-            f"{source} gets no pictures, because it is not a lesson without errors"
-        )
+        reason = "it has errors" if wrong[source] else "it isn't a lesson"
+        output.print_warning(f"no pictures were saved for {source}, because {reason}")
     pictures: dict[LessonSource, list[dict[str, str]]] = {source: [] for source in sound}
     for source, saved in pictures.items():
         try:
@@ -353,17 +351,17 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
-    from raftviz.ui.teaching.lessons.handouts.handout import (  # noqa: PLC0415
-        write_class_handout,
-        write_handout,
-    )
+    from raftviz.ui.teaching.lessons.handouts.handout import parts_of, write_handout  # noqa: PLC0415
     from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart  # noqa: PLC0415
 
     if out.suffix.lower() not in (".pdf", ".html", ".htm"):
         output.exit_with_error(
             f"the name of the handout must end in .pdf or .html, not “{out.name}”"
         )
-    kind = OutputKind.PDF if out.suffix.lower() == ".pdf" else OutputKind.HTML_HANDOUT
+    if out.suffix.lower() == ".pdf":
+        kind = OutputKind.PDF_ANSWERS if answers else OutputKind.PDF_HANDOUT
+    else:
+        kind = OutputKind.HTML_ANSWERS if answers else OutputKind.HTML_HANDOUT
     try:
         with output.exit_on(LessonNotFoundError, UnreadableError):
             source = catalog.find_lesson(lesson)
@@ -372,20 +370,20 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
             if run.kind is DocumentKind.CLASS_PLAN:
                 plan, prepared = run.prepared_plan(answers=answers)
                 parts = list(map(HandoutPart.of_slide, plan.slides, prepared))
-                write = partial(
-                    write_class_handout, plan.title, parts, is_brief=not plan.has_points
-                )
+                title, is_brief = plan.title, not plan.has_points
             else:
-                write = partial(write_handout, catalog.read_with_pictures(source))
+                content = catalog.read_with_pictures(source)
+                title, parts, is_brief = content.title, parts_of(content), False
         with output.writing(file) as path:
             application(screen=False)
-            if warning := write(path, answers=answers):
+            if warning := write_handout(title, parts, path, answers=answers, is_brief=is_brief):
                 output.print_warning(warning)
     except (ScriptError, SlideError) as error:
         output.exit_with_error(
             f"the handout cannot be created, because {lesson} has an error: {error}"
         )
-    output.print_saved(file, f"The handout was saved to {out}.")
+    saved = "handout with the answers" if answers else "handout"
+    output.print_saved(file, f"The {saved} was saved to {out}.")
 
 
 @lessons.command()

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import shutil
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
@@ -49,13 +50,15 @@ force_option = click.option(
 )
 """Every command that writes files has this option. ``checked`` and ``writing`` obey it."""
 
+_RENAME = "Choose another name"
 
-def checked(out: "OutputFile", advice: str = "") -> "OutputFile":
+
+def checked(out: "OutputFile", remedy: str = _RENAME, advice: str = "") -> "OutputFile":
     """Return ``out``. If the file must not or cannot be written, print an error and exit.
 
-    If the file is protected, ``advice`` ends the message.
+    ``remedy`` says how to get another name. If the file is protected, ``advice`` ends the message.
     """
-    with _exit_if_unwritable(out, advice):
+    with _exit_if_unwritable(out, remedy, advice):
         out.check(force=_is_forced())
     return out
 
@@ -89,23 +92,28 @@ def _is_forced() -> bool:
 
 @contextlib.contextmanager
 def _exit_if_unwritable(
-    out: "OutputFile", advice: str = "", refuse: Callable[[str], NoReturn] = exit_with_error
+    out: "OutputFile",
+    remedy: str = _RENAME,
+    advice: str = "",
+    refuse: Callable[[str], NoReturn] = exit_with_error,
 ) -> Iterator[None]:
     from raftviz.files.output_file import ProtectedFileError  # noqa: PLC0415 - opening the window doesn't need it
 
+    start = f"{out.path} cannot be written"
     if fault := file_name_fault(out.path.name):
-        refuse(f"{out.path} cannot be written: {fault}; choose another name")
+        refuse(f"{start}: {fault}; choose another name")
     try:
         yield
     except ProtectedFileError as error:
         refuse(
-            f"{out.path} cannot be written: {error.strerror}. "
-            f"Choose another name, or add --force to replace it. {advice}".rstrip()
+            f"{start}: {error.strerror}. {remedy}, or add --force to replace it. {advice}".strip()
         )
+    except shutil.SameFileError as error:
+        refuse(f"{start}: {error.strerror}. {remedy}.")
     except OSError as error:
         if is_closed_pipe(error):
             raise  # the reader needs no more data, so a message would only disturb
-        refuse(f"{out.path} cannot be written: {error.strerror or error}")
+        refuse(f"{start}: {error.strerror or error}")
 
 
 def print_saved(out: "OutputFile", sentence: str) -> None:

@@ -15,7 +15,7 @@ from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
 from raftviz.files.document_kind import LESSONS, DocumentKind
-from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.output_file import EXPORTS, PICTURES, OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
@@ -47,9 +47,6 @@ _FIRST_MS = 2_000
 """If a run has no events yet, a page shows this many simulated ms."""
 
 _TIME_MS = TimeRange(0, 86_400_000)
-
-_PICTURES = {".pdf": OutputKind.PDF, ".svg": OutputKind.SVG, ".png": OutputKind.PNG}
-_EXPORTS = {".html": OutputKind.PAGE, ".htm": OutputKind.PAGE, ".gif": OutputKind.GIF, **_PICTURES}
 
 
 class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer versions of click
@@ -185,7 +182,7 @@ class _ExportOptions:
 
     @property
     def is_picture(self) -> bool:
-        return self.kind in _PICTURES.values()
+        return self.kind in PICTURES.values()
 
     @property
     def has_range(self) -> bool:
@@ -319,7 +316,7 @@ def _export_homework(assignment: "Assignment", file: OutputFile) -> None:
 
 
 def _kind_of(out: Path) -> OutputKind:
-    kind = _EXPORTS.get(out.suffix.lower())
+    kind = EXPORTS.get(out.suffix.lower())
     if kind is None:
         exit_with_error(
             f"the name of the new file must end in .html, .gif, .pdf, .svg or .png, not “{out.name}”"

@@ -9,7 +9,7 @@ import click
 
 from raftviz.cli import option_types
 from raftviz.cli.output import checked, exit_on, force_option, print_json, writing
-from raftviz.files.export_marks import marked_run
+from raftviz.files.export_marks import TextMark
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
 from raftviz.raft.variants import typed_variant
@@ -205,7 +205,7 @@ def _progress_bar(unit: str, *, shown: bool) -> Callable[[SearchProgress], None]
 def _print_finding(finding: SearchFinding, out: OutputFile | None, *, json_wanted: bool) -> None:
     if out is not None and finding.found:
         with writing(out) as path:
-            write_atomically(path, marked_run(finding.session).encode())
+            write_atomically(path, TextMark.RUN.add_to(finding.session))
     if json_wanted:
         print_json(attrs.asdict(finding))
         return

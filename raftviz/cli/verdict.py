@@ -8,7 +8,7 @@ import click
 from raftviz.cli import option_types, output
 from raftviz.cli.runs import FAILED
 from raftviz.core.sim.settings import MAX_SERVERS
-from raftviz.files.export_marks import marked_run
+from raftviz.files.export_marks import TextMark
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
 from raftviz.system.atomic_write import write_atomically
@@ -73,7 +73,7 @@ def verdict(
     result = result_of(judge(changes, servers))
     if file and result.story:
         with output.writing(file) as path:
-            write_atomically(path, marked_run(as_saved(result.story.scenario)).encode())
+            write_atomically(path, TextMark.RUN.add_to(as_saved(result.story.scenario)))
     if json_wanted:
         output.print_json(result.as_json())
     else:

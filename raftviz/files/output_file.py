@@ -18,73 +18,62 @@ from typing import BinaryIO
 
 import attrs
 
+from raftviz.files import export_marks as marks
 from raftviz.files.document_kind import ASSIGNMENT_ELEMENT, DocumentKind, kind_of_file
-from raftviz.files.export_marks import EXAM_GENERATOR, GENERATOR, RECORDING_FIELD, is_exported_run
 from raftviz.system.atomic_write import check_replaceable
-from raftviz.system.text_file import MAX_SIZE, searchable_text
+from raftviz.system.text_file import read_start, searchable_text
 
 _STANDARD_OUTPUTS = (1, 2)
+_MOST_BYTES_READ = 256 << 20
 
 
-def _unedited_pdf(creator: str) -> str:
+def _unedited_pdf(*creators: str) -> str:
     """Return an expression for a PDF file as Qt writes it. An editor rewrites the start, or appends a second end."""
-    return (
-        rf"(?s)%PDF-.{{0,40}}/Title .*?\n/Creator \({creator}\)\n.{{0,40}}/Producer \({_pdf_text('Qt')}"
-        r"(?!.*\n%%EOF.*%%EOF)"
-    )
-
-
-def _pdf_text(text: str) -> str:
-    """Return an expression for a text in UTF-16, after its byte order mark."""
-    return ".." + text.encode("utf-16-be").decode()
+    # Qt writes texts in UTF-16, after a byte order mark.
+    qt, *names = (text and ".." + text.encode("utf-16-be").decode() for text in ("Qt", *creators))
+    origin = rf"/Creator \((?:{'|'.join(names)})\)\n.{{0,40}}/Producer \({qt}"
+    return rf"(?s)%PDF-.{{0,40}}/Title .*?\n{origin}(?!.*\n%%EOF.*%%EOF)"
 
 
 class OutputKind(Enum):
-    """What a command writes: its content in words, and an expression that matches the start of such a file."""
+    """What a command writes: its content in words, and such a file's mark or an expression for its start."""
 
     EVENT_LIST = "a list of events", r"branch “.*” from event \d+\n"
-    RECORDING = "a recording exported by a command", rf'\{{.*"{RECORDING_FIELD}":"{GENERATOR}"'
-    SHIVIZ = "a log for ShiViz that raftviz wrote", re.escape(r"(?<ms>\S+) (?<event>.*)")
-    SESSION = "an unedited run exported by a command", r"raft \d"
-    PAGE = "a shared page", r"""(?is:\s*<[!h].*<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b)"""
-    HOMEWORK_PAGE = (
-        "a page of homework",
-        rf"(?is:\s*<[!h].*(?:{ASSIGNMENT_ELEMENT}|\nconst HandIn =))",
-    )
-    HTML_HANDOUT = (
-        "a handout that raftviz wrote",
-        rf'<!DOCTYPE html><html><head><meta charset="utf-8"><meta name="generator" content="{GENERATOR}">',
-    )
+    RECORDING = "a recording from a command", rf'\{{.*"{marks.RECORDING_FIELD}":"{marks.GENERATOR}"'
+    SHIVIZ = "a ShiViz log from raftviz", re.escape(r"(?<ms>\S+) (?<event>.*)")
+    SESSION = "a run that a command exported", marks.TextMark.RUN
+    PAGE = "a shared page from raftviz", marks.TextMark.PAGE
+    HOMEWORK_PAGE = "a homework page", rf"(?is:\s*<[!h].*(?:{ASSIGNMENT_ELEMENT}|\nconst HandIn =))"
+    HTML_HANDOUT = "raftviz's handout for students", marks.TextMark.HANDOUT
+    HTML_ANSWERS = "raftviz's handout with answers", marks.TextMark.ANSWERS
+    PDF_HANDOUT = "raftviz's handout for students", _unedited_pdf(marks.HANDOUT_GENERATOR)
+    PDF_ANSWERS = "raftviz's handout with answers", _unedited_pdf(marks.ANSWERS_GENERATOR)
     GRADES = (
-        "a table of grades that raftviz wrote",
-        (
-            r"\ufeff?(?:id,name,.*,total,possible points(?:,remarks)?"
-            r"|(?:ID number|Email address|Username),Full name,(?:Feedback,)?(?:[^,\r]*|\".*\")"
-            r'|Student,ID,SIS User ID,SIS Login ID,Section,(?:[^,]*|".*")\r\nPoints Possible,.*)\r\n'
-        ),
+        "a table of grades from raftviz",
+        r"id,name,.*,total,possible points|(?:ID number|Email address|Username),Full name,|Student,ID,",
     )
-    PDF = "an unedited picture or handout from raftviz", _unedited_pdf(_pdf_text(GENERATOR))
     # The exam's own file beside it vouches for this one, so the creator may be missing.
-    EXAM_PDF = (
-        "an unedited printout of this exam",
-        _unedited_pdf(f"(?:{_pdf_text(EXAM_GENERATOR)})?"),
-    )
-    PNG = "a picture that raftviz exported", rf"(?s).PNG\r\n.{{0,100}}tEXtSoftware\0{GENERATOR}"
-    SVG = (
-        "a picture that raftviz exported",
-        rf"<\?xml[^>]*>\s*<svg [^>]*>\s*(?:<(?:title|desc)>[^<]*</\w+>\s*)*<metadata>{GENERATOR}<",
-    )
-    GIF = "an animation that raftviz exported", rf"(?s)GIF89a.{{0,900}}!.\x07{GENERATOR}\0"
+    EXAM_PDF = "a printout of this exam", _unedited_pdf(marks.EXAM_GENERATOR, "")
+    PDF = "a picture from raftviz", _unedited_pdf(marks.GENERATOR)
+    PNG = "a picture from raftviz", rf"(?s).PNG\r\n.{{0,100}}tEXtSoftware\0{marks.GENERATOR}"
+    SVG = "a picture from raftviz", marks.TextMark.SVG
+    GIF = "an animation from raftviz", rf"(?s)GIF89a.{{0,900}}!.\x07{marks.GENERATOR}\0"
     MENU_ENTRY = "raftviz's menu entry", r"\[Desktop Entry\]\n(?s:.*)\nExec=.* -m raftviz "
     ICON = "raftviz's icon", r'<svg [^>]*>\s*<rect x="4" y="4" [^>]*fill="#0b4f94"'
     FILE_TYPES = "raftviz's list of file types", r'<\?xml(?s:.*)type="application/x-raftviz"'
 
-    def __init__(self, about: str, start: str) -> None:
-        self.about, self.start = about, start
+    def __init__(self, about: str, sign: str | marks.TextMark) -> None:
+        self.about, self._sign = about, sign
+
+    def matches(self, text: str) -> bool:
+        """Return whether a file with this text is of this kind."""
+        if isinstance(self._sign, marks.TextMark):
+            return self._sign.is_intact(text)
+        return bool(re.match(self._sign, text))
 
 
-_READ_WHOLE = (OutputKind.PAGE, OutputKind.HOMEWORK_PAGE, OutputKind.PDF, OutputKind.EXAM_PDF)
-"""Only the end of such a file shows its kind."""
+PICTURES = {".png": OutputKind.PNG, ".svg": OutputKind.SVG, ".pdf": OutputKind.PDF}
+EXPORTS = {".html": OutputKind.PAGE, ".htm": OutputKind.PAGE, ".gif": OutputKind.GIF, **PICTURES}
 
 
 class ProtectedFileError(FileExistsError):
@@ -104,8 +93,8 @@ class OutputFile:
     path: Path
     kind: OutputKind | None
     inputs: Sequence[Path] = ()
-    is_for_assignment: Callable[[Path], bool] = lambda _: True
-    """Whether an existing page of homework or table of grades belongs to the assignment that's being written."""
+    objection: Callable[[Path], str] = lambda _: ""
+    """Returns why an existing file of the right kind must stay, such as “isn't for this assignment”."""
 
     def check(self, *, force: bool = False) -> None:
         """Raise OSError if writing would destroy a file, or is impossible. Call this before long work."""
@@ -115,7 +104,7 @@ class OutputFile:
             Path(os.path.realpath(self.path)).parent.stat()  # the folder must exist
             return
         if stat.S_ISREG(status.st_mode) and any(map(self._is_same, self.inputs)):
-            raise FileExistsError(errno.EEXIST, "this command reads the file; choose another name")
+            raise shutil.SameFileError(errno.EEXIST, "this command reads the file")
         if self._is_stream:
             return
         check_replaceable(self.path)
@@ -123,10 +112,10 @@ class OutputFile:
             return
         if self.kind is None:
             raise ProtectedFileError
-        if not self._has_kind(self.kind):
-            raise ProtectedFileError(f" and isn't {self.kind.about}")
-        if not self.is_for_assignment(self.path):
-            raise ProtectedFileError(" and isn't for this assignment")
+        if not self.kind.matches(searchable_text(read_start(self.path, _MOST_BYTES_READ))):
+            raise ProtectedFileError(f". Either it isn't {self.kind.about}, or it's been edited")
+        if objection := self.objection(self.path):
+            raise ProtectedFileError(f" and {objection}")
 
     def is_writable(self) -> bool:
         """Return whether the file can be written without ``force``."""
@@ -182,10 +171,3 @@ class OutputFile:
     def _may_replace_empty(self) -> bool:
         """A script may have reserved the name. But an empty log file may belong to a server that's still starting."""
         return self.kind is OutputKind.EVENT_LIST or kind_of_file(self.path) is not DocumentKind.LOG
-
-    def _has_kind(self, kind: OutputKind) -> bool:
-        with self.path.open("rb") as file:
-            text = searchable_text(file.read(-1 if kind in _READ_WHOLE else MAX_SIZE))
-        if not re.match(kind.start, text):
-            return False
-        return kind is not OutputKind.SESSION or is_exported_run(text)

@@ -232,7 +232,7 @@ class PageOpening(RunsOpening):
             raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
         html = searchable_text(data)
         found = _RUNS.search(html)
-        if found is None and re.match(OutputKind.HOMEWORK_PAGE.start, html):
+        if found is None and OutputKind.HOMEWORK_PAGE.matches(html):
             raise UnreadableError(
                 f"{self.name} is homework for a browser, and does not contain its assignment. In raftviz, "
                 "open the file whose name ends in .plan.md"

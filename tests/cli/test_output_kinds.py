@@ -54,6 +54,8 @@ WRITERS = {
     "out.png": "screenshot out.png --session a.raft --size 640x480",
     "handout.html": "lessons handout a.md handout.html",
     "out.pdf": "lessons handout a.md out.pdf",
+    "answers.html": "lessons handout a.md answers.html --answers",
+    "answers.pdf": "lessons handout a.md answers.pdf --answers",
     "out.raft": "search --variant no_log_check --jobs 1 --out out.raft",
     "verdict.raft": "verdict --variant half_of_votes_wins --save verdict.raft",
     "logs.raft": "analyze 1,2|1|1,3 --save logs.raft",
@@ -87,9 +89,7 @@ WITHOUT_OUTPUT = {
 SAME_KINDS = [
     {"out.jsonl", "saved/rule.jsonl", f"saved/{SITUATION}.jsonl"},
     {"out.png", "picture.png", "saved/a-01-opening.png"},
-    {"out.pdf", "picture.pdf"},
     {"out.raft", "verdict.raft", "logs.raft"},
-    {"grades.csv", "moodle.csv"},
 ]
 
 
@@ -141,6 +141,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     texts |= {"week.plan.md": PLAN, "quiz.plan.md": as_page(QUESTION)}
     for name, text in (texts | {f"n{n}.log": LOG.format(f"a{n}") for n in (1, 2, 3)}).items():
         Path(name).write_text(text, encoding="utf-8")
+    hand_in(Path("class"), submission())
     finding = SearchFinding(found=True, variant="no_log_check", session=SCENARIO)
     monkeypatch.setattr(search, "run_until_stopped", lambda *_, **__: finding)
     result = RuleResult("rule", VIOLATES, "election_safety", session=RECORDING)
@@ -159,8 +160,6 @@ def files() -> dict[Path, bytes]:
 
 
 def write(out: str, *options: str) -> None:
-    if out.endswith(".csv"):
-        hand_in(Path("class"), submission())
     result = raftviz(*ALL[out].split(), *options)
     finds_fault = ALL[out].startswith(("lab check", "check", "verdict"))
     assert result.exit_code == (1 if finds_fault else 0), result.stderr
@@ -223,6 +222,13 @@ def test_new_work_does_not_replace_earlier_work(out: str) -> None:
     ("out", "old", "new"),
     [
         ("out.raft", b"\nend", b"\n# my note\nend"),
+        ("handout.html", b"A text.", b"My text."),
+        ("answers.html", b"A text.", b"My text."),
+        ("page.html", b"<title>", b"<title>My "),
+        ("page.html", b" -->\n", b" -->\n<p>My note</p>\n"),
+        ("out.svg", b"</svg>", b"<text>My note</text></svg>"),
+        ("grades.csv", b",6,", b",7,"),
+        ("moodle.csv", b",6\r\n", b",7\r\n"),
         ("out.pdf", b"%%EOF\n", b"%%EOF\n9 0 obj\n<< /Type /Annot >>\nendobj\n%%EOF\n"),
     ],
 )
@@ -230,6 +236,47 @@ def test_an_edited_export_is_kept(out: str, old: bytes, new: bytes) -> None:
     write(out)
     Path(out).write_bytes(Path(out).read_bytes().replace(old, new))
     assert_refused(ALL[out])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("out", ["handout.html", "out.pdf", "answers.html", "answers.pdf"])
+def test_the_message_says_whether_a_handout_has_the_answers(out: str) -> None:
+    assert ("with the answers" in raftviz(*ALL[out].split()).stdout) == ("--answers" in ALL[out])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("form", ["spreadsheet", "moodle", "canvas"])
+def test_a_late_hand_in_is_added_to_the_table(form: str) -> None:
+    Path("roster.csv").write_text("Name,ID number\nAda,1\nMo,18\n")
+    options = "--roster", "roster.csv", "--for", form
+    write("grades.csv", *options)
+    before = Path("grades.csv").read_bytes()
+    hand_in(Path("class"), submission(name="Mo", student_id="18"))
+    write("grades.csv", *options)
+    assert Path("grades.csv").read_bytes() != before
+
+
+@pytest.mark.slow
+def test_the_refusal_of_a_key_says_what_the_file_is_for() -> None:
+    Path("exam-key.pdf").write_text("mine")
+    assert "key would go there, so choose another name for exam.pdf" in assert_refused(EXAM)
+
+
+@pytest.mark.slow
+def test_the_refusal_of_a_saved_exam_names_the_file_to_rename() -> None:
+    Path("ex.raftviz-exam").write_bytes(STORED.read_bytes())
+    error = assert_refused("lessons exam ex.pdf --from ex.raftviz-exam --replace 1")
+    assert error.endswith("choose another name for ex.pdf.\n")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "reason"), [("bad.md", "it has errors"), ("quiz.plan.md", "it isn't a lesson")]
+)
+def test_a_file_without_pictures_gets_its_reason(name: str, reason: str) -> None:
+    Path("bad.md").write_text("---\n")
+    result = raftviz("lessons", "check", name, "--pictures", "saved", "--step", "1")
+    assert f"no pictures were saved for {name}, because {reason}" in result.stderr
 
 
 @pytest.mark.slow

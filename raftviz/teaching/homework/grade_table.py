@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import assert_never
 
-from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
+from raftviz.system.text_file import searchable_text
 from raftviz.system.text_rules import as_spreadsheet_text, without_control_characters
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.roster import RosterStudent, TableForm
@@ -36,14 +36,24 @@ def as_csv(gradebook: Gradebook, form: TableForm = TableForm.SPREADSHEET) -> byt
     return text.getvalue().encode("utf-8-sig" if form is TableForm.SPREADSHEET else "utf-8")
 
 
-def is_table_for(title: str, path: Path) -> bool:
-    """Return whether a table's headings fit the assignment with this title.
+def lost_cells(table: bytes, path: Path) -> str:
+    """Return where ``table`` would change or remove a filled-in cell of a file, or an empty text.
 
-    CSV has no metadata, and only the title tells a table for Moodle or Canvas from a teacher's own list.
+    CSV has no room for a checksum, so any such cell may be the teacher's edit.
     """
-    headings = searchable_text(read_start(path, MAX_SIZE)).partition("\r\n")[0]
-    letters, title_letters = (re.sub(r"\W", "", text).casefold() for text in (headings, title))
-    return ",total,possible points" in headings or letters.endswith(title_letters)
+    try:
+        old, new = _filled_cells(path.read_bytes()), _filled_cells(table)
+    except csv.Error:
+        return "can't be read as a table"
+    for number, cells in enumerate(old, 1):
+        if not any(cells <= row for row in new):
+            return f"has cells in row {number} that the new table would change or remove"
+    return ""
+
+
+def _filled_cells(table: bytes) -> list[set[tuple[int, str]]]:
+    rows = csv.reader(io.StringIO(searchable_text(table), newline=""))
+    return [{(column, cell) for column, cell in enumerate(row) if cell} for row in rows]
 
 
 def left_out(book: Gradebook, form: TableForm) -> list[tuple[str, str]]:

@@ -10,9 +10,11 @@ from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
 
 def page_output(path: Path, ids: Collection[str], inputs: Sequence[Path] = ()) -> OutputFile:
     """Return the file for a page of homework. It replaces only the page of an assignment with one of these ids."""
-    return OutputFile(
-        path, OutputKind.HOMEWORK_PAGE, inputs, lambda page: assignment_id_in(page) in ids
-    )
+
+    def objection(page: Path) -> str:
+        return "" if assignment_id_in(page) in ids else "isn't for this assignment"
+
+    return OutputFile(path, OutputKind.HOMEWORK_PAGE, inputs, objection)
 
 
 def assignment_id_in(path: Path) -> str | None:

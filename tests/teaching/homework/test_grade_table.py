@@ -7,7 +7,7 @@ import attrs
 import pytest
 
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.teaching.homework.grade_table import as_csv, import_hint, is_table_for, left_out
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out, lost_cells
 from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow, PointChange
 from raftviz.teaching.homework.roster import TableForm
 
@@ -125,5 +125,26 @@ def test_canvas_gets_no_heading_that_ends_like_an_id(title, heading):
 def test_a_table_for_a_platform_belongs_only_to_its_assignment(tmp_path, form):
     path, graded = tmp_path / "grades.csv", book_with_one_remark()
     path.write_bytes(as_csv(graded, form))
-    assert is_table_for(graded.title, path)
-    assert is_table_for("Midterm", path) == (form is TableForm.SPREADSHEET)
+    assert not lost_cells(as_csv(graded, form), path)
+    other = as_csv(attrs.evolve(graded, title="Midterm"), form)
+    assert bool(lost_cells(other, path)) == (form is not TableForm.SPREADSHEET)
+
+
+@pytest.mark.parametrize(
+    ("old", "is_lost"),
+    [
+        ("id,a,b\n17,1,2\n\n", False),
+        ("id,a,b\n18,,\n17,1,\n", False),
+        ("id,a,b\n17,1,3\n", True),
+        ("id,a,b\n17,2,1\n", True),
+        ("id,a,b\n17,3,4\n", True),
+        ("id,a,b\n17,1,2,late\n", True),
+        ("id,a,b\n19,1,2\n", True),
+        ("id,a,bonus\n17,1,2\n", True),
+        pytest.param("id,a,b\n" + "x" * 200_000, True, id="huge cell"),
+    ],
+)
+def test_a_new_table_may_only_add_rows_and_fill_in_cells(tmp_path, old, is_lost):
+    path = tmp_path / "grades.csv"
+    path.write_text(old, "utf-8-sig")
+    assert bool(lost_cells(b"id,a,b\r\n17,1,2\r\n18,3,4\r\n", path)) == is_lost

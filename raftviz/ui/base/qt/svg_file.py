@@ -15,7 +15,7 @@ from PySide6.QtCore import QBuffer, QRect, QSize
 from PySide6.QtGui import QFont, QFontMetricsF, QPainter, QPainterPath, QTextLayout
 from PySide6.QtSvg import QSvgGenerator
 
-from raftviz.files.export_marks import GENERATOR
+from raftviz.files.export_marks import TextMark
 from raftviz.ui.base.qt.pdf_pages import DPI
 from raftviz.ui.base.theme.missing_font import is_emoji, missing_font_message
 
@@ -42,9 +42,8 @@ def svg_bytes(size: QSize, paint: Paint, title: str = "", description: str = "")
     outlines: dict[str, str] = {}
     svg = _UNUSED.sub("", _svg(size, paint, title, description))
     svg = _TEXT.sub(lambda text: _outlined(text, outlines), svg)
-    svg = svg.replace("<defs>", f"<metadata>{GENERATOR}</metadata>\n<defs>", 1)
     paths = "".join(f'<path id="{name}" d="{path}"/>\n' for path, name in outlines.items())
-    return _with_unique_ids(svg.replace("</defs>", f"{paths}</defs>", 1)).encode()
+    return TextMark.SVG.add_to(_with_unique_ids(svg.replace("</defs>", f"{paths}</defs>", 1)))
 
 
 def painted_text(size: QSize, paint: Paint) -> str:

@@ -41,6 +41,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import UP
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.files import page_file
+from raftviz.files.export_marks import TextMark
 from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.variants import known_variant
@@ -150,9 +151,8 @@ class PageExport:
             **self._pictures.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}
-        write_atomically(
-            self._path, page_html("page", self._title, *_SCRIPTS, data=data, runs=runs)
-        )
+        html = page_html("page", self._title, *_SCRIPTS, data=data, runs=runs).decode()
+        write_atomically(self._path, TextMark.PAGE.add_to(html))
         self.progress = 1.0
 
     def _slide(

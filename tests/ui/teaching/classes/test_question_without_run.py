@@ -8,7 +8,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.handouts.handout import write_class_handout
+from raftviz.ui.teaching.lessons.handouts.handout import write_handout
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.ui.teaching.classes.class_window import begin, one_screen
 from tests.ui.teaching.homework.homework_window import ASSIGNMENT, answer, open_item, person, shown
@@ -38,7 +38,7 @@ def test_a_page_has_no_cluster(run, tmp_path: Path) -> None:
 
 
 def test_a_handout_has_no_picture(run, tmp_path: Path) -> None:
-    write_class_handout("A", [HandoutPart("A", run)], tmp_path / "a.html", answers=True)
+    write_handout("A", [HandoutPart("A", run)], tmp_path / "a.html", answers=True)
     assert "<img" not in (tmp_path / "a.html").read_text("utf-8")
 
 

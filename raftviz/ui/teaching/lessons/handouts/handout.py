@@ -10,7 +10,7 @@ import attrs
 from PySide6.QtCore import QRectF, QSizeF, Qt
 from PySide6.QtGui import QPaintDevice, QPainter
 
-from raftviz.files.export_marks import GENERATOR
+from raftviz.files.export_marks import ANSWERS_GENERATOR, HANDOUT_GENERATOR, TextMark
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
@@ -60,14 +60,7 @@ section {{ break-inside: avoid; }}
 """
 
 
-def write_handout(lesson: Lesson, path: Path, *, answers: bool) -> str:
-    """Write the handout of a lesson. See ``write_class_handout``."""
-    return write_class_handout(
-        lesson.title, _parts_of(lesson), path, answers=answers, is_brief=False
-    )
-
-
-def write_class_handout(
+def write_handout(
     title: str, parts: Sequence[HandoutPart], path: Path, *, answers: bool, is_brief: bool = True
 ) -> str:
     """Write a handout as PDF or HTML, depending on the file name. Return a warning if a font is missing.
@@ -83,7 +76,7 @@ def write_class_handout(
 
 def ask_for_handout(context: AppContext, lesson: Lesson) -> None:
     """Ask for a file name, and save the handout of a lesson."""
-    _ask(context, lesson.title, _parts_of(lesson), lesson.name)
+    _ask(context, lesson.title, parts_of(lesson), lesson.name)
 
 
 def ask_for_class_handout(
@@ -93,7 +86,8 @@ def ask_for_class_handout(
     _ask(context, title, parts, "handout", is_class=not is_homework)
 
 
-def _parts_of(lesson: Lesson) -> list[HandoutPart]:
+def parts_of(lesson: Lesson) -> list[HandoutPart]:
+    """Return the parts of a lesson's handout."""
     return [HandoutPart(lesson.title, (lesson, range(len(lesson.steps))))]
 
 
@@ -138,8 +132,10 @@ def _exporting(
     sections = yield from composing(title, parts, answers=answers, is_brief=is_brief)
     html = _html(title, sections)
     if suffix.lower() in (_PAGE, ".htm"):  # The browser draws all texts outside the pictures.
-        return html.encode(), missing_font_message(stage_descriptions(html))
-    data = yield from _printing(title, sections)
+        mark = TextMark.ANSWERS if answers else TextMark.HANDOUT
+        return mark.add_to(html), missing_font_message(stage_descriptions(html))
+    creator = ANSWERS_GENERATOR if answers else HANDOUT_GENERATOR
+    data = yield from _printing(title, sections, creator)
     return data, missing_font_message(re.sub("<[^>]*>", "", html) + stage_descriptions(html))
 
 
@@ -150,14 +146,16 @@ def _html(title: str, sections: Sequence[HandoutSection]) -> str:
         for section in sections
     )
     return (
-        f'<!DOCTYPE html><html><head><meta charset="utf-8"><meta name="generator" content="{GENERATOR}">'
-        f"<title>{escape(title)}</title><style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>"
+        f'<!DOCTYPE html><html><head><meta charset="utf-8"><title>{escape(title)}</title>'
+        f"<style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>\n"
     )
 
 
-def _printing(title: str, sections: Sequence[HandoutSection]) -> Generator[None, None, bytes]:
+def _printing(
+    title: str, sections: Sequence[HandoutSection], creator: str
+) -> Generator[None, None, bytes]:
     """Return a PDF file. Each section is a separate document, because Qt ignores ``break-inside``."""
-    with PdfPages(title, "A4") as pdf:
+    with PdfPages(title, "A4", creator) as pdf:
         painter, height = pdf.painter, pdf.device.height() - 2 * _MARGIN
         painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
         paginator = Paginator(height, _GAP)

@@ -22,7 +22,7 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.stage import drawing
 from raftviz.ui.teaching.lessons.handouts.handout import (
     ask_for_class_handout,
-    write_class_handout,
+    write_handout,
 )
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
@@ -189,7 +189,7 @@ class TestEarlierAnswers:
 
     @pytest.mark.slow
     def test_the_sheets_are_the_same_with_answers(self) -> None:
-        sheets = handout(lesson(self.STEPS)).removesuffix("</body></html>")
+        sheets = handout(lesson(self.STEPS)).partition("</body></html>")[0]
         assert handout(lesson(self.STEPS), answers=True).startswith(sheets)
 
     @pytest.mark.slow
@@ -232,7 +232,7 @@ class TestPictures:
 class TestAClassPlan:
     @staticmethod
     def written(folder: Path, *parts: HandoutPart) -> list[str]:
-        write_class_handout("Monday", parts, folder / "class.html", answers=True)
+        write_handout("Monday", parts, folder / "class.html", answers=True)
         return pages_of((folder / "class.html").read_text("utf-8"))
 
     @pytest.mark.slow
@@ -270,7 +270,7 @@ class TestAClassPlan:
         self, tmp_path: Path, note: str, pages: int
     ) -> None:
         out = tmp_path / "class.pdf"
-        write_class_handout("Monday", [HandoutPart("Why?", None, note)], out, answers=True)
+        write_handout("Monday", [HandoutPart("Why?", None, note)], out, answers=True)
         assert len(re.findall(rb"/Type /Page\b", out.read_bytes())) == pages
 
 
