@@ -36,9 +36,6 @@ def editions_since(first: int) -> tuple[str, ...]:
 ARCHIVED = tuple(name for number, name in _EDITIONS.items() if number <= 5)
 """The editions that stored files name, the oldest first."""
 
-UNNAMED_EDITIONS = editions_since(6)
-"""The archives for ``{stops} current`` and for places without the text of their lesson."""
-
 
 def first_edition(name: str, step: str = "") -> tuple[str, str] | None:
     """Return the name and the text of the lesson for which a link in an assignment stands, or None."""

@@ -39,7 +39,7 @@ def resolve_link(slide: "Slide") -> "Slide":
         return slide
     if slide.points:
         first = archives.first_edition(name, step)
-        in_last = archives.archived_text(archives.UNNAMED_EDITIONS[0], name)
+        in_last = archives.archived_text(archives.editions_since(1)[0], name)
         was_shipped = bool(in_last or (first and first[0] == name))
         slide = attrs.evolve(slide, default_homework=first, was_shipped=was_shipped)
     with suppress(ScriptError):  # The slide reports broken stops when it's shown.

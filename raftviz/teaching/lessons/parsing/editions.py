@@ -11,9 +11,8 @@ from hashlib import blake2b
 from typing import TYPE_CHECKING
 
 from raftviz.compat.archived_lessons import (
-    ARCHIVED,
-    UNNAMED_EDITIONS,
     archived_text,
+    editions_since,
     first_edition,
     texts_with_own_clients,
 )
@@ -115,8 +114,7 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
 
 def archived_edition(name: str, edition: str) -> bytes:
     """Return the text of this edition of a lesson, or an empty text if the archives lack it."""
-    archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
-    texts = (archived_text(archive, name).encode() for archive in archives)
+    texts = (archived_text(archive, name).encode() for archive in editions_since(1))
     return next((data for data in texts if edition_of(data) == edition), b"")
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text
+from raftviz.compat.archived_lessons import archived_text, editions_since
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -26,7 +26,7 @@ def parsed(name: str, text: str) -> Lesson:
 
 def editions_of(lesson: Lesson) -> Iterator[Lesson]:
     for name in (lesson.name, *lesson.former_names):
-        texts = {archived_text(edition, name) for edition in (*ARCHIVED, *UNNAMED_EDITIONS)}
+        texts = {archived_text(edition, name) for edition in editions_since(1)}
         yield from (parsed(name, text) for text in sorted(texts) if text)
 
 
