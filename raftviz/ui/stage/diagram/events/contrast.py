@@ -12,6 +12,7 @@ from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.raft.extensions.reasons import LOSE_QUORUM
 from raftviz.raft.sentences import say
 from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.entry_tile import tile_text
@@ -67,7 +68,9 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
     missing -= {change.kind for change in changes_of(record)}
     if Kind.ELECTION in usual:  # With a bug, an election can begin without a new term.
         missing.discard(Kind.ELECTION)
-    kept = [label for kind, label in usual.items() if kind in _ALWAYS_TOLD]
+    # No arrow explains why CheckQuorum ends a leadership, so its label has to stay.
+    always = {*_ALWAYS_TOLD, Kind.STEP_DOWN} if record.has(LOSE_QUORUM) else _ALWAYS_TOLD
+    kept = [label for kind, label in usual.items() if kind in always]
     if Kind.DELETION in missing and (choice is None or choice.kind is Kind.COPY):
         index = _replaced_index(record)
         return [*kept, f"replaces #{index}" if index else MISSING_LABELS[Kind.DELETION]]
