@@ -888,9 +888,9 @@ def test_a_read_only_clone_is_reported(start: Start) -> None:
 
 
 @pytest.mark.slow
-def test_the_bootstrap_imports_only_the_standard_library(clone: Path) -> None:
+def test_the_first_start_imports_only_the_standard_library(clone: Path) -> None:
     # -S: without site-packages, only the standard library can be imported.
-    script = "import sys; from raftviz import bootstrap; print(*sys.modules)"
+    script = "import sys; import raftviz.cli.entry_point; print(*sys.modules)"
     done = subprocess.run(
         [sys.executable, "-S", "-E", "-c", script],
         cwd=clone,

@@ -52,7 +52,7 @@ from raftviz.system.input_errors import ScriptError
     is_flag=True,
     help="Print the answers as JSON, in which null means unknown.",
 )
-@output.force_option
+@option_types.force_option
 def analyze(
     logs: str, down: tuple[str, ...], max_term: int | None, save: str | None, *, as_json: bool
 ) -> None:

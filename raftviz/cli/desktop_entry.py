@@ -11,7 +11,8 @@ from pathlib import Path
 
 import click
 
-from raftviz.cli.output import check_existing, exit_with_error, force_option, writing
+from raftviz.cli.option_types import force_option
+from raftviz.cli.output import check_existing, exit_with_error, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
 from raftviz.system.atomic_write import write_atomically

@@ -6,7 +6,7 @@ import attrs
 import click
 
 from raftviz.cli import output
-from raftviz.cli.option_types import FILE, IntRange
+from raftviz.cli.option_types import FILE, IntRange, force_option
 from raftviz.files.output_file import OutputFile
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
@@ -53,7 +53,7 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     type=click.Choice(["A4", "Letter"], case_sensitive=False),
     help="The size of the paper. The default depends on your locale.",
 )
-@output.force_option
+@force_option
 def exam(
     out: Path,
     topics: str,

@@ -10,7 +10,7 @@ import attrs
 import click
 
 from raftviz.cli import output
-from raftviz.cli.option_types import FILE, json_option
+from raftviz.cli.option_types import FILE, force_option, json_option
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError, did_you_mean
@@ -104,7 +104,7 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     "and ID. This is saved beside ASSIGNMENT.",
 )
 @json_option
-@output.force_option
+@force_option
 def grades(
     assignment: Path,
     files: tuple[Path, ...],

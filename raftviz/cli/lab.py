@@ -8,7 +8,7 @@ import attrs
 import click
 
 from raftviz.cli import option_types
-from raftviz.cli.output import check_existing, exit_on, force_option, print_json, writing
+from raftviz.cli.output import check_existing, exit_on, print_json, writing
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.files.export_marks import marked_recording
 from raftviz.files.output_file import OutputFile, OutputKind
@@ -44,7 +44,7 @@ def lab() -> None:
 
 @lab.command()
 @click.argument("file", type=option_types.FILE)
-@force_option
+@option_types.force_option
 def new(file: Path) -> None:
     """Create a Python file with all exercises.
 
@@ -89,7 +89,7 @@ def new(file: Path) -> None:
     help="In this folder, save a recording of each run that violates a property of Raft.",
 )
 @option_types.jobs_option
-@force_option
+@option_types.force_option
 @exit_on(RuleFileError)
 def check(
     file: Path,

@@ -12,7 +12,7 @@ from raftviz.cli.exam import exam
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.grades import grades
 from raftviz.cli.open_window import need_libraries, open_lesson
-from raftviz.cli.option_types import FILE, IntRange, json_option
+from raftviz.cli.option_types import FILE, IntRange, force_option, json_option
 from raftviz.cli.run_source import RunSource
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
@@ -138,7 +138,7 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
     help="With --pictures, save only the step with this number, and skip the warnings and notes.",
 )
 @json_option
-@output.force_option
+@force_option
 def check(
     files: tuple[Path, ...],
     seeds: int | None,
@@ -320,7 +320,7 @@ def _warnings(
     is_flag=True,
     help="Create a challenge, in which students must reach a goal with a limited number of actions.",
 )
-@output.force_option
+@force_option
 def new(file: Path, title: str, *, challenge: bool) -> None:
     """Create a lesson file with example text that you can edit.
 
@@ -340,7 +340,7 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 @click.option(
     "--answers", is_flag=True, help="Include the correct answers and the notes for teachers."
 )
-@output.force_option
+@force_option
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """Save a lesson, a class plan or an assignment as a document to print.
 

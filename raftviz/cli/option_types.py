@@ -74,6 +74,15 @@ FILE = click.Path(dir_okay=False, path_type=Path)
 
 json_option = click.option("--json", "json_wanted", is_flag=True, help="Print the result as JSON.")
 
+force_option = click.option(
+    "--force",
+    is_flag=True,
+    expose_value=False,
+    callback=lambda context, _, force: context.meta.update(force=force),
+    help="Replace existing files, even if they may be your own work.",
+)
+"""Every command that writes files has this option. ``output.checked`` and ``output.writing`` obey it."""
+
 jobs_option = click.option(
     "--jobs",
     type=IntRange(1, 512),

@@ -9,8 +9,6 @@ from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
-import click
-
 from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.system.platforms.terminal import file_name_fault, is_closed_pipe
 
@@ -37,18 +35,6 @@ def exit_on(*kinds: type[Exception]) -> Iterator[None]:
     except kinds as error:
         exit_with_error(str(error))
 
-
-_FORCE = "raftviz.force"
-"""The key in click's ``Context.meta`` for the value of ``--force``."""
-
-force_option = click.option(
-    "--force",
-    is_flag=True,
-    expose_value=False,
-    callback=lambda context, _, force: context.meta.update({_FORCE: force}),
-    help="Replace existing files, even if they may be your own work.",
-)
-"""Every command that writes files has this option. ``checked`` and ``writing`` obey it."""
 
 _RENAME = "Choose another name"
 
@@ -87,7 +73,9 @@ def writing(out: "OutputFile", *, creates_folder: bool = False) -> Iterator[Path
 
 
 def _is_forced() -> bool:
-    return bool(click.get_current_context().meta[_FORCE])
+    import click  # noqa: PLC0415 - the first start imports this module before click is installed
+
+    return bool(click.get_current_context().meta["force"])
 
 
 @contextlib.contextmanager

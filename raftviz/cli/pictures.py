@@ -8,8 +8,8 @@ import click
 
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.open_window import need_libraries
-from raftviz.cli.option_types import FILE, IntRange, TimeRange, pattern_option
-from raftviz.cli.output import checked, exit_on, exit_with_error, force_option, print_saved, writing
+from raftviz.cli.option_types import FILE, IntRange, TimeRange, force_option, pattern_option
+from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
 from raftviz.cli.run_source import NoClusterError, RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details

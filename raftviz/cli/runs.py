@@ -9,7 +9,7 @@ import click
 
 from raftviz.cli import option_types, output
 from raftviz.cli.file_arguments import FILE_OR_NAME
-from raftviz.cli.option_types import pattern_option
+from raftviz.cli.option_types import force_option, pattern_option
 from raftviz.cli.run_source import RunSource, step_option
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.parser import parse_scenario
@@ -56,7 +56,7 @@ seed_option = click.option(
 @click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
 @pattern_option
 @step_option
-@output.force_option
+@force_option
 @output.exit_on(UnreadableError)
 def run(
     scenario: tuple[str, ...],
@@ -114,7 +114,7 @@ def run(
 @pattern_option
 @seed_option
 @step_option
-@output.force_option
+@force_option
 @output.exit_on(UnreadableError)
 def trace(
     scenario: tuple[str, ...],

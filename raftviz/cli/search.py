@@ -8,7 +8,7 @@ import attrs
 import click
 
 from raftviz.cli import option_types
-from raftviz.cli.output import checked, exit_on, force_option, print_json, writing
+from raftviz.cli.output import checked, exit_on, print_json, writing
 from raftviz.files.export_marks import TextMark
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
@@ -95,7 +95,7 @@ a violation although no bug is enabled.
     help="Set the bounds of an exhaustive search, for example "
     "“servers=3 terms=2 commands=1 crashes=1”. The default bounds depend on --variant.",
 )
-@force_option
+@option_types.force_option
 def search_command(
     variant: str,
     falls: str | None,

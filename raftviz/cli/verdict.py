@@ -45,7 +45,7 @@ from raftviz.tools.search.verdict.model import Safety, SizeAnswer, Verdict
     help="Save the run that ends in harm, or in a stuck cluster, to this file.",
 )
 @option_types.json_option
-@output.force_option
+@option_types.force_option
 def verdict(
     variants: tuple[str, ...],
     rules: tuple[str, ...],

@@ -100,7 +100,7 @@ class _CheckCommand(click.Command):
 @click.option(
     "--show-mapping", is_flag=True, help="Also print what raftviz has learned about your messages."
 )
-@output.force_option
+@option_types.force_option
 @click.pass_context
 def check(
     ctx: click.Context,
