@@ -171,7 +171,7 @@ def window(path: Path, student: str = "Ada") -> Iterator["subprocess.Popen[str]"
             process.kill()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_two_windows_convert_the_file_once(path: Path) -> None:
     before = path.read_bytes()
     with window(path) as first, window(path, "Ben") as second:
@@ -181,7 +181,7 @@ def test_two_windows_convert_the_file_once(path: Path) -> None:
     assert (has_step(path), has_step(path, "Ben"), backups(path)) == (True, True, [before])
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_a_killed_conversion_loses_nothing(path: Path, tmp_path: Path) -> None:
     before, unconverted = path.read_bytes(), contents(path)
     with window(path) as process:

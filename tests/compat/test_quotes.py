@@ -112,7 +112,7 @@ def test_each_reworded_button_has_a_row():
         pytest.fail(advice, pytrace=False)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_each_reworded_label_has_a_row():
     recorded = (line for line in recorded_lines() if re.match(r"\w+ text:", line))
     if advice := missing_rows(recorded, label_lines()):

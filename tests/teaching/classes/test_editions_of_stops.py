@@ -158,7 +158,7 @@ class TestCurrentStopsOfARewrittenLesson:
         (slide,) = packed(self.plan(self.REMOVED, start=start), None, ()).slides
         assert shown_text(slide) == archived_text("sixth", "clients")
 
-    @pytest.mark.long
+    @pytest.mark.slow
     def test_the_archived_lesson_has_its_picture(self):
         (slide,) = self.plan("typo start", link="why-raft-is-safe").slides
         assert result_of(preparing(slide, None, ())).run.lesson.pictures

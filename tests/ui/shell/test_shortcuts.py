@@ -68,7 +68,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
     assert {command.id for command in COMMANDS if not command.keys} == {
         *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
         *("ask-again", "try-a-setting", "copy-diagram", "save-diagram", "enlarge-diagram"),
-        *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard", "moves"),
+        *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard"),
         *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
         *("add-server", "change-members", "finish-apply", "play-from-start", "copy-for-tutor"),
     }

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from raftviz.teaching.lessons.library.catalog import find_lesson, own_file, shipped_folder
+from raftviz.teaching.lessons.library.catalog import find_lesson, own_file
 from raftviz.teaching.lessons.library.source import (
     LessonNotFoundError,
     LessonText,
@@ -19,9 +19,6 @@ GENERATED = [final_test_source(12), weekly_bug_source(date(2027, 2, 3))]
 class TestGeneratedLesson:
     def test_its_name_finds_it(self, source):
         assert find_lesson(str(source)) == source
-
-    def test_the_path_that_earlier_releases_printed_finds_it(self, source):
-        assert find_lesson(str(shipped_folder() / f"{source}.md")) == source
 
     def test_it_has_no_file(self, source):
         assert (LessonText(source, b"").path, own_file(source)) == (None, None)

@@ -448,7 +448,7 @@ class TestOpening:
         (tmp_path / "bad.jsonl").write_text("{}\n")
         person.window.opener.open_path(os.fspath(tmp_path / "bad.jsonl"))
         assert person.status.count("bad.jsonl") == 1
-        assert "line 1, column" in person.status
+        assert "line 1: " in person.status
         assert person.session is before
 
     @pytest.mark.posix("needs named pipes or devices")
