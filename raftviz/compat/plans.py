@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import Any
 
 import attrs
 
@@ -18,35 +18,33 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.stop_choices import INSTALLED, read_choices
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, shipped_summaries
-
-if TYPE_CHECKING:
-    from raftviz.teaching.classes.class_plan import Slide
 
 _EDITION = re.compile(r" ?edition ([2-5])$")
 _CURRENT = "current"
 _OF_NUMBERED_STOPS = 2
 
 
-def resolve_link(slide: "Slide") -> "Slide":
-    """Return the slide with the archived texts its link stands for, and with no edition after ``{stops}``."""
-    heading = keyword(slide.stops.rest) if slide.stops else ""
-    if slide.stops:
+def resolve_link(
+    link: str, stops: Directive | None, points: int, *, has_copy: bool
+) -> dict[str, Any]:
+    """Return a ``Slide``'s fields for the archived texts its link stands for, and its stops without an edition."""
+    heading, fields = keyword(stops.rest) if stops else "", dict[str, Any]()
+    if stops:
         words = (word for word in _EDITION.sub("", heading).split() if word != _CURRENT)
-        slide = attrs.evolve(slide, stops=attrs.evolve(slide.stops, rest=" ".join(words)))
-    name, _, step = slide.lesson.partition("#")
+        fields["stops"] = stops = attrs.evolve(stops, rest=" ".join(words))
+    name, _, step = link.partition("#")
     if not name:
-        return slide
-    if slide.points:
-        first = archives.first_edition(name, step)
+        return fields
+    if points:
+        fields["default_homework"] = first = archives.first_edition(name, step)
         in_last = archives.archived_text(archives.editions_since(1)[0], name)
-        was_shipped = bool(in_last or (first and first[0] == name))
-        slide = attrs.evolve(slide, default_homework=first, was_shipped=was_shipped)
+        fields["was_shipped"] = bool(in_last or (first and first[0] == name))
     with suppress(ScriptError):  # The slide reports broken stops when it's shown.
-        if not slide.lesson_copy and INSTALLED not in heading.split():
-            texts = _versions(name, step, heading, read_choices(slide.stops).names)
-            slide = attrs.evolve(slide, lesson_versions=texts)
-    return slide
+        if not has_copy and INSTALLED not in heading.split():
+            fields["lesson_versions"] = _versions(name, step, heading, read_choices(stops).names)
+    return fields
 
 
 def _versions(name: str, step: str, heading: str, stops: Collection[str]) -> tuple[str, ...]:

@@ -347,7 +347,9 @@ def _plan(lines: Sequence[str]) -> ClassPlan:
         copies |= _copies(enumerate(lines[cut + 1 : end], cut + 2))
     for at, slide in enumerate(slides):
         files = slide.directives or copies.get(f"{slide.lesson_name}.md", ())
-        slides[at] = resolve_link(attrs.evolve(slide, directives=files))
+        has_copy = attrs.evolve(slide, directives=files).lesson_copy is not None
+        link = resolve_link(slide.lesson, slide.stops, slide.points, has_copy=has_copy)
+        slides[at] = attrs.evolve(slide, directives=files, **link)
     return ClassPlan(
         head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page"
     )

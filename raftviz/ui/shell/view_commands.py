@@ -305,7 +305,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.TRY_A_SETTING, "View", (),
-        "Drag a slider, and see what changes with pipelining, batching, latency, PreVote or a slow disk.",
+        "What if you change pipelining, batching, latency or PreVote, or have a slow disk? Drag a slider to see.",
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),

@@ -174,15 +174,15 @@ def checked_picture(data: bytes) -> _Picture:
     try:
         if data.startswith(_PNG):
             data = b"".join((_PNG, *_needed_chunks(data)))
-            return _Picture("png", data, prod(PngImageFile(_Header(data)).size))
+            return _Picture("png", data, prod(PngImageFile(_LimitedFile(data)).size))
         # Hide the Exif data, which Pillow would parse and warn about. The size isn't in there.
-        header = _Header(data.replace(b"Exif\0\0", b"Exif\0\1"))
+        header = _LimitedFile(data.replace(b"Exif\0\0", b"Exif\0\1"))
         return _Picture("jpeg", data, prod(JpegImageFile(header).size))
     except (OSError, SyntaxError, ValueError, struct.error) as error:
         raise PictureError("the file is damaged") from error
 
 
-class _Header(BytesIO):
+class _LimitedFile(BytesIO):
     """A file that ends after many reads. Pillow skips junk byte by byte, which can take seconds."""
 
     _reads_left = 100_000

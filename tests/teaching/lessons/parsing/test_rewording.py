@@ -17,18 +17,13 @@ from raftviz.teaching.lessons.parsing.question_lines import INDENTED_WAS
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.parsing.vote_lessons import VOTE, lesson_text
 
 FIRST = "{predict} How many?\n- [x] Two `because: Count.`\n- [ ] One"
 REWORDED = (
     "{predict} How many votes?\nwas: How many?\n"
     "- [x] Two votes `because: Count.`\nwas: Two\n- [ ] One vote\nwas: One"
 )
-VOTE = "message: RequestVote S1 -> S2"
-
-
-def lesson_text(directive: str) -> str:
-    head = "---\ntitle: Votes\nservers: 3\nstart: timeout S1\n---"
-    return f"{head}\n\n# Votes\n\nText.\n\n```{directive}\n```\n"
 
 
 def edition(directive: str) -> str:

@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.answers import stored_words, todays_decision, todays_words
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.parsing.test_rewording import VOTE, lesson_text
+from tests.teaching.lessons.parsing.vote_lessons import VOTE, lesson_text
 
 LESSON = read_lesson(lesson_text(f"{{decide}}\n{VOTE}"), "votes")
 
