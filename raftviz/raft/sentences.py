@@ -9,7 +9,9 @@ its ``servers``, and a lesson that has not introduced terms shows it ``without("
 | ``{index:entry}``, ``{index:Entry}`` | “entry 4”, which names this entry |
 | ``<term>`` | a word of ``WORDS``, which stands for an idea. One mark for each idea is enough |
 | ``[ in <term> {term}]`` | an optional part. ``without`` omits it instead of the whole sentence |
-| ``, <because> `` | the beginning of a reason, which ``split_reason`` can separate |
+| `` <because> `` | the beginning of a reason, which ``split_reason`` can separate. It drops a comma before it |
+| ``, <so> `` | the end of a reason that comes first: “S4 was missing entry 1, so it rejected the request” |
+| ``{me}'s`` | a possessive, which turns “you” into “your” |
 | a full stop before a space or at the end | the end of a sentence |
 | a backslash | makes the next character plain |
 """
@@ -162,6 +164,8 @@ class Phrase(msgspec.Struct, frozen=True, gc=False):
         parts = [part if isinstance(part, str) else part._without(ideas) for part in self.parts]
         omitted = [part is None for part in parts]
         is_lost = any(omitted) and (all(omitted) or not self.joint)
+        if is_lost and _SO in self.parts:
+            return split_reason(self)[0]._without(ideas)
         if self.idea in ideas or is_lost:
             return NOTHING_SAID if self.is_optional else None
         return replace(self, parts=tuple(filter(None, parts)))
@@ -182,9 +186,9 @@ NOTHING_SAID = Phrase(())
 POSSESSIVE = Phrase(("'s",))
 """The ending of a field such as ``{me}'s``."""
 
-_BECAUSE = Phrase((", because ",), idea="subclause")
+_BECAUSE, _SO = Phrase((" because ",), idea="subclause"), Phrase((", so ",), idea="subclause")
 
-_MARKS = {", <because> ": _BECAUSE, "'s": POSSESSIVE}
+_MARKS = {" <because> ": _BECAUSE, ", <because> ": _BECAUSE, ", <so> ": _SO, "'s": POSSESSIVE}
 
 
 def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
@@ -194,6 +198,20 @@ def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
             at = phrase.parts.index(_BECAUSE)
             fact = replace(phrase, parts=phrase.parts[:at])
             return sentence.replaced(phrase, fact), Phrase(phrase.parts[at + 1 :])
+        if _SO in phrase.parts:
+            at = phrase.parts.index(_SO)
+            reason, result = phrase.parts[:at], phrase.parts[at + 1 :]
+            pronoun, space, words = str(result[0]).partition(" ")
+            if pronoun in (
+                "it",
+                "they",
+                "you",
+            ):  # The fact gets the name, and the reason gets the pronoun.
+                reason, result = (pronoun, *reason[1:]), (reason[0], space + words, *result[1:])
+            fact = replace(phrase, parts=result)
+            return sentence.replaced(phrase, capitalized(fact) if fact.end else fact), Phrase(
+                reason
+            )
     return sentence, NOTHING_SAID
 
 
@@ -254,7 +272,8 @@ def capitalized(text: Text) -> Text:
 
 
 _TOKEN = re.compile(
-    r"\\.|\{[^{}]*\}|'s\b|, <because> |<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].,]+|.", re.DOTALL
+    r"\\.|\{[^{}]*\}|'s\b|,? <because> |, <so> |<[\w ]+>|[\[\]]|\.(?: |\Z)|(?:(?! <because> )[^\\{<\[\].,])+|.",
+    re.DOTALL,
 )
 
 
@@ -298,6 +317,8 @@ def _parts(pieces: _Pieces, value_of: Callable[[str], object]) -> tuple[Text, ..
             parts.append(_field_text(value_of(piece.name), piece.form))
         elif isinstance(piece, list):
             parts.append(Phrase(_parts(piece, value_of), is_optional=True))
+        elif piece is POSSESSIVE and parts and str(parts[-1]) == "you":
+            parts[-1] = about_servers("your", as_phrase(parts[-1]).servers)
         else:
             parts.append(piece)
     return tuple(parts)

@@ -40,6 +40,9 @@ _SEARCHED_ENTRIES = 50
 
 _OF_RESPONSES = why.COUNT_COPY, why.BACK_OFF, why.NOTHING_NEW
 
+_REASON_FIRST = Kind.REJECTION, Kind.GIVE_UP, Kind.PRE_ELECTION
+"""A clause about these changes begins with its reason, if the reason is about the same server."""
+
 _SAYING_MORE = (
     why.STAY_LEADER, why.STEP_DOWN_IN_TERM, why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG,
     why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE, why.GATHER,
@@ -137,9 +140,15 @@ class ChangeText:
         if not wording.past:
             return None
         if wording is not words.SKIPPED_REPEATS and (reason := self._short_reason):
-            return self.worded(
-                f"{wording.past}{wording.detail}[, <because> {reason.template}]", **reason.values
-            )
+            if because and because.reason is why.START_ELECTION and not self._voice.you:
+                return self.worded("{title}", title=reason_title(because).clause)
+            fact, cause = wording.past + wording.detail, reason.template
+            template = f"{fact}[ <because> {cause}]"
+            if cause.startswith("{it} ") and self.change.kind in _REASON_FIRST:
+                template = (
+                    f"{cause.replace('{it}', '{me}', 1)}, <so> {fact.replace('{me}', '{it}', 1)}"
+                )
+            return self.worded(template, **reason.values)
         if because and (
             because.reason in _SAYING_MORE
             or because.form in ("exception", "retry")

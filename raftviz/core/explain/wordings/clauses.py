@@ -1,5 +1,6 @@
 """Clauses about one or several servers, and how they are joined."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise, starmap
 
@@ -126,18 +127,19 @@ class JoinedClauses(Phrase, frozen=True):
 
 
 def join_clauses(texts: Sequence[Text]) -> Phrase:
-    """Join “S3 moved to term 2” and “S3 voted” to “S3 moved to term 2, and voted”, or else with semicolons."""
+    """Join “S3 moved to term 2” and “S3 voted” to “S3 moved to term 2 and voted”. Different subjects stay."""
     first, *others = clauses = tuple(map(as_phrase, texts))
     if not others:
         return first
     has_one_subject = all(_share_subject(first, other) for other in others)
     parts: list[Text] = [first]
+    # A comma keeps the last “and” apart from a list or a reason before it.
+    is_simple = not (others[1:] or "subclause" in first.ideas or re.search(",| and ", str(first)))
+    last_joint = " and" if has_one_subject and is_simple else ", and"
     for other in others:
-        if has_one_subject and (name := subject_name(other)):
-            # A predicate can contain a list of its own, so a comma precedes the last one, too.
-            parts += ", and" if other is others[-1] else ",", other.replaced(name, "")
-        else:
-            parts += "; ", other
+        name = subject_name(other) if has_one_subject else None
+        parts.append(last_joint if other is others[-1] else ",")
+        parts += (other.replaced(name, ""),) if name else (" ", other)
     return JoinedClauses(tuple(parts), first.kind, clauses=clauses)
 
 
