@@ -33,79 +33,78 @@ LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
 
 ROLES = {
     "Follower": "responds\nto requests",
-    "Candidate": "starts a term,\nand asks for votes",
+    "Candidate": "starts a term\nand asks for votes",
     "Leader": "sends entries\nand heartbeats",
 }
 APPEND_ENTRIES = {
     "term": "the leader's term",
-    "leaderId": "the server to which followers redirect clients",
+    "leaderId": "so followers know where to redirect clients",
     "prevLogIndex": "the index of the entry before the new ones",
     "prevLogTerm": "the term of that entry",
-    "entries": "the new entries; a heartbeat has none",
-    "leaderCommit": "up to which index the log is committed",
+    "entries": "the new entries (none in a heartbeat)",
+    "leaderCommit": "the leader's commit index",
 }
 APPEND_ENTRIES_RESPONSE = {
     "term": "the follower's term",
-    "success": "false if the request's term is stale, or if the\nentry before the new ones is missing or differs",
+    "success": "false if the request's term is stale, or if the\nprevious entry is missing or doesn't match",
 }
 REQUEST_VOTE = {
-    "term": "the term that the candidate wants to lead",
-    "candidateId": "the server that asks for the vote",
+    "term": "the term the candidate is trying to win",
+    "candidateId": "the server asking for the vote",
     "lastLogIndex": "the index of the candidate's last entry",
     "lastLogTerm": "the term of that entry",
 }
 REQUEST_VOTE_RESPONSE = {
     "term": "the voter's term",
-    "voteGranted": "false if the request's term is stale,\nif the voter chose another server in this term,\nor if its own log is more up-to-date\n(compare last terms, and then lengths)",
+    "voteGranted": "false if the request's term is stale,\nif the voter chose another server in this term,\n"
+    "or if the voter's log is more up-to-date\n(compare last terms first, then lengths)",
 }
 GUARANTEES = {
-    "Election Safety": "No term has two leaders.",
-    "Leader Append-Only": "While a server leads, its log only grows:\nit replaces and deletes no entry.",
-    "Log Matching": "Two logs with an entry of the same index\nand term are equal up to this entry.",
-    "Leader Completeness": "Once an entry is committed,\nthe leader of each later term has it.",
-    "State Machine Safety": "Servers never execute different entries\nat the same index.",
+    "Election Safety": "Each term has at most one leader.",
+    "Leader Append-Only": "A leader only appends to its log.\nIt never overwrites or deletes its entries.",
+    "Log Matching": "If two logs share an entry (same index and\nterm), they match up to that entry.",
+    "Leader Completeness": "Once an entry is committed,\nthe leader of every later term has it.",
+    "State Machine Safety": "No two servers ever apply different\nentries at the same index.",
 }
 REASONS = {
     "Election Safety": (
-        "no term has two leaders",
+        "at most one leader per term",
         (
-            "A server votes once per term, and saves its vote.\n"
-            "A winner needs a majority, and majorities overlap."
+            "A server votes once per term and saves its vote.\nIt takes a majority to win, and majorities overlap."
         ),
     ),
     "Leader Append-Only": (
         "a leader's log only grows",
-        "This is a rule itself: only followers delete entries.",
+        "This is itself a rule: only followers delete entries.",
     ),
     "Log Matching": (
-        "equal up to a shared entry",
-        "A term's only leader creates one entry per index.\nA follower checks the previous entry.",
+        "same up to a shared entry",
+        "A term's only leader creates one entry per index.\nFollowers check the previous entry.",
     ),
     "Leader Completeness": (
-        "later leaders have\neach committed entry",
+        "later leaders have\nevery committed entry",
         (
-            "A commit needs a majority for an entry of the\n"
-            "leader's own term. So a later winner needs a voter\n"
-            "with the entry. It votes only for an up-to-date log:\n"
-            "one that contains its own, or comes from a newer\n"
-            "leader, which had the entry too (by induction)."
+            "Committing takes a majority for an entry from the\nleader's own term. Any later winner needs a "
+            "vote\nfrom that majority. So its log contains the voter's\nlog, or comes from a newer leader "
+            "that also had\nthe entry (by induction)."
         ),
     ),
     "State Machine Safety": (
         "same index, same command",
         (
-            "Servers execute only committed entries, in order.\n"
-            "By Leader Completeness, no leader replaces them."
+            "Servers only apply committed entries, in order.\nBy Leader Completeness, no leader replaces them."
         ),
     ),
 }
 """For each guarantee, what it says in short, and the rules that yield it (§5.2 to §5.4.3)."""
 
 MORE_RULES = {
-    "Repeated requests": "If a client repeats a request, skip it.\nSend the result that its session has stored.",
-    "Linearizable reads": "Commit your no-op first. For each read, ask\na majority, and apply up to the readIndex.",
-    "Snapshots": "Replace only applied entries. Keep the last index\nand term, the sessions and the members.",
-    "Changes of members": "Under C_old,new, get a majority of each list.\nOr use single-server changes, one at a time.",
+    "Duplicate requests": "Don't execute the same request twice.\nReply with the result stored in the session.",
+    "Linearizable reads": "Commit your no-op first. For each read, check\nwith a majority and apply up to the "
+    "readIndex.",
+    "Snapshots": "Only replace applied entries. Keep the last index\nand term, the sessions, and the members.",
+    "Membership changes": "Under C_old,new, get a majority of each list.\nOr make single-server changes, one "
+    "at a time.",
 }
 
 ENTRY_WIDTH, ENTRY_HEIGHT, ENTRY_STEP = 104, 64, 116
@@ -167,7 +166,7 @@ def draw_roles(painter: QPainter) -> None:
         ("times out again", (640, 152), [(700, 244), (700, 182), (580, 182), (580, 240)]),
         ("wins a\nmajority", (866, 302), [(786, 352), (942, 352)]),
         (
-            "hears from this term's leader,\nor sees a higher term",
+            "hears from this term's leader\nor sees a higher term",
             (445, 534),
             [(640, 426), (640, 484), (250, 484), (250, 430)],
         ),
@@ -253,15 +252,14 @@ def draw_log_matching(painter: QPainter) -> None:
     claim = GUARANTEES["Log Matching"].replace("\n", " ")
     write(painter, QRectF(MARGIN, 92, WIDTH - 2 * MARGIN, 56), claim)
 
-    reason = "A term has at most one leader.\nIt creates at most one entry per\nindex, and entries never move."
+    reason = "A term has at most one leader,\nwhich creates at most one entry\nper index. Entries never move."
     card = QRectF(MARGIN, 164, 520, 532)
     left = draw_proof_step(painter, card, "1. This entry is the same", (1, 1, 2), reason)
     label_entries(painter, left, range(2, 3), "created once")
 
     reason = (
-        "Empty logs match. S2 appends #4 only if\n"
-        "both logs have t2 at #3 (prevLogTerm).\n"
-        "So each append preserves the guarantee."
+        "Empty logs match. S2 only appends #4 if\nboth logs have t2 at #3 (prevLogTerm).\nSo every append "
+        "keeps the guarantee."
     )
     card = QRectF(588, 164, 644, 532)
     left = draw_proof_step(painter, card, "2. So are all earlier entries", (1, 1, 2, 3), reason)
@@ -274,7 +272,7 @@ def draw_log_matching(painter: QPainter) -> None:
 
 
 def draw_reasons(painter: QPainter) -> None:
-    draw_title(painter, "Which rules yield each guarantee")
+    draw_title(painter, "The rules behind each guarantee")
     top = 92
     for name, (meaning, rules) in REASONS.items():
         lines = max(2, len(rules.splitlines()))
@@ -305,7 +303,7 @@ def pdf_writer(path: Path, title: str) -> QPdfWriter:
 
 
 def write_overview(path: Path) -> None:
-    writer = pdf_writer(path, "Raft's roles, requests and guarantees")
+    writer = pdf_writer(path, "Raft's roles, requests, and guarantees")
     with QPainter(writer) as painter:
         draw_roles(painter)
         writer.newPage()
@@ -321,7 +319,7 @@ def write_overview(path: Path) -> None:
         writer.newPage()
         draw_reasons(painter)
         writer.newPage()
-        draw_rules(painter, "Summary: four more rules", MORE_RULES)
+        draw_rules(painter, "Summary: Four more rules", MORE_RULES)
 
 
 def write_proof(path: Path) -> None:
@@ -354,7 +352,7 @@ def write_summary_card(path: Path) -> None:
 if __name__ == "__main__":
     application = QGuiApplication(["class_figures", "-platform", "offscreen"])
     if not QFontDatabase.hasFamily(FONT):
-        raise SystemExit(f"Install the font {FONT}. In another font, the texts do not fit.")
+        raise SystemExit(f"Install the font {FONT}. The text doesn't fit in any other font.")
     write_overview(LESSONS / "raft-overview.pdf")
     write_proof(LESSONS / "raft-proof.pdf")
     for proof_figure in FIGURES:

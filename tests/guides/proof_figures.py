@@ -40,33 +40,33 @@ FIGURE_8 = {
 
 VOTER_LOG = (1, 2, 2)
 CANDIDATES = (
-    ((1, 3), True, "a higher last term"),
-    ((1, 2, 2), True, "the same last term, and not shorter"),
-    ((1, 2), False, "the same last term, but shorter"),
-    ((1, 1, 1, 1), False, "a lower last term"),
+    ((1, 3), True, "higher last term"),
+    ((1, 2, 2), True, "same last term, at least as long"),
+    ((1, 2), False, "same last term, but shorter"),
+    ((1, 1, 1, 1), False, "lower last term"),
 )
 """For each candidate, its log, whether it may get the vote, and why."""
 
 CLAIM = "*If entry ★ is committed in its own\nterm T, every later leader has ★.*"
 SUMMARY = (
-    ("1", "Suppose not. Let U be the *first* term\nafter T whose leader lacks ★."),
-    ("2", "One majority stored ★, and one elected\nthis leader. They share a *voter*."),
-    ("3", "The voter *stored ★ before it voted*,\nbecause afterwards it rejects term T."),
-    ("4", "The voter *kept ★*, because all leaders\nin between had ★."),
-    ("", "By the voting rule, the log of the leader\nof U was at least as up-to-date:"),
-    ("5", "With an *equal last term*, it was not\nshorter, and contained the voter's log."),
-    ("6", "With a *higher last term*, it ended with\nan entry of a leader in between."),
+    ("1", "Suppose not. Let U be the *first* term\nafter T whose leader is missing ★."),
+    ("2", "One majority stored ★, and one elected\nU's leader. They share a *voter*."),
+    ("3", "The voter *stored ★ before it voted*,\nsince after voting it rejects term T."),
+    ("4", "The voter *kept ★*, because every\nleader in between had ★."),
+    ("", "To get its vote, U's leader needed a log\nthat was at least as up-to-date:"),
+    ("5", "With the *same last term*, it was at least\nas long, so it held the voter's log."),
+    ("6", "With a *higher last term*, its last entry\ncame from a leader in between."),
 )
 """The lines of the last figure, each with the number of its step. Only the narrow card breaks them."""
 
-CONTRADICTION = "*In both cases, the leader of U has ★\nby Log Matching. Contradiction.*"
+CONTRADICTION = "*Either way, U's leader has ★\nby Log Matching. Contradiction.*"
 EARLIER_ENTRIES = (
-    "*Earlier entries are safe, too.* By Log Matching,",
-    "every log with ★ also has all entries before ★.",
+    "*Earlier entries are safe too.* By Log Matching,",
+    "any log with ★ also has every entry before ★.",
 )
 CONCLUSION = (
-    "*State Machine Safety follows.* Servers apply only committed entries,",
-    "and no later leader replaces these. *So every ticket stays valid.*",
+    "*State Machine Safety follows.* Servers only apply committed entries,",
+    "and no later leader replaces them. *So every ticket stays valid.*",
 )
 CARD_SIZE = 760, 1060
 
@@ -129,8 +129,8 @@ def draw_terms(canvas: Canvas, *, last_lacks: bool) -> None:
         canvas.box(card, LIGHT.broken_soft if lacks else CARD, RED if lacks else "", dashed=lacks)
         canvas.crown(x - 74, 252, 19)
         canvas.text(x - 44, 252, "its leader", align=LEFT)
-        verb = "commits" if term == T else "has"
-        canvas.text(x, 296, f"*{'lacks' if lacks else verb}*", 32, RED if lacks else INK)
+        verb = "commits" if term == T else "doesn't have" if lacks else "has"
+        canvas.text(x, 296, f"*{verb}*", 32, RED if lacks else INK)
         canvas.star(x, 372, 44, missing=lacks)
 
 
@@ -143,7 +143,7 @@ def draw_theorem(canvas: Canvas) -> None:
 
 def draw_assumption(canvas: Canvas) -> None:
     draw_terms(canvas, last_lacks=True)
-    canvas.bracket(48, 876, 460, "*all these leaders have ★*")
+    canvas.bracket(48, 876, 460, "*these leaders all have ★*")
     canvas.bracket(900, 1160, 460, "*the first without ★*", RED)
 
 
@@ -186,16 +186,16 @@ def draw_majorities(canvas: Canvas) -> None:
         draw_server(canvas, x, 298, number, 52)
         if number in (1, 2, 3, 5):
             canvas.star(x + 52, 332, 27, missing=number == 5)
-    canvas.text(168, 392, "leader of T", 30)
+    canvas.text(168, 392, "T's leader", 30)
     canvas.text(640, 392, "*the voter*", 34)
-    canvas.text(1112, 392, "leader of U", 30, RED)
+    canvas.text(1112, 392, "U's leader", 30, RED)
 
 
 def draw_order(canvas: Canvas) -> None:
     store, vote = "*stores ★ in term T*", ("*votes in term U*", "its term rises to U")
     orders = (
-        (112, True, "possible", (store, "accepts the leader of T"), vote),
-        (324, False, "impossible", vote, (store, "rejects the leader of T")),
+        (112, True, "possible", (store, "accepts T's leader"), vote),
+        (324, False, "impossible", vote, (store, "rejects T's leader")),
     )
     for top, possible, verdict, *events in orders:
         y = top + 98
@@ -218,12 +218,12 @@ def draw_keeping(canvas: Canvas) -> None:
     canvas.line([(MARGIN, y), (120, y)], MUTED, 5)
     canvas.arrow((1102, y), (WIDTH - MARGIN, y))
     canvas.text(WIDTH - MARGIN, y - 38, "time", color=MUTED, align=RIGHT)
-    canvas.text(610, y, "*the voter has ★ on disk all this time*", 32, LIGHT.on_ticket)
+    canvas.text(610, y, "*the voter has ★ on disk the whole time*", 32, LIGHT.on_ticket)
     senders = (
-        (156, T, "leader of T\nhas ★", "*stores ★*"),
-        (383, 3, "leader of a\nterm below T", "rejects the\nstale term"),
-        (610, 5, "leader of 5\nhas ★", "no conflict\nup to ★"),
-        (837, 6, "leader of 6\nhas ★", "no conflict\nup to ★"),
+        (156, T, "T's leader\nhas ★", "*stores ★*"),
+        (383, 3, "a leader from\nbefore term T", "rejects the\nstale term"),
+        (610, 5, "term 5's leader\nhas ★", "no conflict\nup to ★"),
+        (837, 6, "term 6's leader\nhas ★", "no conflict\nup to ★"),
     )
     for x, term, sender, event in senders:
         color = LIGHT.term(term).solid if term >= T else LIGHT.faint
@@ -233,7 +233,7 @@ def draw_keeping(canvas: Canvas) -> None:
         canvas.arrow((x, 270), (x, y - 42), color)
         canvas.text(x, y + 66, event, 30, INK if term >= T else MUTED)
     canvas.disc(1064, 152, 24, RED)
-    canvas.text(1064, 204, "candidate\nof term U", color=RED)
+    canvas.text(1064, 204, "candidate\nin term U", color=RED)
     canvas.arrow((1064, y - 44), (1064, 268), BLUE)
     canvas.text(1064, y + 66, "*votes*", 30, BLUE)
 
@@ -259,23 +259,26 @@ def draw_matching(canvas: Canvas, y: float, length: int) -> None:
 
 def draw_contradiction(canvas: Canvas, y: float, log: Sequence[int]) -> None:
     """Draw the log that the leader of U must have, although step 1 says that it lacks ★."""
-    draw_log(canvas, y, "*the leader of U*", log)
+    draw_log(canvas, y, "*U's leader*", log)
     canvas.box(log_box(3, y).adjusted(-6, -6, 6, 6), edge=RED)
     canvas.text(1208, y, "*must have ★*", color=RED, align=RIGHT)
 
 
 def draw_equal_terms(canvas: Canvas) -> None:
     canvas.text(
-        MARGIN, 108, "Compared with the voter's, the last term of the leader of U is:", align=LEFT
+        MARGIN,
+        108,
+        "U's leader was the candidate. How did its last term compare with the voter's?",
+        align=LEFT,
     )
-    for column, case in enumerate(("lower: gets no vote", "*equal: this step*", "higher: step 6")):
+    for column, case in enumerate(("lower: no vote", "*equal: this step*", "higher: step 6")):
         box, is_shown = QRectF(MARGIN + 400 * column, 132, 384, 44), column == 1
         canvas.box(box, BLUE if is_shown else CARD, radius=22)
         canvas.text(box.center().x(), 154, case, color=LIGHT.on_accent if is_shown else MUTED)
     draw_log(canvas, 230, "*the voter*", (1, 2, 4, 5))
     canvas.text(1208, 230, "when it votes", color=MUTED, align=RIGHT)
     draw_matching(canvas, 286, 4)
-    draw_log(canvas, 342, "*the leader of term 5*", (1, 2, 4, 5, 5))
+    draw_log(canvas, 342, "*term 5's leader*", (1, 2, 4, 5, 5))
     canvas.text(1208, 342, "created each t5", color=MUTED, align=RIGHT)
     draw_matching(canvas, 398, 5)
     draw_contradiction(canvas, 454, (1, 2, 4, 5, 5))
@@ -286,13 +289,13 @@ def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -
     columns = (104, 448, 832, 1176)
     canvas.text(columns[0], 178, f"*T = {terms[0]}*", 38)
     canvas.text(columns[3], 178, f"*U = {terms[3]}*", 38)
-    for at, owner in ((1, "the voter"), (2, "the leader of U")):
-        canvas.text(columns[at], 118, f"last term of {owner}", 27)
+    for at, owner in ((1, "the voter's"), (2, "the candidate's")):
+        canvas.text(columns[at], 118, f"{owner} last term", 27)
         canvas.entry(around(columns[at], 178, 104, 58), terms[at])
     relations: Sequence[tuple[Relation, str, bool]] = (
         ("≤", first_reason, terms[0] <= terms[1]),
         ("<", "lower gets no vote,\nand equal was step 5", terms[1] < terms[2]),
-        ("<", "a candidate has only\nentries of earlier terms", terms[2] < terms[3]),
+        ("<", "a candidate's entries\nare from earlier terms", terms[2] < terms[3]),
     )
     for x, (relation, reason, holds) in zip(middles(columns), relations, strict=True):
         color = BLUE if holds else RED
@@ -304,8 +307,8 @@ def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -
 
 
 def draw_higher_term(canvas: Canvas) -> None:
-    draw_inequalities(canvas, (T, 5, 6, U), "the voter has ★,\nan entry of term T")
-    draw_log(canvas, 360, "*the leader of term 6*", (1, 2, 4, 6))
+    draw_inequalities(canvas, (T, 5, 6, U), "the voter has ★,\nwhich is from term T")
+    draw_log(canvas, 360, "*term 6's leader*", (1, 2, 4, 6))
     canvas.text(1208, 360, "created t6", color=MUTED, align=RIGHT)
     draw_matching(canvas, 420, 4)
     draw_contradiction(canvas, 480, (1, 2, 4, 6))
@@ -325,16 +328,16 @@ def draw_question(canvas: Canvas) -> None:
         draw_server(canvas, 240, y, row + 1, 31)
         for column, term in enumerate(log):
             canvas.entry(around(344 + 116 * column, y, 104, 62), term, starred=term == 2)
-    canvas.text(642, 156, "leader of T", 30, align=LEFT)
+    canvas.text(642, 156, "T's leader", 30, align=LEFT)
     canvas.text(528, 340, "*the voter*", 30, align=LEFT)
-    canvas.text(528, 524, "later the leader of U", 30, RED, LEFT)
+    canvas.text(528, 524, "later becomes U's leader", 30, RED, LEFT)
 
 
 def draw_answer(canvas: Canvas) -> None:
-    draw_inequalities(canvas, (T, 2, 3, 5), "*false:* ★ is an entry\nof term 2, not of T")
+    draw_inequalities(canvas, (T, 2, 3, 5), "*false:* ★ is from\nterm 2, not term T")
     draw_log(canvas, 380, "*S3, the voter*", (1, 2), star=2)
-    draw_log(canvas, 476, "*S5, the leader of U*", (1, 3), star=0)
-    canvas.text(664, 380, "stored ★ first, and kept it", 30, align=LEFT)
+    draw_log(canvas, 476, "*S5, U's leader*", (1, 3), star=0)
+    canvas.text(664, 380, "stored ★ first and kept it", 30, align=LEFT)
     canvas.text(664, 476, "*gets the vote without ★*", 30, RED, LEFT)
 
 
@@ -352,7 +355,7 @@ def draw_summary(canvas: Canvas) -> None:
     for column, term in enumerate((1, 2, 4)):
         box = around(120 + 104 * column, 564, 94, 48)
         canvas.entry(box, term, starred=term == T, solid=True)
-    canvas.text(408, 564, "*Earlier entries are safe, too,* by Log Matching.", 30, align=LEFT)
+    canvas.text(408, 564, "*Earlier entries are safe too,* by Log Matching.", 30, align=LEFT)
 
 
 def draw_summary_card(canvas: Canvas) -> None:
@@ -377,8 +380,8 @@ FIGURES = (
         "Figure 8: The commit rule",
         draw_figure_8,
         (
-            "*A leader counts copies only for an entry of its own term.*",
-            "Once that entry is committed, so are all entries before it.",
+            "*A leader only counts copies of entries from its own term.*",
+            "Committing one of those commits all earlier entries too.",
         ),
     ),
     Figure(
@@ -387,8 +390,8 @@ FIGURES = (
         draw_theorem,
         (
             CLAIM.replace("\n", " "),
-            "We use Log Matching: if two logs have an entry with the same",
-            "index and term, they are equal up to this entry.",
+            "We'll use Log Matching: if two logs have an entry with the same",
+            "index and term, they're identical up to that entry.",
         ),
     ),
     Figure(
@@ -396,28 +399,28 @@ FIGURES = (
         "The voting rule",
         draw_voting_rule,
         (
-            "*A server votes only for a log that is at least as up-to-date as its own.*",
-            "It compares the last terms. If they are equal, it compares the lengths.",
+            "*A server only votes for a log that's at least as up-to-date as its own.*",
+            "It compares last terms first. If they're equal, it compares lengths.",
         ),
     ),
     Figure(
         "step-1",
-        "Step 1: Suppose that a later leader lacks the entry",
+        "Step 1: Suppose a later leader is missing the entry",
         draw_assumption,
         (
-            "*Let U be the first term after T whose leader lacks ★.*",
-            "So the leaders of all terms in between have ★.",
-            "Leaders never delete entries, so the leader of U lacked ★ at its election.",
+            "*Let U be the first term after T whose leader is missing ★.*",
+            "That means every leader in between has ★.",
+            "Leaders never delete their entries, so U's leader was elected without ★.",
         ),
     ),
     Figure(
         "step-2",
-        "Step 2: Two majorities share a voter",
+        "Step 2: The two majorities share a voter",
         draw_majorities,
         (
-            "To commit ★, the leader of T needed copies on a majority.",
-            "To win, the leader of U needed votes from a majority.",
-            "*At least one server is in both majorities. We call it the voter.*",
+            "To commit ★, T's leader needed copies on a majority.",
+            "To win, U's leader needed votes from a majority.",
+            "*At least one server is in both majorities. Let's call it the voter.*",
         ),
     ),
     Figure(
@@ -425,9 +428,9 @@ FIGURES = (
         "Step 3: The voter stored the entry before it voted",
         draw_order,
         (
-            "After its vote, the voter's term is at least U, which is higher than T.",
-            "From then on, it rejects every request from the leader of T.",
-            "*So the voter stored ★ first, and voted later.*",
+            "Once the voter has voted, its term is at least U, which is higher than T.",
+            "From then on, it rejects every request from T's leader.",
+            "*So the voter must have stored ★ before it voted.*",
         ),
     ),
     Figure(
@@ -435,8 +438,8 @@ FIGURES = (
         "Step 4: The voter kept the entry until it voted",
         draw_keeping,
         (
-            "Leaders delete nothing. Followers delete only at a conflict with a leader.",
-            "All leaders in between have ★ (step 1), and the same entries before it.",
+            "Only followers delete entries, and only after a conflict with a leader.",
+            "Every leader in between has ★ (step 1) and the same entries before it.",
             "*So the voter still has ★ when it votes.*",
         ),
     ),
@@ -445,10 +448,10 @@ FIGURES = (
         "Step 5: Equal last terms lead to a contradiction",
         draw_equal_terms,
         (
-            "By Election Safety, one and the same leader created both last entries.",
+            "By Election Safety, the same leader created the last entry in both logs.",
             "By Log Matching, both logs are prefixes of that leader's log.",
-            "By the voting rule, the prefix of the leader of U is at least as long.",
-            "*So the leader of U has ★. This contradicts step 1.*",
+            "By the voting rule, U's leader has a log at least as long as the voter's.",
+            "*So U's leader has ★, which contradicts step 1.*",
         ),
     ),
     Figure(
@@ -456,9 +459,9 @@ FIGURES = (
         "Step 6: A higher last term leads to a contradiction",
         draw_higher_term,
         (
-            "So a leader between T and U created the last entry of the leader of U.",
-            "That leader had ★ (step 1), and appended the entry after ★.",
-            "*By Log Matching, the leader of U has ★. This contradicts step 1, too.*",
+            "So U's leader got its last entry from a leader between T and U.",
+            "That leader had ★ (step 1) and appended the new entry after it.",
+            "*By Log Matching, U's leader has ★, which again contradicts step 1.*",
         ),
     ),
     Figure(
@@ -473,12 +476,12 @@ FIGURES = (
     ),
     Figure(
         "answer",
-        "Step 6 needs an entry of the leader's own term",
+        "Step 6 needs an entry from the leader's own term",
         draw_answer,
         (
-            "The last entry of S5 has a higher term than ★, but a lower term than T.",
-            "Step 1 says nothing about leaders before T, and that of term 3 lacked ★.",
-            "*This is why a leader counts copies only for an entry of its own term.*",
+            "S5's last entry is from a later term than ★, but an earlier term than T.",
+            "Step 1 doesn't cover leaders before T, and term 3's leader didn't have ★.",
+            "*That's why a leader only counts copies of entries from its own term.*",
         ),
     ),
     Figure("summary", "The whole proof", draw_summary, CONCLUSION),

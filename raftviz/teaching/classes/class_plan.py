@@ -95,11 +95,11 @@ _ANY_PICTURE = re.compile(r"!\[|<img\s", re.IGNORECASE)
 _PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
-_RESERVE = re.compile(r"Reserve(?P<on_paper>, on paper)?:\s+(?P<title>\S.*)")
-"""The mark with which the author of a plan begins the title of a spare slide. It is part of the file format."""
+_BACKUP = re.compile(r"(?:Backup|Reserve)(?P<on_paper>, on paper)?:\s+(?P<title>\S.*)")
+"""The prefix that marks a backup slide. Both words are part of the file format."""
 CASE_NEEDS_LESSON = (
-    "a slide cannot contain a “{case}”; write it in a lesson beside the plan, "
-    "and link to this lesson, as in “[My case](lesson:my-case)”"
+    "a slide can't contain a “{case}”. Put it in a lesson next to the plan and link to that, as in “[My "
+    "case](lesson:my-case)”"
 )
 
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
@@ -113,16 +113,16 @@ _LONGEST_LINE = 2_000
 """The number of characters of a slide's first line in which raftviz looks for the title."""
 
 UNSHOWN_PICTURE = (
-    "the slide does not show this picture. A PDF, PNG or JPEG file in the plan's folder needs a slide "
-    "of its own, such as “- 2 min: ![Title](deck.pdf#page=3)”"
+    "this picture won't appear on the slide. Put a PDF, PNG, or JPEG file in the plan's folder and give it "
+    "its own slide, such as “- 2 min: ![Title](deck.pdf#page=3)”"
 )
 UNSHOWN_LESSON = (
-    "the slide does not show this lesson. Write “[Title](lesson:NAME)”, without further brackets "
-    "in the title or spaces in the link"
+    "this lesson won't appear on the slide. Write “[Title](lesson:NAME)”, with no extra brackets in the title "
+    "and no spaces in the link"
 )
 UNREAD_TITLE = (
-    "the slide cannot show the markup in this line. Write “[Title](lesson:NAME)” for a lesson, "
-    "or “**Title**” for a text, and then your note"
+    "the slide can't show the markup on this line. Write “[Title](lesson:NAME)” for a lesson or “**Title**” "
+    "for a text slide, followed by your notes"
 )
 
 
@@ -179,14 +179,14 @@ class Slide:
         return next((file for file in self.directives if (file.name, file.rest) == wanted), None)
 
     @property
-    def is_reserve(self) -> bool:
-        """Whether the title marks a spare slide."""
-        return _RESERVE.fullmatch(self.title) is not None
+    def is_backup(self) -> bool:
+        """Whether the title marks a backup slide."""
+        return _BACKUP.fullmatch(self.title) is not None
 
     @property
     def shown_title(self) -> str:
-        """The title that the class reads. Only the teacher sees that a slide is marked as a reserve."""
-        if (marked := _RESERVE.fullmatch(self.title)) is None:
+        """The title that the class reads. Only the teacher sees that a slide is a backup."""
+        if (marked := _BACKUP.fullmatch(self.title)) is None:
             return self.title
         return f"On paper: {marked['title']}" if marked["on_paper"] else marked["title"]
 
@@ -329,13 +329,15 @@ def read_plan(data: bytes) -> ClassPlan:
 def _plan(lines: Sequence[str]) -> ClassPlan:
     head = FrontMatter(lines, ("id", "form"))
     if not _ID.fullmatch(own_id := head.words("id", "")):
-        raise head.error("“id” must be one word of at most 80 letters, digits and hyphens", "id")
+        raise head.error(
+            "“id” must be a single word of up to 80 letters, digits, and hyphens", "id"
+        )
     if (form := head.words("form", "window").lower()) not in ("window", "page"):
-        raise head.error("“form” must be window or page", "form")
+        raise head.error("“form” must be “window” or “page”", "form")
     starts = [*_slide_starts(lines, head.end)]
     if not 0 < len(starts) <= MAX_SLIDES:
         raise ScriptError(
-            f"a class plan must have 1 to {MAX_SLIDES} parts, such as “- 5 min: Discuss the answers.”",
+            f"a class plan needs 1 to {MAX_SLIDES} slides, such as “- 5 min: Discuss the answers.”",
             len(lines),
             1,
         )
@@ -367,7 +369,7 @@ def _copies(lines: Iterable[tuple[int, str]]) -> dict[str, tuple[Directive, ...]
             copies[name] = *copies.get(name, ()), block
         elif isinstance(block, Directive) or block[1].strip():
             line = block.line if isinstance(block, Directive) else block[0]
-            raise ScriptError(f"this belongs to no slide; move it above “{_COPIES}”", line, 1)
+            raise ScriptError(f"this isn't part of any slide. Move it above “{_COPIES}”", line, 1)
     return copies
 
 
@@ -390,8 +392,8 @@ def _slide_starts(lines: Sequence[str], first: int) -> Iterator[int]:
             yield at
         elif _WRONG_POINTS.match(line):
             message = (
-                f"expected whole points up to {MAX_POINTS} and a title, such as “- 3 points: …” or "
-                "“- 10 min, 3 points: …”"
+                f"expected a whole number of points (up to {MAX_POINTS}) and a title, such as “- 3 points: …” "
+                "or “- 10 min, 3 points: …”"
             )
             raise ScriptError(message, at + 1, 1)
         elif line.startswith("-") or (line.strip() and margin is None):
@@ -403,7 +405,7 @@ def _why_no_slide(line: str, earlier: Sequence[str]) -> str:
     fence = next((text.strip() for text in reversed(earlier) if "```" in text), "")
     if fence.startswith("```{case}"):  # A case that is copied from a lesson is not indented.
         return CASE_NEEDS_LESSON
-    message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
+    message = "expected a slide, such as “- 5 min: Vote on the first question.”"
     if unit := _OTHER_UNIT.match(line):
         message += f" Write “min” or “points” instead of “{unit[1]}”."
     return message
@@ -426,7 +428,9 @@ def read_plan_bytes(path: Path) -> bytes:
 
         return assignment_in(path, MAX_SIZE)
     if path.is_file() and kind_of_file(path) is DocumentKind.PAGE:
-        raise OSError(f"this page contains no assignment; choose the file that ends in {ENDING}")
+        raise OSError(
+            f"this page doesn't contain an assignment. Choose the file that ends in {ENDING}"
+        )
     with path.open("rb") as file:
         return file.read(MAX_SIZE + 1)
 
@@ -435,7 +439,7 @@ def editable_bytes(path: Path) -> bytes:
     """Like ``read_plan_bytes``, but refuse a page of homework. An editor would show its answers, or replace it."""
     if is_assignment_page(path):
         raise OSError(
-            f"this page is for students; choose the teacher's file, which ends in {ENDING}"
+            f"this is the students' page. Choose the teacher's file, which ends in {ENDING}"
         )
     return read_plan_bytes(path)
 
@@ -543,14 +547,17 @@ def _stray_lines(lines: Mapping[int, str], first: int) -> Iterator[ScriptError]:
         mark, has_amount = _LIST_MARK.match(line), _AMOUNT.search(line)
         continues = lines.get(number - 1, "").strip() and not (mark or has_amount)
         if _indent(line) <= min(_indent(lines[first]), 1) and not continues:
-            advice = "begin it like “- 5 min: …” or “- 3 points: …”. If it is a note, indent it"
+            advice = (
+                "start it with “- 5 min: …” or “- 3 points: …”. If it's meant as a note, indent it"
+            )
         elif mark and (_SLIDE.fullmatch(line.rstrip()) or (has_amount and "](" in line)):
-            advice = "begin it like “- 5 min: …” or “- 3 points: …” without indenting it. If it is a note, reword it"
+            advice = (
+                "remove the indent and start it with “- 5 min: …” or “- 3 points: …”. If it's meant as a "
+                "note, reword it"
+            )
         else:
             continue
-        message = (
-            f"this line is only a note of the part in line {first}; to make it a part, {advice}"
-        )
+        message = f"this line counts as a note for the slide on line {first}. To make it a slide, {advice}"
         yield ScriptError(message, number, 1)
 
 
@@ -565,13 +572,13 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
             yield directive.error(directive.unused_rest)
         if kind in seen:
             yield directive.error(
-                f"this part already has a {kind} in line {seen[kind]}; begin another part"
+                f"this slide already has a {kind} on line {seen[kind]}. Start a new slide"
             )
         elif directive in slide.directives and (
             slide.lesson or (slide.activity and not slide.minutes)
         ):
             yield directive.error(
-                f"a part whose title is a link ignores this {kind}; begin another part"
+                f"this {kind} is ignored because the slide's title is a link. Start a new slide"
             )
         seen[kind] = directive.line
 

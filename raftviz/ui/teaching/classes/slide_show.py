@@ -316,13 +316,13 @@ class SlideShow(QObject):
 
     @property
     def planned_count(self) -> int:
-        """The number of slides without the reserve at the end, unless the plan has only a reserve."""
-        planned = (at for at, slide in enumerate(self.slides, 1) if not slide.is_reserve)
+        """The number of slides without the backup slides at the end, unless the plan has no others."""
+        planned = (at for at, slide in enumerate(self.slides, 1) if not slide.is_backup)
         return max(planned, default=len(self.slides))
 
     @property
     def _is_last(self) -> bool:
-        """Whether the slide ends the class or its reserve."""
+        """Whether the slide ends the class or its backup slides."""
         return self.number + 1 in (self.planned_count, len(self.slides))
 
     @property
@@ -331,7 +331,7 @@ class SlideShow(QObject):
         minutes, seconds = divmod(abs(self.left_s), 60)
         words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
         if (extra := self.number + 1 - self.planned_count) > 0:
-            return f"Reserve {extra} of {len(self.slides) - self.planned_count} · {words}"
+            return f"Backup {extra} of {len(self.slides) - self.planned_count} · {words}"
         return f"Slide {self.number + 1} of {self.planned_count} · {words}"
 
     @property
@@ -341,7 +341,7 @@ class SlideShow(QObject):
         extra = self.number + 1 - count
         place = f"{count} + {extra}" if extra > 0 else f"{self.number + 1} / {count}"
         if self.detours.current:
-            return f"{self.detours.warning or 'What if…?'}  ·  Esc returns  ·  {place}"
+            return f"{self.detours.warning or 'What if…?'}  ·  Esc to go back  ·  {place}"
         if self.wrong_answer.offers_story:
             return f"{PLAYS_STORY}  ·  {place}"
         return "" if self.is_at_end else place
@@ -381,14 +381,16 @@ class SlideShow(QObject):
             self.slide_shown.emit()
             self.changed.emit()
             if fault := self.cache.faults.get(slide.content):
-                self._controller.show_status(f"Slide {number + 1} cannot be shown. {fault}")
+                self._controller.show_status(f"Slide {number + 1} can't be shown. {fault}")
             elif self.shown is not None and self.shown.step_fault:
                 unknown = as_sentence(self.shown.step_fault)
-                self._controller.show_status(f"Slide {number + 1} shows a whole lesson. {unknown}")
+                self._controller.show_status(
+                    f"Slide {number + 1} is showing the whole lesson. {unknown}"
+                )
             elif self.shown is not None and self.shown.unknown_stops:
                 unknown = as_sentence(self.shown.unknown_stops[0].message)
                 self._controller.show_status(
-                    f"Slide {number + 1} names something that does not exist, and skips it. {unknown}"
+                    f"Slide {number + 1} refers to something that doesn't exist, so that part was skipped. {unknown}"
                 )
             elif self.cache.problem_of(slide) and not self._context.window.isFullScreen():
                 self._controller.show_status(self.cache.problem_of(slide))
@@ -405,7 +407,7 @@ class SlideShow(QObject):
             and not filing.autosave.save_now()
         ):
             filing.let_go()
-        self._context.run_task("Opening the slide …", self.cache.preparing(slide), done=leave_run)
+        self._context.run_task("Opening the slide…", self.cache.preparing(slide), done=leave_run)
 
     def _enter(self, prepared: PreparedSlide, index: int) -> None:
         self._controller.comparing.stop()
@@ -480,11 +482,11 @@ class SlideShow(QObject):
         if self.detours.current:
             return self.detours.forward_text
         if self._is_playing_freely:
-            return "stop the playback"
+            return "stop playing"
         if self.wrong_answer.is_active:
-            return self.wrong_answer.player.forward_text or "continue the talk"
+            return self.wrong_answer.player.forward_text or "continue the presentation"
         if self._target is None and self.wrong_answer.planned_on(self.visible_slide):
-            return "show what the wrong answer causes"
+            return "show what the wrong answer leads to"
         return self._case_text or self._next_stop_text
 
     @property
@@ -494,30 +496,30 @@ class SlideShow(QObject):
         step = stop.state.current if stop and stop.state and self._target is None else None
         if step and step.case and step.is_before_vote:
             number = step.slide_stop + 1
-            return f"play move {number}" if number <= len(step.case.moves) else "let the class vote"
+            return f"play move {number}" if number <= len(step.case.moves) else "start the poll"
         return "show the same moves under Raft" if answered_case(slide) else ""
 
     @property
     def _next_stop_text(self) -> str:
         shown = self.shown
-        leave = "show the end" if self._is_last else "show the next slide"
+        leave = "show the end screen" if self._is_last else "show the next slide"
         if self._target is not None:
-            return "skip the playback"
+            return "skip ahead"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
             return "return to the slide"
         run = shown.run if shown else None
         if shown is not None and self.awaits_vote:
-            return "follow the class's answer" if playable_vote(shown) else "show what happens"
+            return "play the class's answer" if playable_vote(shown) else "show what happens"
         if shown is not None and shown.text is not None and run is not None:
             following = shown.stops[self._index + 1 :]
             is_same_step = (
                 following and following[0].state and following[0].state.number == run.number
             )
             if not run.current.is_done or (run.current.study and is_same_step):
-                return "move the sliders" if run.current.study else "play on"
+                return "move the sliders" if run.current.study else "keep playing"
             return leave if run.number == shown.steps[-1] else "show the next step"
         is_last = shown is None or self._index + 1 == len(shown.stops)
-        return leave if is_last else "play on"
+        return leave if is_last else "keep playing"
 
     @property
     def _is_edited(self) -> bool:
@@ -563,7 +565,7 @@ class SlideShow(QObject):
         elif self.number + 1 < len(self.slides):
             self.open(self.number + 1)
         else:
-            self._controller.show_status("This was the last slide.")
+            self._controller.show_status("That was the last slide.")
 
     def leave_end(self) -> None:
         """Replace the end screen by the last slide."""
