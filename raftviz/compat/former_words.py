@@ -63,6 +63,10 @@ REWORDED = (
     ("a read waits until #{index} is applied", "the read index {index}"),
     ("waits to apply #{index}", "the read index {index}"),
     ("has a read with read index {index}", "the read index {index}"),
+    ("Keep story as slide or lesson…", "Save as slide or lesson…"),
+    ("Set homework…", "Assign homework…"),
+    ("What is safe?", "What's safe?"),
+    ("Keep as slide", "Save as slide"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 
-RIGHT = "This answer is right."
+RIGHT = "That's the right answer."
 
 
 @attrs.frozen

@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.teaching.lessons.running.step_progress import Poll
 
-GOES_ON = "We now go on without the bad luck."
+GOES_ON = "Now let's continue without the bad luck."
 
 
 @attrs.frozen
@@ -45,7 +45,7 @@ class WrongVote:
         students = f"{self.hands} of {counted(self.total, 'student')}"
         if self.question.kind == "several":  # Each student can vote several times.
             students = counted(self.hands, "student")
-        tie = "A tie: " if self.is_tie else ""
+        tie = "It's a tie: " if self.is_tie else ""
         return f"{tie}{students} chose “{answer_prose(self.question, self.value)}”."
 
 

@@ -87,7 +87,7 @@ def embedded_lesson(slide: Slide) -> GeneratedLesson | None:
         return None
     for at, line in enumerate(lesson.lines):
         if not line.startswith("|"):
-            raise lesson.error("each line of a lesson in “{file}” must begin with “|”", at)
+            raise lesson.error("every line of a lesson in “{file}” must start with “|”", at)
     text = "".join(f"{line[1:].removeprefix(' ')}\n" for line in lesson.lines)
     pictures = {
         directive.rest: _picture(directive)
@@ -99,7 +99,7 @@ def embedded_lesson(slide: Slide) -> GeneratedLesson | None:
 
 def _picture(directive: Directive) -> bytes:
     if not is_safe_picture(directive.rest):
-        raise directive.error(f"“{directive.rest}” is neither this slide's lesson nor a picture")
+        raise directive.error(f"“{directive.rest}” isn't this slide's lesson or a picture")
     try:
         return base64.b64decode("".join(directive.text.split()), validate=True)
     except ValueError:

@@ -25,7 +25,7 @@ def lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]
     """Return the directives for a slide's linked lesson. Raises ScriptError, LessonNotFoundError and OSError."""
     name = slide.lesson_name
     if {*name} & {*"/\\.:"}:  # A plan from a stranger must not read other files.
-        raise ScriptError(f"“{name}” is not the name of a lesson")
+        raise ScriptError(f"“{name}” isn't a valid lesson name")
     sources = linked_sources(slide, folders)
     lesson = LessonText.read(sources[0])
     if len(sources) > 1:

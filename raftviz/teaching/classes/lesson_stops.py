@@ -35,7 +35,7 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
     """Prepare a slide that shows its own sliders or a lesson from one of the folders, in small steps."""
     name = slide.lesson_name
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
-        raise SlideError(f"“{name}” is not the name of a lesson")
+        raise SlideError(f"“{name}” isn't a valid lesson name")
     embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide)
     own = slider_lesson(slide) or embedded
     return (yield from preparing_best(slide, [own] if own else linked_sources(slide, folders)))

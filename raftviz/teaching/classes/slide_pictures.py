@@ -64,15 +64,17 @@ class SlidePicture:
         name = unquote(parts[1]).replace("\\", "/")
         with _errors_of(name):
             if parts[3]:
-                raise PictureError(f"choose a page like “#page=3”, not “{parts[3]}”")
+                raise PictureError(
+                    f"to choose a page, write something like “#page=3” instead of “{parts[3]}”"
+                )
             _check_ending(name)
             path = (
                 file_in(folder, name) if folder and is_safe_picture(name, SLIDE_ENDINGS) else None
             )
             if not (folder and path and path.resolve().is_relative_to(folder.resolve())):
-                raise PictureError("a class plan can show only files in its own folder")
+                raise PictureError("a class plan can only show files from its own folder")
             if not path.exists():
-                raise PictureError("the file is not in the folder of the class plan")
+                raise PictureError("the file isn't in the class plan's folder")
             status = path.stat()
         return cls(path, int(parts[2] or 1), (status.st_mtime_ns, status.st_size))
 
@@ -81,7 +83,7 @@ class SlidePicture:
         with _opened(self.path) as document:
             count = 1 if isinstance(document, bytes) else len(document)
             if not 1 <= self.page <= count:
-                raise PictureError(f"there is no page {self.page}; the last page is {count}")
+                raise PictureError(f"there's no page {self.page}. The last page is {count}")
             if isinstance(document, bytes):
                 return _decoded(document, size)
             page = document[self.page - 1]
@@ -127,7 +129,9 @@ def page_titles(path: Path) -> Iterator[str]:
         is_pdf = not isinstance(document, bytes)
         count, outline = (len(document), _outline(document)) if is_pdf else (1, {})
         if count > MAX_SLIDES:
-            raise PictureError(f"it has {count} pages, but a plan has at most {MAX_SLIDES} slides")
+            raise PictureError(
+                f"it has {count} pages, but a plan can't have more than {MAX_SLIDES} slides"
+            )
         if not is_pdf:
             _decoded(document, (1, 1))
     for at in range(count):
@@ -143,8 +147,8 @@ def moved_page_warning(title: str, page: int, titles: Sequence[str]) -> str:
     if title not in titles or title in titles[page - 1 : page]:
         return ""
     return (
-        f"the slide shows page {page} of its file, but “{title}” is on page {titles.index(title) + 1}. "
-        "If the pages have moved, correct “#page=” in the plan's file; otherwise, rename the slide"
+        f"the slide shows page {page}, but “{title}” is on page {titles.index(title) + 1}. If the pages have "
+        "moved, fix “#page=” in the plan file. Otherwise, rename the slide"
     )
 
 
@@ -192,7 +196,9 @@ def _heading(page: Any) -> str:
 
 def _check_ending(name: str) -> None:
     if not name.lower().endswith(SLIDE_ENDINGS):
-        raise PictureError("a slide shows only PDF, PNG and JPEG files; export the file as PDF")
+        raise PictureError(
+            "slides can only show PDF, PNG, and JPEG files. Export this one as a PDF"
+        )
 
 
 @contextmanager
@@ -212,9 +218,11 @@ def _opened(path: Path) -> Iterator[Any]:
         ending = slide_ending(path)
         _check_ending(ending)
         if path.stat().st_size > MAX_BYTES:
-            raise PictureError(f"the file is larger than {MAX_BYTES // 10**6} MB; compress it")
+            raise PictureError(
+                f"the file is larger than {MAX_BYTES // 10**6} MB. Try compressing it"
+            )
         if not path.is_file():  # Reading from a named pipe could take forever.
-            raise PictureError("this is not a regular file")
+            raise PictureError("this isn't a regular file")
         if ending.lower() != ".pdf":
             yield path.read_bytes()
             return
@@ -228,8 +236,8 @@ def _opened(path: Path) -> Iterator[Any]:
         except (pypdfium2.PdfiumError, UnicodeError) as error:
             locks = pypdfium2.raw.FPDF_ERR_PASSWORD, pypdfium2.raw.FPDF_ERR_SECURITY
             if getattr(error, "err_code", None) in locks:
-                raise PictureError("the file is encrypted; save it without a password") from error
-            raise PictureError("the file is damaged, or it is not a PDF file") from error
+                raise PictureError("the file is encrypted. Save it without a password") from error
+            raise PictureError("the file is damaged or isn't a PDF") from error
 
 
 def _decoded(data: bytes, size: tuple[int, int]) -> "Image":
@@ -237,7 +245,7 @@ def _decoded(data: bytes, size: tuple[int, int]) -> "Image":
     from PIL import Image, ImageOps
 
     if not data.startswith((b"\x89PNG", b"\xff\xd8")):
-        raise PictureError("the file is damaged, or it is not a PNG or JPEG file")
+        raise PictureError("the file is damaged or isn't a PNG or JPEG")
     checked = checked_picture(data)
     if checked.pixels > MAX_PIXELS:
         raise PictureError(f"the picture has more than {MAX_PIXELS // 10**6} million pixels")

@@ -33,7 +33,9 @@ _INSTRUCTIVE = (
 def predicted_decision(run: Session, start: Cursor, question: DecisionQuestion) -> Prediction:
     """Pose a decision while its message is on its way. Raises ShareError."""
     if not _can_decide(run):
-        raise ShareError("a recording or a comparison cannot ask a decision; use “{predict}”")
+        raise ShareError(
+            "you can't ask about a server's decision in a recording or a comparison. Use “{predict}” instead"
+        )
 
     def fitting() -> Iterator[Arrival]:
         return _arrivals(run, start, question.within_us, MAX_EVENTS, question.message)
@@ -41,7 +43,7 @@ def predicted_decision(run: Session, start: Cursor, question: DecisionQuestion) 
     arrival = chosen_arrival(fitting(), question)
     decision = arrival.decision_for(question) if arrival else None
     if arrival is None or decision is None:
-        raise ShareError(why_not_chosen([*fitting()], question, "begin the slide earlier"))
+        raise ShareError(why_not_chosen([*fitting()], question, "start the slide earlier"))
     branch = start.branch
     # A wrong answer continues without the run's actions, so ask after the last one.
     if acts := [*branch.act_numbers(start.count, arrival.count - 1)]:

@@ -41,7 +41,7 @@ def prepare_slide_run(slide: Slide, slide_run: SlideRun) -> PreparedSlide:
         side.spoilers = session.spoilers
     marked = bookmark_stops(session)
     if slide.stops and choices.only_bookmarks and not marked:
-        raise slide.stops.error("the run has no bookmark after the start of the slide")
+        raise slide.stops.error("the run has no bookmarks after the start of the slide")
     stops = marked if choices.only_bookmarks else _event_stops(slide_run)
     prepared = PreparedSlide(session, choices, None, slide_run)
     names = [stop.name for stop in marked]

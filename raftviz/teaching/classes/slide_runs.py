@@ -141,7 +141,7 @@ def parse_slide_question(
     if directive.name == "decide":
         question: Question = parse_decision(directive, servers, links, Counter())
     elif not directive.rest:
-        raise directive.error(f"after “{{{directive.name}}}”, add the text of the question")
+        raise directive.error(f"write the question after “{{{directive.name}}}”")
     elif directive.name == "point":
         question = parse_point(directive, servers, links, {})
     else:
@@ -184,10 +184,10 @@ def reading_slide_run(
             if until.holds(
                 StateCursor(session.history, branch, start.count, start.count, session.checker)
             ):
-                raise moment.error(f"“{text}” is already true when the slide begins", at)
+                raise moment.error(f"“{text}” is already true when the slide starts", at)
             reached = first_position(session, until)
             if reached is None:
-                raise moment.error(f"“{text}” does not become true in this run", at)
+                raise moment.error(f"“{text}” never becomes true in this run", at)
             end = reached
         if asked := question_in(directives):
             asking, question = asked, parse_slide_question(asked, servers)
@@ -201,7 +201,7 @@ def reading_slide_run(
         raise asking.error(str(error)) from error
     play, at = settings.get("play", ("steps", 0))
     if keyword(play) not in SPEEDS:
-        raise moment.unknown("way to play", play, SPEEDS, at)
+        raise moment.unknown("playback mode", play, SPEEDS, at)
     selected = _picked(moment, *settings.get("select", ("", 0)))
     selected = selected if has_servers_of(selected, session.moment.servers) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
@@ -242,7 +242,7 @@ def _diagram(session: Session, moment: Directive, start: Cursor) -> SlideRunDiag
     if request is None or request.is_off:
         return None
     if session.compared is not None:
-        raise ScriptError("a comparison cannot show a diagram; delete this line", request.line, 1)
+        raise ScriptError("a comparison can't show a diagram. Delete this line", request.line, 1)
     names = filter(None, comma_separated(settings.get("diagram_at", ("", 0))[0]))
     start = start if request.bookmark is None else marks[request.bookmark]
     return SlideRunDiagram(request, start, tuple(map(stop_name, names)))
@@ -267,7 +267,7 @@ def picture_of(directives: Sequence[Directive]) -> str:
     for moment in (directive for directive in directives if directive.name == "moment"):
         text, at = moment.settings(SETTINGS).get("picture", ("stage", 0))
         if keyword(text) not in PICTURES:
-            raise moment.error("“picture” must be stage, logs or figure", at)
+            raise moment.error("“picture” must be “stage”, “logs”, or “figure”", at)
         return keyword(text)
     return "stage"
 
@@ -345,7 +345,7 @@ def _seek_start(session: Session, moment: Directive) -> None:
     most = branch.count_at(time_us) - first
     if place is None or not 0 <= place <= most:
         raise moment.error(
-            f"expected a number from 0 to {most}, the number of events at this time", at
+            f"expected a number from 0 to {most} (the number of events at this time)", at
         )
     session.restore_cursor(Cursor(branch, first + place, time_us))
 
@@ -367,8 +367,8 @@ def _opening(
         ):  # a question about no special moment
             return Session.of_settings(Settings())
         if not runs:
-            raise moment.error("a moment needs the line “scenario: NAME”, or a “{session}”")
-        opening = page_file.RunsOpening(name or "the run of this slide", runs[:2], keeps_times=True)
+            raise moment.error("a moment needs either a “scenario: NAME” line or a “{session}”")
+        opening = page_file.RunsOpening(name or "this slide's run", runs[:2], keeps_times=True)
         yield from opening.working()
     except scenario_files.UnreadableError as error:
         raise moment.error(str(error), at) from error
@@ -394,7 +394,9 @@ def _scenario_path(name: str, folder: Path | None) -> Path:
         if scenario_files.path_exists(str(path)) and path.is_file() and not path.is_symlink():
             return path
     if stem not in (shipped := scenario_files.shipped_scenarios()):
-        raise scenario_files.UnreadableError(f"the scenario “{name}” is not beside the class plan")
+        raise scenario_files.UnreadableError(
+            f"the scenario “{name}” isn't in the class plan's folder"
+        )
     return shipped[stem]
 
 

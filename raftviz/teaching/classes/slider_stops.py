@@ -23,7 +23,7 @@ def sliders_of(slide: Slide) -> Directive | None:
     for other in slide.directives:
         if other.name != sliders.name:
             raise other.error(
-                f"a part with sliders cannot have a “{{{other.name}}}”; begin another part"
+                f"a slide with sliders can't also have a “{{{other.name}}}”. Start a new slide"
             )
     return sliders
 

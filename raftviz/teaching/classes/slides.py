@@ -80,7 +80,7 @@ def preparing(
     except LessonNotFoundError as error:
         raise SlideError(str(error)) from error
     if not prepared.has_stop(0):
-        raise SlideError("all stops of the slide are removed; keep at least one")
+        raise SlideError("all of this slide's stops have been removed. Keep at least one")
     prepared.restore(prepared.stops[0])
     return prepared
 

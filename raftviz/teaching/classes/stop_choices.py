@@ -84,13 +84,13 @@ def read_choices(directive: Directive | None) -> StopChoices:
     words = keyword(directive.rest).split()
     if {*words} - {_BOOKMARKS, INSTALLED, _OTHER_ANSWER, _OTHER_ENDING, _ON_REQUEST}:
         raise directive.error(
-            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{INSTALLED}”, “{_OTHER_ANSWER}”, “{_OTHER_ENDING}”, "
-            f"“{_ON_REQUEST}”, several of them or nothing"
+            f"only these words can follow “{{{STOPS}}}”: “{_BOOKMARKS}”, “{INSTALLED}”, “{_OTHER_ANSWER}”, "
+            f"“{_OTHER_ENDING}”, and “{_ON_REQUEST}”"
         )
     shows_other_answer = _OTHER_ANSWER in words or _OTHER_ENDING in words
     if shows_other_answer and _ON_REQUEST in words:
         raise directive.error(
-            f"“{_ON_REQUEST}” contradicts “{_OTHER_ANSWER}” and “{_OTHER_ENDING}”; keep only one of them"
+            f"“{_ON_REQUEST}” can't be combined with “{_OTHER_ANSWER}” or “{_OTHER_ENDING}”. Keep just one of them"
         )
     lines = [(name, text) for name, text, _ in _lines(directive)]
     removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
@@ -121,9 +121,7 @@ def _lines(directive: Directive) -> list[tuple[str, str, int]]:
         colon = ":" if ":" in re.sub(r"\]\([^)]{,200}\)", "", line) or "：" not in line else "："
         name, _, text = map(str.strip, line.partition(colon))
         if line.strip() and not (name and text):
-            message = (
-                f"expected a stop and its sentence, such as “(a): S1 leads.”, or “(a): {_REMOVE}”"
-            )
+            message = f"expected a stop and its caption, such as “(a): S1 is the leader.” or “(a): {_REMOVE}”"
             raise directive.error(message, at)
         if name:
             found.append((stop_name(name), text, at))

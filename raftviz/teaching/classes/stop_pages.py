@@ -291,7 +291,7 @@ def _timers(sides: PicturePage) -> Iterator[str]:
             if host.is_up and host.timer_us < NEVER and not isinstance(host.server.role, Leader)
         ]
         if left and moment.secrecy.shows("timers"):
-            yield f"The timers will run out: {', '.join(left)}."
+            yield f"Upcoming timeouts: {', '.join(left)}."
 
 
 def _answer_page(
@@ -333,7 +333,7 @@ def _answer_page(
             subject = SentenceSubject(actors=actors, messages=sides[0].subject.messages)
             sides = (attrs.evolve(sides[0], subject=subject),)
         # The answer already says what Raft would do.
-        you = f"You are {sides[0].moment.naming.name(actors[0])}."
+        you = f"You're {sides[0].moment.naming.name(actors[0])}."
         reason = capitalized(question.decision.reason())
         because = f"{you} {reason}. {without_markup(question.own_because)}".strip()
     because = " ".join((because, *texts)).strip()

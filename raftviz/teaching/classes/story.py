@@ -16,7 +16,10 @@ from raftviz.teaching.classes.slide_run_stops import ADDED_STOPS
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 
-OVERLAP = "two questions would be open at once; remove one, or ask after the step with its answer"
+OVERLAP = (
+    "two questions would be open at the same time. Remove one, or wait until the first is answered before "
+    "asking the second"
+)
 
 StoryChange = Generator[None, None, "Story"]
 

@@ -53,7 +53,7 @@ class StoryBackup:
             )
             return cls(location, original, parts, fields["proposed_title"], fields["typed"])
         except (ValueError, TypeError, KeyError, RecursionError, ScriptError) as error:
-            raise SlideError("its automatic copy is damaged") from error
+            raise SlideError("the autosaved copy is damaged") from error
 
     @property
     def text(self) -> str:

@@ -52,8 +52,10 @@ PROPOSED_STEPS = 12
 A what-if or a continuation of this length stays whole.
 """
 NEUTRAL_TITLE = "What happens next?"
-NOT_REACHED = "this does not happen if the cluster runs on; play the story further yourself"
-CANNOT_ASK = "a question needs a step on the first branch of a cluster; choose an earlier step"
+NOT_REACHED = (
+    "that won't happen if the cluster just keeps running. Play the rest of the story yourself"
+)
+CANNOT_ASK = "you can only ask a question on the cluster's first branch. Choose an earlier step"
 
 Drafting = Generator[None, None, "StoryDraft"]
 
@@ -212,7 +214,7 @@ class StoryDraft:
             try:
                 end = slide_runs.first_position(_copy_at(session, last), until)
             except ShareError as error:
-                raise SlideError("this has already happened; choose another end") from error
+                raise SlideError("that has already happened. Choose a different ending") from error
         if end is None:
             raise SlideError(NOT_REACHED)
         slide = _with_settings(self.slide, {"until": "", "to": instant_text(int(end.time_us))})
@@ -435,7 +437,7 @@ def _preparing_all(
 ) -> Generator[None, None, PreparedSlide]:
     prepared = yield from preparing(slide, folder, lesson_folders)
     if prepared is None:
-        raise SlideError("only a slide with a cluster has steps")
+        raise SlideError("only slides with a cluster have steps")
     while prepared.has_stop(len(prepared.stops)):
         yield
     return prepared

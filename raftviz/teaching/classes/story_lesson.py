@@ -37,14 +37,16 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 
-NO_OWN_RUN = "this slide has no moves of its own; to change a lesson, use “Write a lesson…”"
+NO_OWN_RUN = "this slide has no moves of its own. To change a lesson, use “Write a lesson…”"
 RECORDED = (
-    "a lesson repeats the moves of a simulation, and this run is a recording; keep it as a slide"
+    "a lesson can only replay a simulation, and this run is a recording. Save it as a slide instead"
 )
-COMPARED = "a lesson shows one run, and this story compares two; keep it as a slide"
-HIDDEN_BUG = "the lesson's file would reveal the hidden bug of this run; keep it as a slide"
-BRANCHED = "a lesson follows one branch; end the story before the steps of the other branch"
-TOO_WORDY = f"a lesson shows at most {MOST_WORDS} words at once; shorten the longest sentence"
+COMPARED = "a lesson can only show one run, and this story compares two. Save it as a slide instead"
+HIDDEN_BUG = "the lesson file would give away this run's hidden bug. Save it as a slide instead"
+BRANCHED = (
+    "a lesson can only follow one branch. End the story before it switches to the other branch"
+)
+TOO_WORDY = f"a lesson can only show {MOST_WORDS} words at a time. Shorten the longest caption"
 
 _MOST_WRONG_ANSWERS = 7
 _MOST_BLOCKS = 24
@@ -78,7 +80,7 @@ def writing_lesson(story: Story) -> Generator[None, None, str]:
                 fixed.append(part)
         text, fault = yield from _trying(story, fixed or story.parts)
     if fault:
-        raise SlideError(f"this story cannot become a lesson: {fault}")
+        raise SlideError(f"this story can't be turned into a lesson: {fault}")
     return text
 
 
@@ -100,7 +102,7 @@ def saving_lesson(story: Story, folder: Path) -> Generator[None, None, Path]:
         path = free_path(folder, f"my-{id_from(story.slide.title)[:40].strip('-') or 'story'}")
         write_atomically(path, text.encode())
     except OSError as error:
-        raise SlideError(f"cannot save the lesson in {folder}: {error.strerror}") from error
+        raise SlideError(f"couldn't save the lesson in {folder}: {error.strerror}") from error
     return path
 
 
@@ -116,11 +118,11 @@ def _checking(text: str, story: Story) -> Generator[None, None, str]:
         posed = part.answer.decision if part.answer else None
         meant = question.decision if isinstance(question, DecisionQuestion) else None
         if posed and meant and posed.flight.id != meant.flight.id:
-            return "it would ask about another message"
+            return "it would ask about a different message"
         yield
     end, session = draft.moment_at(draft.kept[-1]), run.session
     reached = session.history.state_at(session.branch, min(end.count, session.count))
-    return "" if reached.hosts == end.state.hosts else "its moves would have another result"
+    return "" if reached.hosts == end.state.hosts else "its moves would lead to a different result"
 
 
 class _LessonWriter:
@@ -184,7 +186,9 @@ class _LessonWriter:
             # The title of a copy would say that its receiver accepts it.
             untitled = range(asked.count) if question.decision.name == ACCEPT else ()
             start = self._decision_start(asked)
-            self._add(start, sentence or "Now you decide for a server.", untitled, asked)
+            self._add(
+                start, sentence or "Now it's your turn to decide for a server.", untitled, asked
+            )
             directive = question_directive(self._counted_from(start, question))
             self._reached = prediction.known
         else:

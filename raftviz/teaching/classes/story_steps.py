@@ -164,7 +164,9 @@ def _waiting_clients(moment: Moment) -> Iterator[Text]:
     """Tell which of the user's requests have come to nothing so far."""
     for client in moment.state.clients:
         if own_request(moment.branch, moment.count, client) is not None:
-            yield say("{client} still has no result.", client=moment.naming.mention(client))
+            yield say(
+                "{client} is still waiting for a result.", client=moment.naming.mention(client)
+            )
 
 
 def _facts_of_move(session: Session, move: PlayedMove, facts: Moment) -> Text:

@@ -57,10 +57,10 @@ def size_sentence(servers: int) -> str:
     """Say how many servers are a majority, and how many can fail."""
     needed = majority(servers)
     spare = servers - needed
-    failures = {0: "no server may fail", 1: "1 server may fail"}.get(
-        spare, f"{spare} servers may fail"
+    failures = {0: "can't tolerate any failures", 1: "can tolerate 1 failure"}.get(
+        spare, f"can tolerate {spare} failures"
     )
-    sentence = f"A majority is {needed} of {servers}, so {failures}."
+    sentence = f"A majority is {needed} out of {servers}, so the cluster {failures}."
     if servers % 2 == 0:
-        sentence += f" A cluster of {servers - 1} tolerates just as many failures."
+        sentence += f" That's no better than a cluster of {servers - 1}."
     return sentence

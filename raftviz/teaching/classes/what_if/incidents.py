@@ -43,21 +43,21 @@ class Incident(NamedTuple):
     def play(self, run: Recovery) -> str:
         """Add the scenes to a run, and return the outcome. Raises ImpossibleIncidentError."""
         finding = self.script(run)
-        _require(run.texts, "it would change nothing")
+        _require(run.texts, "it wouldn't change anything")
         return f"{finding or ''} {outcome_of(run)}".strip()
 
 
 def _require(condition: object, reason: str) -> None:
     """Raise ImpossibleIncidentError unless a condition holds."""
     if not condition:
-        raise ImpossibleIncidentError(f"This cannot happen here, because {reason}.")
+        raise ImpossibleIncidentError(f"That can't happen here because {reason}.")
 
 
 def _current_leader(run: Recovery) -> int:
     """Return the leader. If there is none, an election comes first."""
     if not run.leader:
         run.await_leader()
-    _require(run.leader, "the cluster cannot elect a leader")
+    _require(run.leader, "the cluster can't elect a leader")
     return run.leader
 
 
@@ -65,7 +65,7 @@ def _running_followers(run: Recovery) -> list[int]:
     """Return the running voters that do not lead, beginning with the most up-to-date log."""
     _current_leader(run)
     followers = [server for server in run.running if not run.has_role(server, Leader)]
-    _require(followers, "no follower is running")
+    _require(followers, "no followers are running")
     return followers
 
 
@@ -84,7 +84,7 @@ def _crash_leader(run: Recovery, command: Command) -> str:
         return ""  # The log does not show which entry was at this index.
     words = f"{run.name(command.client)}'s {'booking' if passenger_of(command.text) else 'command'}"
     if log.term_at(entries[0].index) != entries[0].term:
-        return f"The winner lacked {words}."
+        return f"The winner didn't have {words}."
     risk = f", but {run.name(rival)} could have won without it" if rival else ""
     return f"{words} survived{risk}."
 
@@ -95,15 +95,15 @@ def _possible(run: Recovery, *kinds: Callable[[int], acts.Action]) -> list[acts.
 
 
 def _restart_all(run: Recovery) -> None:
-    run.play("all servers crash", *_possible(run, acts.Crash))
-    run.play("they restart with the data on their disks", *_possible(run, acts.Restart))
+    run.play("all the servers crash", *_possible(run, acts.Crash))
+    run.play("they restart with only what's on disk", *_possible(run, acts.Restart))
     run.settle()
 
 
 def _end_faults(run: Recovery) -> None:
     if not acts.Heal().why_not(run.world):
         run.play("the network heals", acts.Heal())
-    run.play("the failed servers return", *_possible(run, acts.Restart, acts.Resume))
+    run.play("the failed servers come back", *_possible(run, acts.Restart, acts.Resume))
 
 
 def _rivals(run: Recovery) -> list[tuple[int, int]]:
@@ -117,25 +117,27 @@ def _two_candidates(run: Recovery) -> str:
     if not _rivals(run):
         _end_faults(run)
         run.settle()
-        run.merge_scenes("First, all servers take part again, and learn the current term.")
+        run.merge_scenes("First, every server rejoins and learns the current term.")
     pairs = _rivals(run)
-    _require(pairs, "no two running followers have the same term")
+    _require(pairs, "no two running followers are in the same term")
     pair = max(pairs, key=lambda pair: run.term(pair[0]))
     voters = [server for server in run.running if server not in pair]
     camps, term = {pair[0]: voters[::2], pair[1]: voters[1::2]}, run.term(pair[0]) + 1
-    run.play(f"{run.names(pair)} time out at once", *map(run.timeout, pair))
+    run.play(f"{run.names(pair)} time out at the same time", *map(run.timeout, pair))
     _ask_camps(run, camps)
     first, second = map(_await_votes(run, pair, term).count, pair)
     if not (first or second):
-        run.play("the others still hear from a leader, so no election begins")
-        return "The timeouts have started no election."
-    score = f"the votes for {run.name(pair[0])} and {run.name(pair[1])} were {first} to {second}"
-    run.play("each of the others answers the request that arrives first")
+        run.play("the others are still hearing from a leader, so no election starts")
+        return "The timeouts didn't start an election."
+    score = f"the vote between {run.name(pair[0])} and {run.name(pair[1])} was {first} to {second}"
+    run.play("the others each answer whichever request arrives first")
     is_decided = run.leader in pair and run.term(run.leader) == term
     run.settle()
     if is_decided:
         return f"Only one could win: {score}."
-    return f"Neither won: {score}.{' A later timeout decided.' if run.working_leader else ''}"
+    return (
+        f"Neither won: {score}.{' Another timeout led to a winner.' if run.working_leader else ''}"
+    )
 
 
 def _ask_camps(run: Recovery, camps: dict[int, list[int]]) -> None:
@@ -194,7 +196,7 @@ def _intercept(run: Recovery, is_wanted: Callable[[Flight], bool]) -> Flight:
     if run.is_whiteboard and (followers := run.peers(_current_leader(run))):
         perform(run.world, acts.Copy(run.leader, followers))
     flight = _await_flight(run, is_wanted)
-    _require(flight, "the leader reaches too few followers")
+    _require(flight, "the leader can't reach enough followers")
     assert flight is not None
     return flight
 
@@ -208,11 +210,9 @@ def _read_at_old_leader(run: Recovery) -> None:
         _end_faults(run)
         _running_followers(run)
         old = run.leader
-        run.play(
-            f"a partition separates {run.name(old)} from the others", acts.Partition(((old,),))
-        )
+        run.play(f"a partition cuts {run.name(old)} off from the others", acts.Partition(((old,),)))
     run.await_leader()
-    _require(run.working_leader, "the other servers cannot elect a new leader")
+    _require(run.working_leader, "the other servers can't elect a new leader")
     run.write()
     run.settle()
     client = run.send(read_command(world, world.cluster.options.machine), old)
@@ -229,7 +229,7 @@ def _retry_at_new_leader(run: Recovery) -> str:
         perform(run.world, acts.Wake(-command.client, leader, waits=True))
         run.await_entry(leader)
         run.play(
-            f"without a response, {run.name(command.client)} asks again, at {run.name(leader)}"
+            f"{run.name(command.client)} never got a response and retries with {run.name(leader)}"
         )
         run.await_copies(is_routine=True)
     return finding
@@ -254,7 +254,7 @@ def _lose_response(run: Recovery) -> Command:
 
     result = _intercept(run, lambda flight: bool(commands_of(flight)))
     (command,) = commands_of(result)
-    text = f"{run.name(leader)} commits, but its response to {run.name(result.target)} is lost"
+    text = f"{run.name(leader)} commits the entry, but its response to {run.name(result.target)} gets lost"
     run.play(text, acts.Drop(selector_of(result)))
     return command
 
@@ -282,10 +282,10 @@ def _uncopied_write(run: Recovery) -> Command:
         _end_faults(run)
         if run.texts or run.waiting or not (leader and _accept_next_request(run)):
             run.settle()
-        run.merge_scenes("First, all servers work together, until their logs match.")
+        run.merge_scenes("First, all the servers run normally until their logs match.")
         _running_followers(run)
         run.write()
-    _require(uncopied(), "no command waits for its copies")
+    _require(uncopied(), "no command is waiting to be replicated")
     return uncopied()[0]
 
 
@@ -311,9 +311,9 @@ def copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...]
         run.wait(lambda: unwanted() or not lacking(), 1)
         if not (unwanted() and run.leader == leader):
             break
-    _require(not lacking(), "the leader reaches too few followers")
-    copied = f"the entry reaches {run.names(followers)}, but no response arrives"
-    run.play(copied if followers else "the entry reaches no follower")
+    _require(not lacking(), "the leader can't reach enough followers")
+    copied = f"the entry reaches {run.names(followers)}, but no response comes back"
+    run.play(copied if followers else "the entry doesn't reach any followers")
 
 
 def _crash_with_copies(run: Recovery, *, most: int | None) -> str:
@@ -348,7 +348,9 @@ def _late_snapshot(run: Recovery) -> str:
         run.write()
         run.settle()
         compact = acts.Compact(_current_leader(run))
-        _require(not compact.why_not(run.world), "the leader has no entry for a new snapshot")
+        _require(
+            not compact.why_not(run.world), "the leader has no new entries to put in a snapshot"
+        )
         run.play(f"{run.name(run.leader)} takes a snapshot", compact)
         run.play(f"{run.name(follower)} restarts", acts.Restart(follower))
         run.merge_scenes(
@@ -366,21 +368,22 @@ def _deliver_late(run: Recovery, late: Flight, kind: str) -> str:
     run.settle()
     log = hosts[late.target].server.log
     run.play(f"now the old request reaches {follower}", acts.Deliver(selector_of(late)))
-    verb = "has not changed" if hosts[late.target].server.log == log else "has changed"
-    return f"The late request {verb} the log of {follower}."
+    verb = "didn't change" if hosts[late.target].server.log == log else "changed"
+    return f"The late request {verb} {follower}'s log."
 
 
 INCIDENTS = (
-    Incident("two candidates start at once", _two_candidates),
-    Incident("all servers crash and restart", _restart_all),
+    Incident("two servers time out at the same time", _two_candidates),
+    Incident("all the servers crash and restart", _restart_all),
     Incident(
-        "the leader crashes once one follower has a write", partial(_crash_with_copies, most=1)
+        "the leader crashes after a write reaches one follower", partial(_crash_with_copies, most=1)
     ),
     Incident(
-        "the leader crashes once a majority has a write", partial(_crash_with_copies, most=None)
+        "the leader crashes after a write reaches a majority",
+        partial(_crash_with_copies, most=None),
     ),
-    Incident("a write is retried at a new leader", _retry_at_new_leader),
-    Incident("the old leader misses a write and gets a read", _read_at_old_leader),
-    Incident("the copy of a write arrives after the next write", _late_entries),
-    Incident("the snapshot of a write arrives after the next write", _late_snapshot),
+    Incident("a client retries a write with a new leader", _retry_at_new_leader),
+    Incident("the old leader misses a write and then gets a read", _read_at_old_leader),
+    Incident("an old copy of an entry arrives after the next write", _late_entries),
+    Incident("an old snapshot arrives after the next write", _late_snapshot),
 )

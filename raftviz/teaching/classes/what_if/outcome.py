@@ -65,20 +65,20 @@ def _updated_followers(run: Recovery) -> list[int]:
 def _leadership(run: Recovery) -> str:
     if leader := run.working_leader:
         stale = [at for at in run.running if at != leader and run.has_role(at, Leader)]
-        unaware = f", but this news has not reached {run.names(stale)}" if stale else ""
-        return f"{run.name(leader)} leads{unaware}."
+        unaware = f", but the news hasn't reached {run.names(stale)}" if stale else ""
+        return f"{run.name(leader)} is the leader{unaware}."
     if not run.running:
-        return "No voter is running."
+        return "None of the voters are running."
     if any(reaches_majority(run.world, server) for server in run.running):
         return "No leader has a majority yet."
     needed = majority_text(run.members(run.leader or run.running[0]))
-    return f"No server reaches a majority, which needs {needed} servers."
+    return f"No server can reach a majority ({needed} servers)."
 
 
 def _results(run: Recovery) -> Iterator[str]:
     now = run.world.moment
     if broken := [r for r in (*receipts_at(now), *rival_receipts(now)) if r.is_broken]:
-        yield f"The response “{broken[0].text}” does not hold."
+        yield f"The response “{broken[0].text}” turned out to be false."
     by_result: dict[tuple[str, str], list[str]] = {}
     for command in run.commands:
         by_result.setdefault(_result(run, now, command), []).append(run.name(command.client))
@@ -87,29 +87,29 @@ def _results(run: Recovery) -> Iterator[str]:
     if not (broken or by_result) and any(receipt.entry for receipt in receipts_at(now)):
         holders = sorted({receipt.passenger for receipt in receipts_at(now)} - {""})
         if 0 < len(holders) <= _MOST_SEATS:
-            yield f"{listed(holders)} {'keep their seats' if holders[1:] else 'keeps the seat'}."
+            yield f"{listed(holders)} {'still have their seats' if holders[1:] else 'still has the seat'}."
         else:
-            yield "No confirmed request is lost."
+            yield "No acknowledged request was lost."
 
 
 def _result(run: Recovery, now: Moment, command: Command) -> tuple[str, str]:
     """Return what became of a request, as the predicate for one client and for several."""
     is_read = now.history.settings.options.blank.is_read(command.text)
     if command in run.waiting:
-        awaited = " for the result of a read" if is_read else ""
-        return f"still waits{awaited}", f"still wait{awaited}"
+        awaited = " for a read to finish" if is_read else ""
+        return f"is still waiting{awaited}", f"are still waiting{awaited}"
     receipt = receipt_for(now, command)
     words = f"the response “{receipt.text}”" if receipt else "an error"
     wrong = (found.event for found in run.checker.violations if found.property is LINEARIZABILITY)
     if receipt and is_read and receipt.number in wrong:
-        words = f"the outdated response “{receipt.text}”"
+        words = f"the stale response “{receipt.text}”"
     if receipt and receipt.passenger:
         host = max(run.world.hosts.values(), key=lambda host: host.server.last_applied)
         seats, skipped = run.executions(command, host)
         words = f"a ticket for {receipt.result}" if len(run.commands) <= _MOST_SEATS else "a ticket"
         if seats > 1:
-            words = f"{seats} seats, because these servers, unlike Raft, execute the repetition"
+            words = f"{seats} seats because, unlike Raft, these servers execute duplicates"
         elif skipped:
             seat = f" ({receipt.result})" if 1 < len(run.commands) <= _MOST_SEATS else ""
-            words = f"one seat{seat}, because the repeated booking is skipped"
-    return f"has {words}", f"each have {words}"
+            words = f"just one seat{seat} because the duplicate booking was skipped"
+    return f"got {words}", f"each got {words}"

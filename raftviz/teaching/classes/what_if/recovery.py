@@ -138,7 +138,7 @@ class Recovery(SceneRun):
             machine = self.world.cluster.options.machine
             client = self.send(next_command(self.world, machine, keeps_key=True), leader)
             self.await_entry(leader)
-            verb = "books at" if machine == "seats" else "writes to"
+            verb = "books a seat with" if machine == "seats" else "sends a write to"
             self.play(f"{self.name(client)} {verb} {self.name(leader)}")
 
     def await_leader(self) -> None:
@@ -180,16 +180,20 @@ class Recovery(SceneRun):
             self.go_on(partial(self._has_copied, leader, members), timeouts, leader)
             if (following := self.members(leader)) == members:
                 copies = [peer for peer in peers if hosts[peer].server.log != logs[peer]]
-                verb = "copies its log to" if copies else "sends heartbeats to"
+                verb = "replicates its log to" if copies else "sends heartbeats to"
                 receivers = self.names(copies or peers)
-                deed = f"{verb} {receivers}" if peers else "reaches no other server"
+                deed = f"{verb} {receivers}" if peers else "can't reach any other server"
                 if self.texts and peers and not has_rival and (is_routine or not copies):
                     self.extend_scene()
                 else:
                     self.play(f"{self.name(leader)} {deed}")
                 return
-            lists = "the old and the new voters" if following.outgoing else "only the new voters"
-            self.play(f"{self.name(leader)} copies its log, and then appends an entry with {lists}")
+            lists = (
+                "both the old and the new voters" if following.outgoing else "only the new voters"
+            )
+            self.play(
+                f"{self.name(leader)} replicates its log, then appends an entry that lists {lists}"
+            )
 
     def _has_copied(self, leader: int, members: Configuration) -> bool:
         """Return whether a leader has nothing more to send in this configuration."""

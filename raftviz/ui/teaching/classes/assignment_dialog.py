@@ -75,7 +75,7 @@ class AssignmentDialog(Dialog):
 
     def __init__(self, context: AppContext) -> None:
         """Create the tree of choices, its preview, and the list of an empty assignment."""
-        super().__init__("Set homework", context.window, width=920, height=660)
+        super().__init__("Assign homework", context.window, width=920, height=660)
         self._context, self._opened, self._opened_data = context, _NEW, b""
         self.path: Path | None = None
         """The file that was opened or saved last."""
@@ -96,7 +96,9 @@ class AssignmentDialog(Dialog):
         self.page = PageChoice(lambda plan: self._packed(plan, self._opened.slides))
         self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
         self._editing = push_button(
-            "Edit…", self.edit, tip="Edit your own question, or the topics of a test or of rounds."
+            "Edit…",
+            self.edit,
+            tip="Edit a question you wrote, or change the topics of a test or practice rounds.",
         )
         self._up = push_button("Move up", self.move_up)
         self._remove = push_button("Remove", self.remove)
@@ -105,13 +107,13 @@ class AssignmentDialog(Dialog):
         self._save.setProperty("primary", "true")
         write = push_button("Write a question…", self.write_question)
         tip = (
-            "Correct an assignment, also after students have handed in, or begin with a class plan."
+            "Fix an assignment, even after students have handed it in, or start from a class plan."
         )
         opening = push_button("Open an assignment…", self.ask_to_open, tip=tip)
         cancel = push_button("Cancel", self.reject)
         left = column_layout(
             None,
-            field_label("Tick what students must do", self.choices),
+            field_label("Choose what to assign", self.choices),
             (self.choices, 3),
             (self.preview, 2),
             row_layout(None, write, None),
@@ -156,7 +158,9 @@ class AssignmentDialog(Dialog):
         for number, slide in enumerate(self.slides):
             entry = QTreeWidgetItem(self.list, [_listed_title(slide)])
             if slide.points or target_of(slide) or question_of(slide):
-                points = SpinBox(0, MAX_POINTS, slide.points, "With 0 points, this is no homework.")
+                points = SpinBox(
+                    0, MAX_POINTS, slide.points, "An item with 0 points isn't part of the homework."
+                )
                 points.setAccessibleName(f"Points for {slide.title}")
                 points.valueChanged.connect(partial(self._set_points, number))
                 self.list.setItemWidget(entry, 1, points)
@@ -269,7 +273,7 @@ class AssignmentDialog(Dialog):
         """Ask for the name of the file, and save the assignment."""
         name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
         is_same = self._opened.has_points and self._title == self._opened.title
-        title = "Save your file. The page for students is saved beside it"
+        title = "Save your file (the students' page is saved next to it)"
         dialog = SaveDialog(self, title, {_KINDS: self.save}, needs_suffix=True)
         dialog.open(self._folder / (self.path.name if self.path and is_same else name))
 
@@ -291,13 +295,13 @@ class AssignmentDialog(Dialog):
         try:
             plan = read_plan(data := editable_bytes(path))
         except (OSError, ScriptError) as error:
-            self._fail(f"{path.name} was not opened: {getattr(error, 'strerror', None) or error}")
+            self._fail(f"Couldn't open {path.name}: {getattr(error, 'strerror', None) or error}")
             return
         self.page.is_wanted = plan.is_page or not plan.has_points
         plan = attrs.evolve(plan, is_page=self.page.is_wanted)
         self._opened, self.path, self.slides = plan, path.absolute(), [*plan.slides]
         self._opened_data = data
-        self.setWindowTitle(f"Correct {path.name}" if plan.has_points else "Set homework")
+        self.setWindowTitle(f"Edit {path.name}" if plan.has_points else "Assign homework")
         self.title.setText(plan.title)
         self._show_slides(0)
 
@@ -309,12 +313,12 @@ class AssignmentDialog(Dialog):
         if not path.name.lower().endswith(ENDING):
             path = path.with_name(path.name.removesuffix(".md").removesuffix(".plan") + ENDING)
             if path.exists():  # The file dialog has not asked about this name.
-                self._fail(f"{path.name} already exists; to replace it, choose its whole name")
+                self._fail(f"{path.name} already exists. To replace it, enter its full name")
                 return
         found: list[Correction] = []
         finished = [0.0]
         self._context.run_task(
-            "Saving the assignment …",
+            "Saving the assignment…",
             self._checking(path, found.append, finished.append),
             done=lambda: self._confirm(path, found[0]),
             failed=self._report,
@@ -359,7 +363,7 @@ class AssignmentDialog(Dialog):
             answers.append(("reword", "Save as rewording", partial(write, correction.reworded)))
         answers.append(("keep", "Keep editing", nothing))
         details = "\n\n".join(correction.sentences)
-        ConfirmDialog(f"Save the changes in {path.name}?", details, answers, self).open()
+        ConfirmDialog(f"Save your changes to {path.name}?", details, answers, self).open()
 
     def _write(self, path: Path, data: bytes) -> None:
         """Write the page first, because this can fail or be cancelled."""
@@ -367,7 +371,7 @@ class AssignmentDialog(Dialog):
         copies = copies_for_pictures(self.slides, (self.path or path).parent, path.parent)
         if taken := [copy for copy in copies if copy.replaces]:
             self._fail(
-                f"This folder has another file named {names_text(taken)}; choose another folder"
+                f"This folder already has a different file named {names_text(taken)}. Choose another folder"
             )
             return
         page = page_beside(path, assignment)
@@ -394,15 +398,15 @@ class AssignmentDialog(Dialog):
 
         where = "in a browser or in raftviz" if assignment.is_page else "in raftviz"
         details = (
-            f"Students open it {where}.\n\nKeep {path.name} to yourself: it shows the correct answers. "
-            f"You need it to grade and to correct the homework.\n\nBoth files are in {self.path.parent}"
+            f"Students open it {where}.\n\nDon't share {path.name}, because it contains the answers. You'll "
+            f"need it to grade or edit the homework.\n\nBoth files are in {self.path.parent}"
         )
-        advice = f"Give your students only {page.name}"
+        advice = f"Only give your students {page.name}"
         ConfirmDialog(advice, details, [("done", "Close", close)], self).open()
 
     def _report(self, error: Exception) -> None:
         reason = getattr(error, "strerror", None) or getattr(error, "message", error)
-        self._fail(f"The assignment was not saved: {reason}")
+        self._fail(f"Couldn't save the assignment: {reason}")
 
     def _fail(self, words: str) -> None:
         self.fault.setText(with_full_stop(words))
@@ -419,4 +423,6 @@ class AssignmentDialog(Dialog):
             go_on()
             return
         answers = ("discard", "Discard changes", go_on), ("keep", "Keep editing", nothing)
-        ConfirmDialog("Discard your changes?", "The assignment is not saved.", answers, self).open()
+        ConfirmDialog(
+            "Discard your changes?", "The assignment hasn't been saved.", answers, self
+        ).open()

@@ -8,7 +8,7 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
-@requires("Finish or close your homework first. A slide could reveal its answers.")
+@requires("Finish or close your homework first. A slide could give away the answers.")
 def _can_keep_story(context: AppContext) -> bool:
     return not context.get(LessonController).hides_solutions
 
@@ -32,7 +32,7 @@ def _set_homework(context: AppContext) -> None:
     context.open_dialog(AssignmentDialog(context))
 
 
-@requires("Present a slide first.")
+@requires("Start presenting a slide first.")
 def _presents_slide(context: AppContext) -> bool:
     plans = context.get(ClassPlans)
     return plans.is_presenting and bool(plans.reachable_slides)
@@ -59,24 +59,26 @@ def list_slides(context: AppContext) -> None:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
-        "add-slide", "Keep story as slide or lesson…", "File", ("S", "Insert"),
-        "Make a slide with a vote for your class, or a lesson for homework, from what you have played.",
+        "add-slide", "Save as slide or lesson…", "File", ("S", "Insert"),
+        "Turn what you just played into a slide with a poll for your class, or into a lesson for homework.",
         _keep_story, _can_keep_story,
     ),
     WindowCommand(
-        "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
-        "Choose lessons, exercises, a test and your own questions, give them points, and save one file for your students.",
+        "set-homework", "Assign homework…", "Lessons", ("Ctrl+8",),
+        "Pick lessons, exercises, a test, or your own questions. Then set the points and save a single file "
+        "for your students.",
         _set_homework,
     ),
     WindowCommand(
         "next-part", "Next slide", "Lessons", ("F12",),
-        "Show the next slide of the class plan, such as the next lesson.",
+        "Go to the next slide or lesson in the class plan.",
         lambda c: c.get(ClassPlans).next_slide(),
         requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
     ),
     WindowCommand(
         "what-if", "Presenter: what if…", "Lessons", ("/",),
-        "Answer a question of the class on a copy of the slide, or find a slide by its title. Digits choose, and Esc returns to the slide.",
+        "Try out a student's question on a copy of the slide, or find a slide by its title. Use the number "
+        "keys to choose and Esc to go back.",
         _ask_what_if, _presents_slide,
     ),
 )  # fmt: skip

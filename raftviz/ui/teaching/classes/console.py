@@ -33,7 +33,7 @@ _COMMANDS = (
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 
-AT_END = "Esc twice: end the presentation."
+AT_END = "Press Esc twice to end the presentation."
 
 _COPY_MS = 150
 """The delay until the picture on the projector is copied, so that the class sees a change first."""
@@ -82,7 +82,7 @@ class Console(QWidget):
         self.bar = WhatIfBar(context, show.detours, self.cluster.stage)
         self.bar.line.set_points(self.title.font().pointSizeF())
         self._because = text_label()
-        self._answer_card = StepCard("Right answer (only here)")
+        self._answer_card = StepCard("Right answer (only you see this)")
         self._answer_card.add(self.answer, self._because)
         self._answered: object = None
         page, notes = QWidget(), PageArea()
@@ -156,7 +156,7 @@ class Console(QWidget):
         self.title.setText("  ·  ".join(filter(None, (show.slide.title, show.detours.warning))))
         self.keys.setText(self._keys_text)
         self._show_sentence()
-        note = note_of(self._plans, self._lessons) or "*This slide has no note.*"
+        note = note_of(self._plans, self._lessons) or "*This slide has no notes.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():
             set_html(self.note, html)
         later = show.slides[show.number + 1 :]
@@ -179,7 +179,7 @@ class Console(QWidget):
         if show.is_at_end:
             key = AT_END
             if show.number + 1 < len(show.slides):
-                key += f" {native_keys('F12')} shows the reserve."
+                key += f" {native_keys('F12')} shows the backup slides."
         elif show.wrong_answer.offers_story:
             key += f" {PLAYS_STORY}."
         how = "press /" if show.detours.is_voting() else "click a server"
@@ -243,7 +243,9 @@ class Console(QWidget):
         self._answered = shown, question, bool(waiting)
         value = waiting.correct.value if waiting else shown.correct_answer(question)
         self.answer.setText(
-            "No answer is right in this run." if value is None else answer_prose(question, value)
+            "None of the answers is right in this run."
+            if value is None
+            else answer_prose(question, value)
         )
         self._because.setText(without_markup(question.because))
         self._because.setVisible(bool(question.because))

@@ -24,7 +24,7 @@ def ask_for_decks(context: AppContext) -> None:
     """Ask for PDF files or pictures, and add them to the open class plan, or to a new one."""
     kinds = f"PDF files and pictures ({' '.join(f'*{ending}' for ending in SLIDE_ENDINGS)})"
     folder = context.get(DocumentController).folder
-    dialog = QFileDialog(context.window, "Add a PDF file or pictures", folder, kinds)
+    dialog = QFileDialog(context.window, "Add a PDF or pictures", folder, kinds)
     dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)
     dialog.filesSelected.connect(lambda names: add_decks(context, names))
     context.open_dialog(dialog)
@@ -35,8 +35,8 @@ def _copy_beside_plan(path: Path, folder: Callable[[], Path]) -> str:
         return place_in(folder(), path)
     except OSError as error:
         raise SlideError(
-            f"“{path.name}” cannot be copied into the folder of the plan "
-            f"({error.strerror or error}); save the plan in another folder"
+            f"couldn't copy “{path.name}” to the plan's folder ({error.strerror or error}). Save the plan in a "
+            "different folder"
         ) from error
 
 
@@ -55,7 +55,7 @@ def add_decks(context: AppContext, names: Sequence[str]) -> None:
                 found.append(title)
                 yield
         if (count := count + sum(map(len, titles.values()))) > MAX_SLIDES:
-            raise SlideError(f"the plan would have {count} slides, but at most {MAX_SLIDES} fit")
+            raise SlideError(f"the plan would have {count} slides, but the limit is {MAX_SLIDES}")
         for path, found in titles.items():
             name = _copy_beside_plan(path, folder)
             for page, title in enumerate(found, 1):
@@ -69,9 +69,11 @@ def add_decks(context: AppContext, names: Sequence[str]) -> None:
             plans.show.open(plans.show.number)
 
     context.run_task(
-        "Reading the pages …",
+        "Reading the pages…",
         reading(),
         done=add,
-        failed=lambda error: context.controller.show_open_failure(f"No slide was added: {error}."),
+        failed=lambda error: context.controller.show_open_failure(
+            f"No slides were added: {error}."
+        ),
         failures=(SlideError,),
     )

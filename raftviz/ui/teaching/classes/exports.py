@@ -50,12 +50,12 @@ def _with_slides(
                 yield from take(shown, with_picture(prepared, picture)) or ()
             except (SlideError, ScriptError) as error:
                 raise SlideError(
-                    f"nothing was saved, because of slide {number}: {error}"
+                    f"nothing was saved because slide {number} has a problem: {error}"
                 ) from error
             yield
 
     context.run_task(
-        "Reading the slides …",
+        "Reading the slides…",
         working(),
         done=lambda: done(plan.title),
         failed=lambda error: context.controller.show_status(as_sentence(str(error))),
@@ -101,11 +101,11 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
             logs = [page.without_ring for page in pages]
             kinds = {
                 "PDF (*.pdf)": partial(save, pages),
-                "Only the logs, as PDF (*.pdf)": partial(save, logs),
+                "PDF with only the logs (*.pdf)": partial(save, logs),
             }
             context.ask_for_file_and_kind("Export PDF pages", kinds, name)
         else:
-            context.controller.show_status("Only a slide with a cluster has stops to export.")
+            context.controller.show_status("Only slides with a cluster have stops to export.")
 
     _with_slides(context, plans, take, done, row)
 
@@ -120,6 +120,8 @@ def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
         if shared.runs:
             save_page(context, title, shared.runs)
         else:
-            context.controller.show_status("A page needs at least one slide with a cluster.")
+            context.controller.show_status(
+                "To share a page, you need at least one slide with a cluster."
+            )
 
     _with_slides(context, plans, shared.add, done)

@@ -23,7 +23,7 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.teaching.classes.quiz_dialog import quiz_slide
 
-NEEDS_WINDOW = "Needs the window"
+NEEDS_WINDOW = "Needs the app"
 
 _POINTS = 3
 """The points that a lesson or an exercise gives, until the teacher changes them."""
@@ -83,17 +83,17 @@ class HomeworkChoices(QTreeWidget):
         self.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
         self.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
         self.setItemDelegate(_OutlinedTicks(self))
-        self.setAccessibleName("What students can do")
+        self.setAccessibleName("Items you can assign")
         self.entries: dict[str, QTreeWidgetItem] = {}
         self._slides: dict[QTreeWidgetItem, Slide] = {}
         self.contents: dict[QTreeWidgetItem, tuple[Lesson, Sequence[LessonStep]]] = {}
         """The lesson and the steps for which an entry stands."""
         root = self.invisibleRootItem()
-        self._offer(root, quiz_slide(Selection()), "A test on topics that you choose…")
+        self._offer(root, quiz_slide(Selection()), "A test on topics you choose…")
         self._offer(
-            root, quiz_slide(Selection(is_practice=True)), "Rounds on topics that you choose…"
+            root, quiz_slide(Selection(is_practice=True)), "Practice rounds on topics you choose…"
         )
-        exercises = self._heading("Exercises of Write Raft")
+        exercises = self._heading("Write Raft exercises")
         parts: dict[str, QTreeWidgetItem] = {}
         for lesson in lessons:
             if any(step.has_work for step in lesson.steps):
@@ -133,7 +133,7 @@ class HomeworkChoices(QTreeWidget):
         entry.setCheckState(0, Qt.CheckState.Unchecked)
         if need:
             entry.setText(1, NEEDS_WINDOW)
-            entry.setToolTip(1, f"This item {need}, so a browser cannot offer it.")
+            entry.setToolTip(1, f"This item {need}, so students can't do it in a browser.")
         self._slides[entry] = slide
         return entry
 

@@ -32,14 +32,14 @@ class OwnQuestionDialog(ScrollingDialog):
         self.shuffle = CheckBox("Shuffle the answers")
         self.shuffle.setChecked(old.is_shuffled)
         self.misconceptions = [
-            QLineEdit(placeholderText="Optional. What is wrong about this answer?")
+            QLineEdit(placeholderText="What's wrong with this answer? (optional)")
             for _ in self.form.answers
         ]
         self._labels = [field_label("", field) for field in self.misconceptions]
         for field, answer in zip(self.misconceptions, old.answers, strict=False):
             field.setText(answer.misconception)
         self.note = text_label(
-            "A student who chooses a wrong answer sees its misconception word for word.",
+            "Students who pick a wrong answer will see its misconception exactly as you write it.",
             tone="muted",
         )
         self.fault = text_label(tone="broken")

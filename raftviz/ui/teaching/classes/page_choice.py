@@ -21,10 +21,13 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.teaching.classes.homework_choices import target_of
 
 _IN_BROWSER = (
-    "Only questions give points, also in raftviz. Tasks, such as “Crash the leader”, give none. "
-    f"Tests and rounds have {PAGE_VARIANTS} variants."
+    "Only questions earn points, even in raftviz. Tasks like “Crash the leader” don't. Tests and practice "
+    f"rounds come in {PAGE_VARIANTS} versions."
 )
-_IN_WINDOW = f"Students open their file in raftviz. Questions and tasks give points. Tests and rounds have {POOL_SIZE} variants."
+_IN_WINDOW = (
+    "Students open their file in raftviz. Both questions and tasks earn points. Tests and practice rounds "
+    f"come in {POOL_SIZE} versions."
+)
 
 
 class PageChoice(QWidget):
@@ -36,7 +39,7 @@ class PageChoice(QWidget):
         self._needs: dict[tuple[str, ...], str] = {}
         self.is_wanted = True
         """The teacher's choice. The box shows it, unless an item needs the window."""
-        self.box = CheckBox("Students can also answer in a browser, such as on a tablet")
+        self.box = CheckBox("Students can also answer in a browser (on a tablet, for example)")
         self.rules = text_label(tone="muted")
         column_layout(self, self.box, self.rules, margins=0, spacing=4)
         self.box.clicked.connect(self._take_choice)
@@ -51,7 +54,7 @@ class PageChoice(QWidget):
         self.box.setEnabled(not needs)
         self.box.setChecked(self.is_wanted and not needs)
         rules = _IN_BROWSER if self.box.isChecked() else _IN_WINDOW
-        self.rules.setText(f"{needs[0]}, so it needs the window. {rules}" if needs else rules)
+        self.rules.setText(f"{needs[0]}, so it needs the app. {rules}" if needs else rules)
 
     def window_need(self, slide: Slide) -> str:
         """Return why a browser cannot offer this item, or an empty text."""
@@ -102,7 +105,7 @@ def save_page(
             raise ShareError(f"{page.path.name}: {error.strerror or error}") from error
 
     context.run_task(
-        "Saving the page for students …",
+        "Saving the students' page…",
         writing(),
         done=done,
         failed=failed,

@@ -131,7 +131,7 @@ class ClassPlans(QObject):
             data = editable_bytes(Path(name))
             plan = read_plan(data)
         except (OSError, ScriptError) as error:
-            message = f"The class plan {name} was not opened: {_reason(error)}"
+            message = f"Couldn't open the class plan {name}: {_reason(error)}"
             self._context.controller.show_open_failure(with_full_stop(message))
             return
         with self._context.actions.batch():
@@ -236,7 +236,7 @@ class ClassPlans(QObject):
                 self.history.clear()  # An older version would delete the changes by hand.
                 self._take(plan, min(self.show.number, len(plan.slides) - 1))
         except (OSError, ScriptError) as error:
-            self._say(f"The slides stay as they are. {self.path.name}: {_reason(error)}")
+            self._say(f"Couldn't reload the slides from {self.path.name}: {_reason(error)}")
 
     # Change the plan
 
@@ -291,8 +291,8 @@ class ClassPlans(QObject):
             plan = read_plan(data)
         except ScriptError as error:
             is_full = len(slides) > MAX_SLIDES
-            reason = f"it can have at most {MAX_SLIDES} slides" if is_full else error.message
-            self._say(refusal := f"The class plan was not changed: {reason}")
+            reason = f"it can't have more than {MAX_SLIDES} slides" if is_full else error.message
+            self._say(refusal := f"Couldn't change the class plan: {reason}")
             return refusal
         self._take_saved(plan, number)
         self._save(plan.title, data)
@@ -334,7 +334,7 @@ class ClassPlans(QObject):
 
             self._context.save_file(path, write)
             if written:
-                self._say(f"The class plan was saved in {path}. {copied_text(written)}")
+                self._say(f"Saved the class plan to {path}. {copied_text(written)}")
 
         needed = self._copies_for(path.absolute().parent, self._context.preferences.lesson_folders)
         confirm_copies(
@@ -363,7 +363,7 @@ class ClassPlans(QObject):
         copies = [copy for copy in needed if not copy.replaces]
         others = names_text(copy for copy in needed if copy not in copies)
         self._write(next(_free_paths(folder, title)), data, copies)
-        kept = others and f"The plan now shows other files with the same names: {others}."
+        kept = others and f"The plan now shows different files that have the same names: {others}."
         return f"{copied_text(copies)} {kept}".strip()
 
     def _write(self, path: Path, data: bytes, copies: Sequence["FileCopy"] = ()) -> None:
@@ -405,25 +405,25 @@ class ClassPlans(QObject):
             for path in self._own_path():
                 if not path_exists(str(path)) or read_plan_bytes(path) == self._data:
                     self._write(path, data)
-                    self._say(f"The class plan was saved in {path}")
+                    self._say(f"Saved the class plan to {path}")
                     return
-                fault = f"Another program has changed {path.name}. "
+                fault = f"Another program changed {path.name}. "
         except OSError as error:
-            fault = f"{self.path} cannot be written: {_reason(error)}. "
+            fault = f"Couldn't write to {self.path}: {_reason(error)}. "
         folders = self._context.preferences.folder_for_own_files, spare_folder
         for folder in folders[: 2 if self.spare_folder else 1]:
             try:
                 about = self._write_new(folder(), title, data)
             except OSError as error:
-                fault = fault or f"Your lessons folder cannot be written: {_reason(error)}. "
+                fault = fault or f"Couldn't write to your lessons folder: {_reason(error)}. "
             else:
-                self._say(f"{fault}The class plan was saved in {self.path}. {about}".rstrip())
+                self._say(f"{fault}Saved the class plan to {self.path}. {about}".rstrip())
                 return
-        self._say(f"{fault}To keep the slides, click More below them, and choose “Save as…”")
+        self._say(f"{fault}To keep your slides, click More below the list and choose “Save as…”")
         if not self.is_presenting:
             self._context.get(DocumentController).ask(
-                "The class plan could not be saved.",
-                f"{fault}Unless you save the plan elsewhere, your changes are lost when you close it.",
+                "Couldn't save the class plan.",
+                f"{fault}Save the plan somewhere else, or you'll lose your changes when you close it.",
                 ("save-elsewhere", "Save as…", self.ask_for_file),
                 ("close", "Continue without saving", nothing),
             )

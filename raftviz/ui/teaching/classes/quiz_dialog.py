@@ -65,7 +65,9 @@ class QuizDialog(Dialog):
         for name, box in self.topics.items():
             box.setChecked(name in old.topics)
             box.toggled.connect(self._show_sample)
-        self.count = SpinBox(1, MOST_QUESTIONS, old.questions, f"The number of {nouns}.")
+        self.count = SpinBox(
+            1, MOST_QUESTIONS, old.questions, f"How many {nouns} each student gets."
+        )
         self.count.valueChanged.connect(self._show_sample)
         self.preview = PageBrowser("Preview")
         # As the parent of the document, the browser would replace its pictures by empty ones.
@@ -80,7 +82,9 @@ class QuizDialog(Dialog):
         self.ok.setProperty("primary", "true")
         other = push_button("Another student", self._show_another)
         other.setAutoDefault(False)
-        about = f"The student id determines the clusters in the {nouns}. Only first answers count."
+        about = (
+            f"The clusters in the {nouns} depend on the student ID. Only the first answer counts."
+        )
         left = column_layout(
             None,
             field_label("Topics", self.topics[TOPIC_NAMES[0]]),
@@ -90,7 +94,7 @@ class QuizDialog(Dialog):
             None,
             spacing=10,
         )
-        heading = field_label(f"The {nouns} of a sample student, with the answers", self.preview)
+        heading = field_label(f"One student's {nouns}, with answers", self.preview)
         right = column_layout(None, row_layout(None, (heading, 1), other), (self.preview, 1))
         column_layout(
             self,
@@ -131,9 +135,9 @@ class QuizDialog(Dialog):
         self.ok.setEnabled(bool(chosen.topics))
         self.preview.clear()
         self.preview.setPlaceholderText(
-            f"Preparing the {chosen.question_noun}s …"
+            f"Preparing the {chosen.question_noun}s…"
             if chosen.topics
-            else "Tick at least one topic."
+            else "Select at least one topic."
         )
         if chosen.topics:
             self._background.begin(self._sampling(self._result()))
@@ -148,7 +152,8 @@ class QuizDialog(Dialog):
         parts = [f"<p>{escape(_needed_lessons(lesson))}</p>"]
         if (chosen := self._chosen).questions < len(chosen.topics):
             parts.insert(
-                0, f"<p><b>To cover all ticked topics, choose more {chosen.question_noun}s.</b></p>"
+                0,
+                f"<p><b>Add more {chosen.question_noun}s to cover all the topics you selected.</b></p>",
             )
         for step in lesson.steps:
             parts += _question_html(
@@ -162,7 +167,7 @@ def _needed_lessons(test: Lesson) -> str:
     """Return a sentence that names the lessons which explain the questions of a test."""
     names = {question.lesson for step in test.steps for question in step.predictions}
     titles = (f"“{lesson.title}”" for lesson in shipped_summaries() if lesson.name in names)
-    return f"Lessons that students need: {', '.join(titles)}."
+    return f"Students will need these lessons: {', '.join(titles)}."
 
 
 def _question_html(lesson: Lesson, step: LessonStep, part: StepPart, ratio: float) -> Iterator[str]:

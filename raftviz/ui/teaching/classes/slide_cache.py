@@ -108,8 +108,8 @@ class SlideCache(QObject):
         run = prepared.run if prepared and prepared.text else None
         if run is not None and self._lessons.active.is_open_homework(run.lesson):
             raise SlideError(
-                f"“{run.lesson.title}” gives points in the open homework, and a slide shows its "
-                "solutions. Close the homework first"
+                f"“{run.lesson.title}” is part of the homework you have open, and a slide would show the "
+                "answers. Close the homework first"
             )
         return prepared
 

@@ -62,7 +62,7 @@ class StepQuestionDialog(_FormDialog):
     chosen = Signal(object)
 
     def __init__(self, parent: QWidget, chooser: QuestionChooser, current: Question | None) -> None:
-        super().__init__("Question at this step", parent, "OK")
+        super().__init__("Question for this step", parent, "OK")
         self.question, self._current, self._is_submitted = chooser, current, False
         self.form.addRow("Ask", chooser)
         self.buttons.accepted.connect(self.submit)
@@ -102,13 +102,13 @@ class TextSlideDialog(_FormDialog):
         super().__init__(title, context.window, button)
         self._slide, self._save, self._question = slide, save, question
         self.title = QLineEdit(slide.title, maxLength=300)
-        self.title.setPlaceholderText(slide.title or "The text that the class sees")
+        self.title.setPlaceholderText(slide.title or "What the class will see")
         self.note = QPlainTextEdit(slide.note, tabChangesFocus=True)
-        self.note.setPlaceholderText("Only you see this note.")
+        self.note.setPlaceholderText("Only you can see these notes.")
         self.note.setFixedHeight(5 * self.fontMetrics().lineSpacing())
         self.minutes = SpinBox(0, 999, slide.minutes)
         self.form.addRow("Title", self.title)
-        self.form.addRow("Note", self.note)
+        self.form.addRow("Notes", self.note)
         self.form.addRow("Minutes", self.minutes)
         self.question = QuestionChooser(None, question)
         if is_text_slide(slide) and (question or not slide.directives):
@@ -121,7 +121,7 @@ class TextSlideDialog(_FormDialog):
         slide, question = self._slide, self.question.question()
         title = self.title.text().strip() or slide.title or (question.question if question else "")
         if not title:
-            raise ShareError("write the text that the class sees")
+            raise ShareError("enter the text you want the class to see")
         minutes, note = self.minutes.value(), self.note.toPlainText()
         slide = attrs.evolve(slide, minutes=minutes, title=title, note=note, source="")
         if question is not self._question:

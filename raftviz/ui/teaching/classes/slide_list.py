@@ -116,11 +116,11 @@ class SlideList(QToolBar):
         add, more = QPushButton("Add slide"), QPushButton("More")
         add.setMenu(self.adding)
         more.setMenu(self.more)
-        self.from_start = push_button("Show from the start", show.present_from_start)
+        self.from_start = push_button("Present from the start", show.present_from_start)
         self.from_start.setProperty("primary", "true")
         self.from_here = push_button("", context.actions["present"].trigger)
         about = text_label(
-            "New slides follow the selected one. Drag a slide to move it. Double-click it to edit it.",
+            "New slides go after the selected one. Drag a slide to move it, or double-click to edit it.",
             tone="muted",
         )
         page = QWidget()
@@ -152,8 +152,8 @@ class SlideList(QToolBar):
         self.show()
         minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
         self._title.setText(plan.title)
-        self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
-        self.from_here.setText(native_keys(f"Show from slide {show.number + 1}   F11"))
+        self.time.setText(show.progress_text if show.has_begun else f"{minutes} total")
+        self.from_here.setText(native_keys(f"Present from slide {show.number + 1}   F11"))
         # The items stay, because the teacher can be dragging one while the previews arrive.
         while self.list.count() > len(show.slides):
             self.list.takeItem(self.list.count() - 1)
@@ -171,7 +171,7 @@ class SlideList(QToolBar):
             cache.faults.get(slide.content),
             cache.previews.get(slide.content, self._blank),
         )
-        about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+        about = "⚠ can't be shown" if fault else f"{slide.minutes} min"
         if cache.problem_of(slide) and not fault:
             about += " · ⚠ wrong page?" if cache.moved_page(slide) else " · ⚠ incomplete"
         item.setText(f"{number} · {about}\n{slide.title[:70]}")
@@ -188,7 +188,7 @@ class SlideList(QToolBar):
         menu.clear()
         for old in menu.findChildren(QMenu):
             old.deleteLater()
-        menu.addAction("Ready live slides").setEnabled(False)
+        menu.addAction("Ready-made live slides").setEnabled(False)
         plans = [read_plan(path.read_bytes()) for path in plans_in(shipped_folder())]
         for plan in sorted(plans, key=lambda plan: len(plan.slides) > 1):
             group = menu.addMenu(literal(plan.title)) if len(plan.slides) > 1 else menu

@@ -25,7 +25,7 @@ class StepPreview(PageBrowser):
     def __init__(self, theme: Theme) -> None:
         super().__init__("Preview", margin=8)
         self._theme = theme
-        self.setPlaceholderText("Click a lesson or a step to read it here.")
+        self.setPlaceholderText("Click a lesson or step to preview it here.")
 
     def show_steps(self, lesson: Lesson, steps: Sequence[LessonStep]) -> None:
         """Show these steps of a lesson."""
@@ -56,7 +56,7 @@ class StepDialog(Dialog):
     def __init__(
         self, parent: QWidget, lesson: Lesson, theme: Theme, add: Callable[[Slide], object]
     ) -> None:
-        super().__init__(f"Add a step of “{lesson.title}”", parent, width=780, height=460)
+        super().__init__(f"Add a step from “{lesson.title}”", parent, width=780, height=460)
         steps = lesson.steps
         self.list, self.preview = QListWidget(), StepPreview(theme)
         self.list.setAccessibleName("Steps")

@@ -23,8 +23,8 @@ from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_belie
 from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 
-SEARCHING = "raftviz is searching for the effects …"
-OTHER_CLUSTER = "This is another cluster."
+SEARCHING = "Working out what would happen…"
+OTHER_CLUSTER = "This is a different cluster."
 
 
 def story_details(run: LessonRun) -> Details:
@@ -46,13 +46,13 @@ def following_answer(
         belief = asked.question.belief(value)
         own = yield from of_belief_here(home, asked.start, belief, details)
         story = own or of_belief(home, belief, details, OTHER_CLUSTER)
-        opening = f"{story.opening} Suppose that {belief_text(belief)}."
+        opening = f"{story.opening} Suppose {belief_text(belief)}."
     else:
         found = yield from find_consequence(home.checker, asked.start, decision, int(value))
         story = of_decision(home, asked.start, decision, found, answer_name, details)
         story = _judged(story, asked, int(value))
-        suppose = "Suppose" if asked.is_open else "We go back, and suppose"
-        opening = story.opening if found.yours.past else f"{suppose} that the answer is “{answer}”."
+        suppose = "Suppose" if asked.is_open else "Let's go back and suppose"
+        opening = story.opening if found.yours.past else f"{suppose} the answer is “{answer}”."
     story.run.spoilers.is_slide = True
     outcome = idea.ending if idea else f"“{answer}” is wrong. {asked.solution}"
     return attrs.evolve(story, opening=opening, outcome=outcome)

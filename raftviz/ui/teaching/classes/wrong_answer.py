@@ -26,7 +26,7 @@ from raftviz.ui.teaching.classes.vote_stories import (
 from raftviz.ui.teaching.classes.what_if.detours import BACK
 
 SAME_MOVES = "The same moves under Raft"
-PLAYS_STORY = "Space plays the story"
+PLAYS_STORY = "Press Space to play the story"
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:

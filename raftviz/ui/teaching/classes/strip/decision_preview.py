@@ -17,7 +17,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 _PAUSE_MS = 30
 """The search leaves half of the time to the pictures of the strip."""
 
-_RESULTS: dict[Kind, str] = {"harm": "harm", "delay": "a delay", "none": "no harm and no delay"}
+_RESULTS: dict[Kind, str] = {"harm": "harm", "delay": "a delay", "none": "no harm or delay"}
 
 
 class DecisionPreview(QWidget):
@@ -38,7 +38,7 @@ class DecisionPreview(QWidget):
             self._asked = ()
         elif (asked := (prediction.known.count, prediction.question.question)) != self._asked:
             self._asked = asked
-            self.label.setText("Trying the wrong answers …")
+            self.label.setText("Trying the wrong answers…")
             self.search.begin(self._searching(slide_run.session, prediction))
         self.setVisible(bool(self._asked))
 
@@ -52,5 +52,5 @@ class DecisionPreview(QWidget):
                 found = yield from find_consequence(
                     session.checker, prediction.asked, posed.decision, int(answer)
                 )
-                sentences.append(f"The wrong answer “{words}” will show {_RESULTS[found.kind]}.")
+                sentences.append(f"The wrong answer “{words}” leads to {_RESULTS[found.kind]}.")
         self.label.setText(" ".join(sentences))

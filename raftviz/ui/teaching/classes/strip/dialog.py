@@ -45,9 +45,9 @@ from raftviz.ui.teaching.classes.strip.stop_row import StopRow
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.question_chooser import QuestionChooser
 
-PLAYED = "What you have played"
-VOTE_REMOVED = "This change has removed a vote. Undo restores it."
-NO_POINTS = "Homework needs a question: add one, and save the lesson again."
+PLAYED = "What you played"
+VOTE_REMOVED = "That change removed a poll. Click Undo to bring it back."
+NO_POINTS = "To use it as homework, add a question and save the lesson again."
 
 
 class StoryStrip(Dialog):
@@ -67,7 +67,7 @@ class StoryStrip(Dialog):
         *,
         is_restored: bool = False,
     ) -> None:
-        title = "Keep this story" if sources else "Edit slide"
+        title = "Save this story" if sources else "Edit slide"
         super().__init__(title, context.window, width=1188, height=700)
         self._context, self._save, self._sources = context, save, sources
         self._saved, self._lesson_name, self._news = draft, "", ""
@@ -91,10 +91,12 @@ class StoryStrip(Dialog):
     def _form(self) -> QFormLayout:
         self.contents = ComboBox("Contents", [(text, text) for text in self._sources])
         self.title, self.minutes = QLineEdit(maxLength=300), SpinBox(0, 999, 0)
-        self.note = QPlainTextEdit(tabChangesFocus=True, placeholderText="Only you see this note.")
+        self.note = QPlainTextEdit(
+            tabChangesFocus=True, placeholderText="Only you can see these notes."
+        )
         self.note.setMinimumHeight(2 * self.fontMetrics().lineSpacing())
         self.note.setMaximumHeight(6 * self.fontMetrics().lineSpacing())
-        self.other_answer = CheckBox("After the answer, play the wrong one")
+        self.other_answer = CheckBox("Play the wrong answer after the right one")
         self.preview = DecisionPreview()
         self._known_texts = self._texts
         form = QFormLayout()
@@ -102,7 +104,7 @@ class StoryStrip(Dialog):
         form.setRowVisible(self.contents, len(self._sources) > 1)
         form.addRow("Title", self.title)
         form.addRow("Minutes", self.minutes)
-        form.addRow("Note", self.note)
+        form.addRow("Notes", self.note)
         form.addRow("", column_layout(None, self.other_answer, self.preview))
         return form
 
@@ -124,11 +126,13 @@ class StoryStrip(Dialog):
         begin = partial(self._change_step, Story.beginning_at)
         end = partial(self._change_step, Story.ending_at)
         return FlowRow(
-            self._button("begin", "Begin here", begin, "Begin the story at the selected step."),
+            self._button("begin", "Start here", begin, "Start the story at the selected step."),
             self._button("end", "End here", end, "End the story at the selected step."),
-            self._button("leave-out", "", self._toggle_step, "Set whether the slide pauses here."),
+            self._button(
+                "leave-out", "", self._toggle_step, "Choose whether the slide pauses at this step."
+            ),
             self._button("question", "", self._choose_question, "Choose or write a question."),
-            self._menu_button("run-on", "Run on", self._fill_endings),
+            self._menu_button("run-on", "Keep running", self._fill_endings),
             self._menu_button(
                 "options",
                 "Options",
@@ -137,7 +141,7 @@ class StoryStrip(Dialog):
         )
 
     def _foot(self) -> QHBoxLayout:
-        tip = "Save the story as a lesson, which you can set as homework."
+        tip = "Save the story as a lesson that you can assign as homework."
         foot = row_layout(
             None,
             self._button("undo", "Undo", partial(self.apply, self.edits.undone)),
@@ -145,7 +149,7 @@ class StoryStrip(Dialog):
             (self.message, 1),
             self._button("cancel", "Cancel", self.reject),
             self._button("lesson", "Save as lesson", partial(self.apply, self._saving_lesson), tip),
-            self._button("homework", "Set as homework…", self._set_homework),
+            self._button("homework", "Assign as homework…", self._set_homework),
             self._button("save", "Add slide" if self._sources else "Save", self.submit),
             spacing=8,
         )
@@ -230,7 +234,7 @@ class StoryStrip(Dialog):
         self.preview.show_slide_run(self.row.step.part.prepared.slide_run)
         self.picture.show_picture(card.picture.picture, is_pale=not card.is_kept)
         buttons["leave-out"].setText("Leave out" if card.is_kept else "Put back")
-        buttons["question"].setText("Change question…" if card.is_vote else "Other question…")
+        buttons["question"].setText("Change question…" if card.is_vote else "Add question…")
         for first, second in pairwise((buttons["options"], card, card.sentence, card.ask)):
             self.setTabOrder(first, second)
 
@@ -309,10 +313,10 @@ class StoryStrip(Dialog):
             folder = self._context.preferences.folder_for_own_files()
         except OSError as error:
             reason = error.strerror or error
-            raise SlideError(f"your lessons folder cannot be written: {reason}") from error
+            raise SlideError(f"couldn't write to your lessons folder: {reason}") from error
         path = yield from saving_lesson(draft, folder)
         self._saved, self._lesson_name = draft, path.stem
-        self._news = f"The lesson was saved in {path}."
+        self._news = f"Saved the lesson to {path}."
         if draft.parts[0].asked is None:
             self._news += f" {NO_POINTS}"
         self._context.get(LessonController).changed.emit()
@@ -347,12 +351,12 @@ class StoryStrip(Dialog):
         answers = (
             ("save", self.buttons["save"].text(), partial(self.apply, saving)),
             ("discard", "Discard changes", close),
-            ("cancel", "Continue editing", nothing),
+            ("cancel", "Keep editing", nothing),
         )
-        details = "If you discard them, your cluster and your class plan stay as they are."
+        details = "Discarding them won't affect your cluster or your class plan."
         if self._lesson_name:
-            details = f"The saved lesson stays, but no slide has these changes yet. {details}"
-        ConfirmDialog("Keep your changes to this story?", details, answers, self).open()
+            details = f"The lesson is saved, but these changes aren't on a slide yet. {details}"
+        ConfirmDialog("Save your changes to this story?", details, answers, self).open()
 
     def unsaved_text(self) -> str:
         """Return the automatic copy of the story, with unfinished texts. Without changes, it is empty."""
@@ -392,12 +396,12 @@ def _hint(draft: Story) -> str:
     if len(draft.kept) <= last - first:
         steps = f"{len(draft.kept)} of the {steps}"
     slides = f"{len(draft.parts)} slides show" if draft.parts[1:] else "The slide shows"
-    return f"{slides} {steps}. Click a sentence to rewrite it."
+    return f"{slides} {steps}. Click a caption to edit it."
 
 
 def _unused_sentences(draft: StoryDraft) -> str:
     """Return the sentences whose stops are gone, so that the teacher can copy them."""
     names, sentences = {stop.name for stop in draft.steps}, draft.choices.sentences
     lines = [f"{name}: {text}" for name, text in sentences.items() if name not in names]
-    heading = "These stops no longer exist. Their sentences stay in the plan's file:"
+    heading = "These stops no longer exist, but their captions are still in the plan file:"
     return " ".join((heading, *lines)) if lines and draft.prepared.unknown_stops else ""

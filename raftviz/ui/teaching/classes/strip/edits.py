@@ -12,7 +12,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 
 StoryEdit = Callable[[Story], StoryChange | Story]
 
-_FAILED = "This change failed because of an error in raftviz."
+_FAILED = "That change failed because of a bug in raftviz."
 
 
 class StoryEdits(QObject):

@@ -66,8 +66,8 @@ def keep_story(context: AppContext, plans: ClassPlans) -> None:
         keep()
         return
     context.get(DocumentController).ask(
-        "Open the editor for slides?",
-        "The editor can reveal answers that you have not found yet.",
+        "Open the slide editor?",
+        "The editor might give away answers you haven't found yet.",
         ("open", "Open editor", keep),
         ("cancel", "Cancel", nothing),
     )
@@ -100,10 +100,10 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
             )
 
     context.run_task(
-        "Reading the story …",
+        "Reading the story…",
         reading(),
         done=show,
-        failed=lambda error: context.controller.show_status(f"The story was not kept: {error}."),
+        failed=lambda error: context.controller.show_status(f"Couldn't save the story: {error}."),
         failures=(SlideError,),
     )
 
@@ -135,7 +135,7 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
             dialog.show_fault(error)
         context.open_dialog(dialog)
 
-    context.run_task("Opening the slide …", reading(), done=ask, failed=ask, failures=(SlideError,))
+    context.run_task("Opening the slide…", reading(), done=ask, failed=ask, failures=(SlideError,))
 
 
 def _replace_slide(plans: ClassPlans, old: Slide, number: int, *changed: Slide) -> str:
@@ -154,7 +154,7 @@ def restore_story(context: AppContext, plans: ClassPlans, path: Path) -> None:
         story = result_of(backup.restoring(context.preferences.lesson_folders))
     except (OSError, SlideError) as error:
         context.get(DocumentController).ask(
-            "The story that you were editing was not restored.",
+            "Couldn't restore the story you were editing.",
             as_sentence(str(getattr(error, "strerror", None) or error)),
             ("close", "Close", nothing),
         )

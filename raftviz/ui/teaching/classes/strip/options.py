@@ -44,9 +44,9 @@ def fill_options(menu: QMenu, draft: StoryDraft, apply: Callable[[StoryEdit], ob
 
     is_on, settings = draft.choices.only_bookmarks, draft.settings
     places = (
-        "played steps and bookmarks"
+        "your steps and bookmarks"
         if draft.prepared.slide_run
-        else "new texts, questions and answers"
+        else "new text, questions, and answers"
     )
     add(menu, f"Stop only at {places}", choice_edit(only_bookmarks=not is_on), is_on=is_on)
     if (slide_run := draft.prepared.slide_run) is None:

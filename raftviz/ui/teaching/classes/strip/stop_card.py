@@ -134,7 +134,7 @@ class StopCard(QFrame):
             isinstance(draft.question, DecisionQuestion) and draft.asked == step.index - 1
         )
         applies = {
-            "vote": self.is_vote,
+            "poll": self.is_vote,
             "answer": self.is_outcome,
             "left out": not is_kept,
             "other branch": draft.can_ask and not draft.is_on_first_branch(step.index),
@@ -142,8 +142,8 @@ class StopCard(QFrame):
         marks = [mark for mark in applies if applies[mark]]
         self.heading.setText(" · ".join((str(at + 1), *marks)))
         self.setAccessibleName(", ".join((f"Step {at + 1} of {len(steps)}", *marks)))
-        when = ", which the class reads before the vote" if self.is_vote else ""
-        self.sentence.setAccessibleName(f"Sentence of step {at + 1}{when}")
+        when = ", shown before the poll" if self.is_vote else ""
+        self.sentence.setAccessibleName(f"Caption for step {at + 1}{when}")
         self.picture.show_picture(self.picture.picture, is_pale=not is_kept)
         self.ask.setEnabled(draft.can_ask)
         self._show_button()
@@ -159,7 +159,7 @@ class StopCard(QFrame):
 
     def _show_button(self) -> None:
         offered = None if self.is_vote or self.is_outcome else next(iter(self.decisions), None)
-        self.ask.setText(f"Ask here: {offered.decision_name}" if offered else "Remove vote")
+        self.ask.setText(f"Ask here: {offered.decision_name}" if offered else "Remove poll")
         self.ask.setToolTip(offered.question if offered else "")
         is_shown = self.ask.isEnabled() and (self.is_vote or offered is not None)
         if not is_shown and self.window().focusWidget() is self.ask:

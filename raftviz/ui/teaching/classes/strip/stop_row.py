@@ -30,8 +30,10 @@ class StopRow(QScrollArea):
 
     def __init__(self, context: AppContext, draft: Story, parent: QWidget) -> None:
         super().__init__(parent)
-        self.setAccessibleName("Steps of the story")
-        self.setAccessibleDescription("Left and Right select a step. Enter edits its sentence.")
+        self.setAccessibleName("Story steps")
+        self.setAccessibleDescription(
+            "Use the Left and Right keys to select a step, and Enter to edit its caption."
+        )
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)

@@ -29,7 +29,7 @@ from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 ANOTHER_RULE, ALL_RULES = "Another rule", "All rules"
 
 _LABEL = "Rule"
-_OPENING = "Here is another cluster, whose servers follow this rule."
+_OPENING = "Here's a different cluster, where the servers follow this rule."
 _RAFT_PROGRESSES = "With Raft's rule, the same cluster makes progress."
 
 _LEAST_MOVES = 7
@@ -105,7 +105,7 @@ def _short_verdict(verdict: Verdict) -> str:
     """Return what the class reads while the story plays. The ending names the conditions."""
     if verdict.safety is not Safety.UNSAFE:
         return "It can get stuck."
-    return "It can be unsafe." if verdict.main_answer.extension else "Unsafe."
+    return "It can be unsafe." if verdict.main_answer.extension else "It's unsafe."
 
 
 def story_of_change(change: str, verdict: Verdict, options: Options) -> SideStory:

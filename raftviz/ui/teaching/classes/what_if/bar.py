@@ -42,13 +42,13 @@ from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
 from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
 from raftviz.ui.teaching.classes.wrong_answer import wrong_answer_on_request
 
-VOTE_IS_OPEN = "The vote is open. To try something, press / first."
+VOTE_IS_OPEN = "The poll is still open. To try something, press / first."
 MORE, WRONG_ANSWER = "More…", "Show a wrong answer"
 
 _TABS: dict[int, int] = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1}
 _PRESSES = (QEvent.Type.MouseButtonPress, QEvent.Type.MouseButtonDblClick)
 
-_TOPICS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What is safe?"}
+_TOPICS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What's safe?"}
 
 
 class WhatIfBar(QWidget):
@@ -72,29 +72,29 @@ class WhatIfBar(QWidget):
                 "what-if",
                 f"What if…  ({key})" if key else "What if…",
                 detours.offer_actions,
-                "Answer a question of the class. The slide does not change.",
+                "Try out a student's question without changing the slide.",
             ),
             (
                 "wrong-answer",
                 WRONG_ANSWER,
                 lambda: show.wrong_answer.begin_requested(show.visible_slide),
-                "Show what a wrong answer causes, and what Raft does instead.",
+                "Show what a wrong answer leads to, and what Raft does instead.",
             ),
-            ("side", "Other branch", turn, "Choose the branch that your actions change."),
+            ("side", "Other branch", turn, "Choose which branch your actions affect."),
             (
                 "cluster",
                 CLUSTER,
                 partial(self.point_at, None),
-                "Show the actions for the whole cluster.",
+                "Show actions for the whole cluster.",
             ),
             *(
                 (topic, question, partial(detours.toggle_answer, topic), "Show or hide the answer.")
                 for topic, question in _TOPICS.items()
             ),
-            ("clock", "Play", detours.toggle_clock, "Let Raft go on by itself, or pause it."),
+            ("clock", "Play", detours.toggle_clock, "Let the cluster run on its own, or pause it."),
             ("undo", "Undo", detours.undo, "Undo your last action."),
-            ("keep", "Keep as slide", keep, "Add this position after the current slide."),
-            ("back", BACK, detours.leave, "Esc does this, too."),
+            ("keep", "Save as slide", keep, "Add what you see now as a new slide after this one."),
+            ("back", BACK, detours.leave, "You can also press Esc."),
         )
         self.buttons = {row[0]: small_button(*row) for row in rows}
         for id_ in ("what-if", "wrong-answer"):  # They are always there, and must not distract.

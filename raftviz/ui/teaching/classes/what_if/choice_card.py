@@ -16,9 +16,9 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch, has_words
 from raftviz.ui.teaching.lessons.cards.page_zoom import scales_from
 
-HINT = "Choose a number, or type to find a choice or slide."
-IMPOSSIBLE = "“{}” is not possible here."
-NOTHING_FOUND = "No title has these words. To act on a server or a message, click it."
+HINT = "Press a number, or type to search the options and slides."
+IMPOSSIBLE = "“{}” isn't possible here."
+NOTHING_FOUND = "No matches. To do something to a server or a message, click it."
 
 _DIGITS = "123456789"
 _KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)

@@ -35,8 +35,8 @@ from raftviz.ui.stories.story import SideStory, generated_caption
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 BACK = "Back to the slide"
-SAFEGUARD_OFF, RULE_CHANGED = "A safeguard is off", "A rule is changed"
-SIMULATED = "Simulated servers continue the recording, without its messages in flight."
+SAFEGUARD_OFF, RULE_CHANGED = "A safeguard is off", "A rule has been changed"
+SIMULATED = "Simulated servers take over from the recording. Any messages in flight are dropped."
 
 _MOVE_MS = 2_500
 """How long the class sees each move while Raft goes on by itself on the whiteboard."""
@@ -48,7 +48,7 @@ def _recording_note(moment: Moment) -> str:
     """Say how the whiteboard differs from the recording that it continues."""
     sentences = [SIMULATED]
     if whiteboard_obstacle(moment.grown_settings, moment.network):
-        sentences.append("PreVote, CheckQuorum and leases are off.")
+        sentences.append("PreVote, CheckQuorum, and leases are off.")
     for server, name in enumerate(moment.naming.given, 1):
         if name not in ("", standard_name(server)):
             sentences.append(f"{standard_name(server)} is {name}.")
@@ -167,7 +167,7 @@ class Detours(QObject):
         """A sentence that says why the displayed run cannot be continued, or an empty text."""
         session = self._controller.session
         reason = why_not_continued(session.moment) if session.is_recording else ""
-        return f"This recording cannot be continued here, because {reason}." if reason else ""
+        return f"You can't continue the recording from here because {reason}." if reason else ""
 
     @property
     def position(self) -> Moment:
@@ -240,9 +240,9 @@ class Detours(QObject):
         if text := self.player.forward_text:
             return text
         if self._has_more_to_play:
-            return "stop the playback"
+            return "stop playing"
         goes_on = isinstance(self.current, Detour) and not self.last_words
-        return "let Raft go on" if goes_on else "return to the slide"
+        return "let the cluster run" if goes_on else "return to the slide"
 
     @property
     def last_words(self) -> str:
@@ -343,7 +343,7 @@ class Detours(QObject):
         """Perform an action in the detour. If it is refused, only say why."""
         detour = self._copy()
         if refusal := refusal_of(detour, detour.as_meant(act), after):
-            self.refused.emit(f"This action is not possible: {refusal}.")
+            self.refused.emit(f"You can't do that: {refusal}.")
             return
         self.begin()
         self._controller.dispatch(act, after=after)
@@ -431,7 +431,7 @@ class Detours(QObject):
 
     def _fail(self, error: Exception | None) -> None:
         if error is not None:
-            self._show(None, f"raftviz does not know the answers, because {error}.")
+            self._show(None, f"raftviz can't work out the answers because {error}.")
 
     def _show(self, answers: PositionAnswers | None, forecast: str) -> None:
         self.answers = answers

@@ -29,10 +29,10 @@ from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import story_details
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
-NO_MESSAGE = "No message can be lost, because none has been sent yet."
-GOING_BACK = "We go back in time."
+NO_MESSAGE = "No messages have been sent yet, so there's nothing to lose."
+GOING_BACK = "Let's go back in time."
 FROM_THE_START = (
-    "We go back to the start of the timeline, and leave out its later requests and faults."
+    "Let's go back to the start of the timeline and leave out the later requests and faults."
 )
 
 _MOST_KINDS = 6
@@ -102,7 +102,7 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer]:
     if not (nearest or others):
         return [WhatIfOffer(NO_MESSAGE, lambda: None, is_possible=False)]
     others.sort(key=lambda offer: offer.title)
-    more = WhatIfOffer("Another", lambda: others, label="Lost message", is_group=True)
+    more = WhatIfOffer("Other messages", lambda: others, label="Lost message", is_group=True)
     return [*nearest.values(), more] if others else [*nearest.values()]
 
 
@@ -110,10 +110,10 @@ def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) 
     needed: tuple[Detail, ...] = ("heartbeats",) if sent.is_about_heartbeat else ()
     is_flying = sent.flight.id in now.state.flights
     detour = detour_from(now if is_flying else sent.on_its_way(), _secrecy(context, show, *needed))
-    show.detours.show(detour, f"What if {sent.words} is lost?")
+    show.detours.show(detour, f"What if {sent.words} gets lost?")
     show.detours.perform(Drop(selector_of(sent.flight)))
     if sent.flight.cause < now.count and not is_flying:
-        loss = f"{GOING_BACK} {capitalized(sent.words)} is lost."
+        loss = f"{GOING_BACK} {capitalized(sent.words)} gets lost."
         context.controller.show_given_caption(generated_caption(loss))
 
 

@@ -25,9 +25,9 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours
 
 CLUSTER = "Cluster"
-NOT_NOW = "“{}” is not possible, because {}."
+NOT_NOW = "“{}” isn't possible because {}."
 IDLE_CLIENT = "{} has nothing to send. To write or read, click a server."
-NO_ACTION = "No action is possible for {} now."
+NO_ACTION = "There's nothing you can do with {} right now."
 
 _NEWEST_ENTRIES = 3
 """Tab reaches this number of entries at the end of a log."""
