@@ -62,7 +62,7 @@ REQUEST_VOTE_RESPONSE = {
 GUARANTEES = {
     "Election Safety": "Each term has at most one leader.",
     "Leader Append-Only": "A leader only appends to its log.\nIt never overwrites or deletes its entries.",
-    "Log Matching": "If two logs share an entry (same index and\nterm), they match up to that entry.",
+    "Log Matching": "If two logs share an entry (same index and\nterm), they're identical up to there.",
     "Leader Completeness": "Once an entry is committed,\nthe leader of every later term has it.",
     "State Machine Safety": "No two servers ever apply different\nentries at the same index.",
 }

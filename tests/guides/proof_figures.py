@@ -330,7 +330,7 @@ def draw_question(canvas: Canvas) -> None:
             canvas.entry(around(344 + 116 * column, y, 104, 62), term, starred=term == 2)
     canvas.text(642, 156, "T's leader", 30, align=LEFT)
     canvas.text(528, 340, "*the voter*", 30, align=LEFT)
-    canvas.text(528, 524, "later becomes U's leader", 30, RED, LEFT)
+    canvas.text(528, 524, "later, U's leader", 30, RED, LEFT)
 
 
 def draw_answer(canvas: Canvas) -> None:
