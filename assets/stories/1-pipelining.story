@@ -2,13 +2,13 @@ raft 1
 title "Pipelining and batching"
 cluster 3 seed=1 machine=seats latency=20ms disk=0ms client_timeout=2s heartbeat=600ms election_timeout=2s..3s
 
-about "Eight passengers book a seat, and each message takes 20 ms."
-about "With pipelining, the leader S1 sends more requests without waiting for a response."
-about "With batching, one request carries all entries that have waited."
-omits "Sending a message and writing to disk cost nothing here. Real servers spend time on each request, so batching saves them work."
+about "Eight passengers each book a seat, and every message takes 20 ms."
+about "With pipelining, the leader, S1, sends more requests without waiting for a response."
+about "With batching, one request carries all the entries that are waiting."
+omits "Here, sending a message and writing to disk cost nothing. Real servers spend time on every request, so batching saves them work."
 
-slider pipeline 1..8 "requests on the way, at most (pipelining)"
-slider max_entries 1..8 "entries in a request, at most (batching)"
+slider pipeline 1..8 "max requests in flight (pipelining)"
+slider max_entries 1..8 "max entries per request (batching)"
 show 100..475ms
 measure tickets requests
 

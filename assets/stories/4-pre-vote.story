@@ -1,9 +1,9 @@
 raft 1
-title "A server returns, with and without PreVote"
+title "A server rejoins, with and without PreVote"
 cluster 3 seed=1 machine=seats latency=15ms disk=0ms
 
-about "S3 is cut off while Ann books a seat, and returns just before Bob books."
-about "Each election raises the term of S3, and a higher term makes the leader step down."
+about "S3 is cut off while Ann books a seat, and it rejoins just before Bob books his."
+about "Every election S3 starts raises its term, and a higher term forces the leader to step down."
 about "With PreVote, S3 starts an election only if a majority would vote for it."
 omits "The leader never crashes here. After a crash, PreVote delays the election by one round trip."
 

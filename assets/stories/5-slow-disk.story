@@ -2,12 +2,12 @@ raft 1
 title "One slow disk"
 cluster 3 seed=1 machine=seats latency=20ms disk=0ms pipeline=8 client_timeout=2s heartbeat=1s election_timeout=2s..3s
 
-about "Three passengers book a seat. A ticket needs the entry on two of the three disks."
-about "The leader S1 writes each entry to its own disk before it sends the entry to the followers."
-omits "A write takes equally long for any number of entries here. Some real leaders send an entry while they write it, which hides their slow disk."
+about "Three passengers each book a seat. Before a ticket is issued, its entry has to be on two of the three disks."
+about "The leader, S1, writes each entry to its own disk before sending it to the followers."
+omits "Here, a write takes the same time no matter how many entries it holds. Some real leaders send an entry while they're still writing it, which hides a slow disk."
 
-slider disk 0..100ms by 10ms for S3 "disk of the follower S3"
-slider disk 0..100ms by 10ms for S1 "disk of the leader S1"
+slider disk 0..100ms by 10ms for S3 "S3's disk (follower)"
+slider disk 0..100ms by 10ms for S1 "S1's disk (leader)"
 show 500..950ms
 measure wait tickets
 
