@@ -33,8 +33,8 @@ def dead_display_sentence() -> str | None:
     if display is None:
         return None
     return (
-        f"The environment variable DISPLAY is {display}, but this screen does not exist. Set "
-        "DISPLAY to an existing screen, or unset it to run without a window."
+        f"The DISPLAY environment variable is set to {display}, but there's no such display. Set it to one "
+        "that exists, or unset it to run without a window."
     )
 
 

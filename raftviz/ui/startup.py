@@ -197,7 +197,7 @@ def show_lesson(name: str) -> int:
     except LessonNotFoundError as error:
         raise UnreadableError(str(error)) from error
     if not has_screen():
-        raise UnreadableError("Lessons need a screen, but no screen was found.")
+        raise UnreadableError("Lessons need a display, but none was found.")
     window = _window(Session.of_settings(FIRST_CLUSTER))
     try:
         window.lessons.load(str(source), step, resumes=True)
@@ -307,7 +307,7 @@ def _show_without_screen(session: "Session") -> int:
         if not path.is_file() or OutputFile(path, OutputKind.PNG).is_writable()
     )
     print(  # noqa: T201 - output for the terminal
-        "raftviz: no screen was found. The simulation runs without a window."
+        "raftviz: no display found, so the simulation will run without a window."
     )
     try:
         with OutputFile(out, OutputKind.PNG).writing() as path:
@@ -318,8 +318,8 @@ def _show_without_screen(session: "Session") -> int:
                 print(line)  # noqa: T201 - output for the terminal
             save(window, path)
     except OSError as error:
-        raise UnreadableError(f"{out} cannot be written: {error.strerror or error}") from error
-    print(f"Screenshot of the window: {out.resolve()}")  # noqa: T201 - output for the terminal
+        raise UnreadableError(f"Couldn't write {out}: {error.strerror or error}") from error
+    print(f"Saved a screenshot to {out.resolve()}")  # noqa: T201 - output for the terminal
     return 1 if session.checker.violations else 0
 
 
@@ -339,9 +339,7 @@ def _summary(session: "Session") -> list[str]:
     from raftviz.core.scenario.trace_text import server_text
 
     time_ms = session.time_us / 1000
-    lines = [
-        f"The state of the servers after {time_ms:,.0f} ms and {counted(session.count, 'event')}:"
-    ]
+    lines = [f"Server states after {time_ms:,.0f} ms and {counted(session.count, 'event')}:"]
     hosts = session.moment.state.hosts.values()
     lines += [
         f"  {host_line(h, session.history) if h.unknown else server_text(h.server, session.history.naming)}"
@@ -349,4 +347,4 @@ def _summary(session: "Session") -> list[str]:
     ]
     broken = session.checker.violations
     lines += [f"  VIOLATED: {v.property.title}: {v.explanation}" for v in broken]
-    return lines if broken else [*lines, "  No property was violated."]
+    return lines if broken else [*lines, "  No properties were violated."]

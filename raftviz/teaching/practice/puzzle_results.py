@@ -29,5 +29,5 @@ def moves_note(puzzle: Puzzle, run: LessonRun) -> str:
         return ""
     used, limit = used_moves(run), len(puzzle.solution)
     if step.is_done and used > limit:
-        return f"You used {used} moves, but {limit} are enough: {puzzle.answer}."
+        return f"You used {used} moves, but it can be done in {limit}: {puzzle.answer}."
     return f"Moves used: {used} of {limit}."

@@ -149,7 +149,7 @@ class Preferences(QObject):
         kept = self._kept
         if kept is None or (kept.isWritable() and kept.status() == QSettings.Status.NoError):
             return ""
-        return f"Your settings cannot be saved. Check that {kept.fileName()} is writable."
+        return f"Your settings can't be saved. Check that {kept.fileName()} is writable."
 
     def value(self, key: str) -> object:
         """Return the value that is saved under a key, or None."""

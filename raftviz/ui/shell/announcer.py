@@ -24,8 +24,8 @@ from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 LESSON_KEYS = (
-    "Tab leads to the servers and their buttons. Reaching a server selects it, as a click does. "
-    "Enter presses a button, or opens the actions of a server."
+    "Press Tab to reach the servers and their buttons. Moving to a server selects it, just like a click. "
+    "Enter presses a button or opens a server's actions."
 )
 
 _SETTLING_MS = 400

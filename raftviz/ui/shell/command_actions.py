@@ -104,7 +104,7 @@ class CommandActions:
             obstacle = ""  # The action happens in a copy of the story's position.
         # Otherwise, the enabled commands would reveal crashes and partitions.
         if command.acts and is_deciding:
-            obstacle = "a server waits for your decision"
+            obstacle = "a server is waiting for your decision"
         if obstacle:
             return obstacle_text(obstacle)
         if command.can(self._context):

@@ -129,7 +129,7 @@ class ShortcutsDialog(Dialog):
         self.search = QLineEdit(placeholderText=hint, clearButtonEnabled=True)
         self.search.setAccessibleName("Search for a keyboard shortcut")
         self.search.textChanged.connect(self._filter)
-        self._nothing_found = text_label("No keyboard shortcut matches this text.", tone="muted")
+        self._nothing_found = text_label("No shortcuts match your search.", tone="muted")
         self._nothing_found.hide()
         self._headings: dict[str, QLabel] = {}
         self._rows: list[tuple[WindowCommand, tuple[QLabel, ...]]] = []

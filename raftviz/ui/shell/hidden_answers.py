@@ -15,10 +15,10 @@ from raftviz.ui.panels.rules.choice import changes_in
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-_BUG = "Find the hidden bug first. A verdict could reveal it."
-_CHALLENGE = "Solve or close the challenge first. A verdict could reveal its solution."
-_QUESTION = "Answer the question first. A verdict could reveal the answer."
-_TEST = "Finish your test or homework first. A verdict could reveal its answers."
+_BUG = "Find the hidden bug first. The verdict could reveal it."
+_CHALLENGE = "Solve or close the challenge first. The verdict could reveal the solution."
+_QUESTION = "Answer the question first. The verdict could reveal the answer."
+_TEST = "Finish your test or homework first. The verdict could reveal the answers."
 
 
 def _secrets(context: AppContext) -> Iterator[str]:

@@ -198,7 +198,7 @@ class Layouts(QObject):
         self._show_lesson_view(shown=run is not None and is_alone)
         is_unrelated = run is not None and not run.lesson.has_cluster
         # Among all tools, the stage keeps its room beside a question without a run.
-        text = "This question has no run." if is_unrelated else ""
+        text = "There's no simulation for this question." if is_unrelated else ""
         if self._has_poll_picture:  # A blank text hides the cluster behind the picture.
             text = " "
         self._window.places.stage_frame.cover("cluster", text)

@@ -11,9 +11,9 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-HOW_TO_COMPARE = "Press = to compare both branches."
+HOW_TO_COMPARE = "Press = to compare the two branches."
 
-NEW_BRANCH = f"The old branch is kept. {HOW_TO_COMPARE}"
+NEW_BRANCH = f"The old branch is still there. {HOW_TO_COMPARE}"
 
 PAUSED = "The cluster is paused. Press ▶ or Space to continue."
 

@@ -100,7 +100,7 @@ class Places(QWidget):
         self.frames[Place.RULES].remove_margin_and_header()
         self.frames[Place.WHY].has_header = False
         self.enlarge_button = tool_button(
-            "", tip="Give the whole window to the diagram, or take it back."
+            "", tip="Expand the diagram to fill the window, or shrink it again."
         )
         self.enlarge_button.setObjectName("enlarge-diagram")
         self.enlarge_button.setProperty("compact", "true")

@@ -64,8 +64,8 @@ class SettingsDialog(ScrollingDialog):
             self._choose_speed,
         )
         self.speed.setToolTip(
-            "Choose the playback speed for now and for each later start of raftviz. The speed button in "
-            "the play bar changes the speed only until you quit."
+            "Set the current and default playback speed. The speed button in the play bar only changes it "
+            "until you quit."
         )
         self._add_value(
             "Lessons folder",
@@ -86,8 +86,7 @@ class SettingsDialog(ScrollingDialog):
             "Reset to defaults",
             self._reset,
             tip=(
-                "Reset all settings and the layout of the panels. Your files and your learning "
-                "progress are kept."
+                "Reset all settings and the panel layout. You'll keep your files and your progress."
             ),
         )
         close = push_button("Close", self.accept)
@@ -158,5 +157,5 @@ class SettingsDialog(ScrollingDialog):
         self._lessons.choose_folder(preferences.lesson_folder)
         self._context.get(Students).choose(preferences.student, is_chosen=False)
         self._context.get(Layouts).reset()
-        self._context.controller.show_status("All settings were reset to their defaults.")
+        self._context.controller.show_status("All settings have been reset to their defaults.")
         self.update_values()

@@ -19,7 +19,7 @@ def _undo(context: AppContext) -> None:
     (_slides(context) or (moves if moves.undoes_next else context.controller)).undo()
 
 
-@requires("There is nothing to undo.")
+@requires("There's nothing to undo.")
 def _can_undo(context: AppContext) -> bool:
     if _slides(context):
         return True
@@ -46,14 +46,14 @@ def _redo_text(context: AppContext) -> str:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "undo", "Undo", "Edit", ("Ctrl+Z",),
-        "Undo your last change, and go to the time at which you made it.",
+        "Undo your last change and go back to the moment you made it.",
         _undo, _can_undo, says=_undo_text,
     ),
     WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),
-        "Repeat the change that you undid last.",
+        "Redo the last change you undid.",
         lambda c: (_slides(c, redo=True) or c.controller).redo(), requires(
-        "There is nothing to redo.")(lambda c: bool(_slides(c, redo=True) or c.controller.undo_stack.canRedo())),
+        "There's nothing to redo.")(lambda c: bool(_slides(c, redo=True) or c.controller.undo_stack.canRedo())),
         says=_redo_text,
     ),
 )  # fmt: skip

@@ -28,7 +28,7 @@ from raftviz.version import version
 
 
 def _exists(server: int) -> Can:
-    return requires(f"The cluster has no server S{server}.")(
+    return requires(f"There's no S{server} in this cluster.")(
         lambda context: server in context.controller.session.moment.servers
     )
 
@@ -47,12 +47,12 @@ def _what_esc_does(context: AppContext) -> str:
     return "Clear the selection" if mode is None else mode.leaving
 
 
-@requires("Start the presenter mode first.")
+@requires("Start presenter mode first.")
 def _has_class(context: AppContext) -> bool:
     return context.get(PresenterMode).showing or context.get(ClassPlans).show is not None
 
 
-@requires("Leave the presenter mode first.")
+@requires("Exit presenter mode first.")
 def _has_menus(context: AppContext) -> bool:
     return not context.get(PresenterMode).showing
 
@@ -117,62 +117,66 @@ _ABOUT = """
 <h2>raftviz {version}</h2>
 <p>Watch the Raft consensus algorithm run, pause it, and test it with crashes and lost messages.</p>
 <p>The algorithm follows Diego Ongaro and John Ousterhout, <i>In Search of an Understandable
-Consensus Algorithm</i> (2014), and Diego Ongaro's dissertation. The window shows the state of a
-real implementation, which runs in a simulated network.</p>
-<p>raftviz has the MIT license.</p>
+Consensus Algorithm</i> (2014), and Diego Ongaro's dissertation. What you see is a real
+implementation running on a simulated network.</p>
+<p>raftviz is released under the MIT license.</p>
 <p>{notice}</p>
 """
 
 _THEMES = (
-    ("system", "Same as the desktop", "Use the same theme as your desktop: light or dark."),
+    ("system", "Match system", "Use the light or dark theme, whichever your system uses."),
     ("light", "Light", "Show dark text on a light background."),
     ("dark", "Dark", "Show light text on a dark background."),
-    ("contrast", "High contrast", "Show white text on black, with thick lines."),
-    ("projector", "Projector", "Show large text and thick lines for a projector."),
+    ("contrast", "High contrast", "Show white text and thick lines on a black background."),
+    (
+        "projector",
+        "Projector",
+        "Use large text and thick lines that are easy to see on a projector.",
+    ),
 )
 
 _AGAIN = "Choose this layout again to restore the default sizes."
 _LAYOUTS = {
-    EXPLORE: f"Show the picture with the selection and the history. {_AGAIN}",
-    LESSON: f"Show the lesson beside the picture. {_AGAIN}",
-    PRESENTER: "Show only the picture and the open lesson, in full screen and with large text.",
+    EXPLORE: f"Show the picture with the Selection and History panels. {_AGAIN}",
+    LESSON: f"Show the lesson next to the picture. {_AGAIN}",
+    PRESENTER: "Go full screen with large text, showing only the picture and the current lesson.",
 }
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "settings", "Settings…", "Edit", ("Ctrl+,",),
-        "Change the theme, the text size, the playback speed and other settings.",
+        "Change the theme, text size, playback speed and more.",
         _show_settings,
     ),
     WindowCommand(
         "menus", "Open the menus", "View", ("F10",),
-        "Open the first menu. Use the arrow keys to go to the other menus.",
+        "Open the first menu. Use the arrow keys to move between menus.",
         lambda c: c.get(MenuBar).open_first(), _has_menus,
     ),
     WindowCommand(
         "present", "Presenter mode", "View", ("F11",),
-        "Show only the picture and the open lesson, in full screen and with large text. Press Esc "
-        "twice to leave the presenter mode. If a class plan is open, F5 begins at its first slide.",
+        "Go full screen with large text, showing only the picture and the current lesson. Press Esc twice to "
+        "exit. If a class plan is open, F5 starts from its first slide.",
         lambda c: c.get(PresenterMode).toggle(),
     ),
     WindowCommand(
         "present-next", "Presenter: forward", "View", ("PgDown",),
-        "Go to the next important event, and after the last one to the next slide. The forward button of "
-        "a presentation remote does the same. On a presented slide, so do Right and Down.",
+        "Go to the next important event, or to the next slide if there are no more. You can also use a "
+        "remote's forward button or, while presenting a slide, the Right or Down key.",
         lambda c: c.get(PresenterMode).forward(), _has_class,
     ),
     WindowCommand(
         "present-back", "Presenter: back", "View", ("PgUp",),
-        "Go back to the previous important event. The back button of a presentation remote does the same. "
-        "On a presented slide, so do Left and Up, and Home shows the first slide.",
+        "Go back to the previous important event. You can also use a remote's back button or, while "
+        "presenting a slide, the Left or Up key. Home goes to the first slide.",
         lambda c: c.get(PresenterMode).back(), _has_class,
     ),
     WindowCommand(
-        "swap-screens", "Presenter: swap the screens", "View", ("Shift+F11",),
-        "Show the class on the other screen, and your notes on this one.",
+        "swap-screens", "Presenter: swap screens", "View", ("Shift+F11",),
+        "Show the slides on the other screen and your notes on this one.",
         lambda c: c.get(PresenterMode).swap_screens(),
-        requires("First show a class plan on two screens.")(lambda c: c.get(PresenterMode).console is not None),
+        requires("Present a class plan on two screens first.")(lambda c: c.get(PresenterMode).console is not None),
     ),
     WindowCommand(
         "spotlight", "Spotlight", "View", ("Ctrl+L",),
@@ -181,19 +185,18 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "blank", "Blank screen", "View", (".",),
-        "Make the window black, so that the class looks at you. Press Esc to show the window "
-        "again. In the presenter mode, B also makes the window black.",
+        "Blank the screen so the class looks at you. Press Esc to bring it back. In presenter mode, B blanks it too.",
         lambda c: c.get(PresenterMode).toggle_overlay("blank"),
     ),
     WindowCommand(
         "speaker-note", "Speaker notes", "View", ("F9",),
-        "Show or hide the speaker notes of the slide and the lesson step, or else the note of the "
-        "last bookmark before the displayed time.",
+        "Show or hide the speaker notes for the slide or lesson step you're presenting. Otherwise, this shows "
+        "the note on the most recent bookmark.",
         lambda c: c.get(PresenterMode).toggle_overlay("note"),
     ),
     WindowCommand(
-        "theme", "Switch between light and dark", "View", ("Ctrl+T",),
-        "Switch between the light and the dark theme.",
+        "theme", "Toggle dark mode", "View", ("Ctrl+T",),
+        "Switch between the light and dark themes.",
         lambda c: c.get(AppearanceController).toggle_theme(),
     ),
     *(
@@ -217,7 +220,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "reduced-motion", "Reduced motion", "View", ("Ctrl+Shift+M",),
-        "Move messages in a few steps instead of smoothly.",
+        "Make messages jump along in a few steps instead of moving smoothly.",
         lambda c: c.get(AppearanceController).set_reduced_motion(reduced=not c.preferences.reduced_motion),
         checked=lambda c: c.preferences.reduced_motion,
     ),
@@ -229,9 +232,9 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "lesson-tools", "Show all tools", "Lessons", (),
-        "Show the menus and the toolbar above the lesson, or hide them again.",
+        "Show or hide the menus and toolbar above the lesson.",
         lambda c: c.get(Layouts).toggle_tools(), _has_lesson_view,
-        says=lambda c: "Show all tools" if _shows_only_lesson(c) else "Hide the tools",
+        says=lambda c: "Show all tools" if _shows_only_lesson(c) else "Hide tools",
     ),
     WindowCommand(
         "fit", "Show the whole timeline", "View", ("F",),
@@ -239,8 +242,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(TimelineView).fit_all(),
     ),
     WindowCommand(
-        "leave-mode", "Leave the current mode", "View", ("Esc",),
-        "Leave the current mode, such as a comparison. If no mode is active, clear the selection.",
+        "leave-mode", "Exit the current mode", "View", ("Esc",),
+        "Exit the current mode, such as a comparison. If you aren't in one, clear the selection.",
         _leave_mode, says=_what_esc_does,
     ),
     *(
@@ -252,64 +255,66 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "glossary", "Glossary", "Help", ("Shift+F1",),
-        "Look up the meaning of words such as “heartbeat”.", lambda c: c.show_panel(PanelId.GLOSSARY),
+        "Look up terms like “heartbeat”.", lambda c: c.show_panel(PanelId.GLOSSARY),
     ),
     WindowCommand(
         "guides", "Guides", "Help", ("Ctrl+Shift+G", "Ctrl+F3"),
-        "Read about the scenario language, recordings, the search for counterexamples, writing lessons, and "
-        "using raftviz from a terminal.",
+        "Read about the scenario language, recordings, finding counterexamples, writing lessons, and using "
+        "raftviz from a terminal.",
         show_guides,
     ),
     WindowCommand(
         "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
         _show_about,
     ),
-    WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "Show what has happened so far, by term or as numbered moves."),
-    WindowCommand.for_panel(PanelId.SELECTION, "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
+    WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "See what's happened so far, by term or as "
+    "numbered moves."),
+    WindowCommand.for_panel(PanelId.SELECTION, "View", ("Ctrl+4",), "See the state of whatever you've "
+    "selected, such as a server."),
     WindowCommand(
         "logs", panel_title(PanelId.LOGS), "View", ("Ctrl+5",),
-        "Move the keyboard focus to the logs. Then the arrow keys select a server.",
+        "Move the keyboard focus to the logs, where the arrow keys select a server.",
         lambda c: _logs(c).setFocus(),
     ),
     WindowCommand.for_panel(
         PanelId.DIAGRAM, "View", ("Ctrl+Shift+A",),
-        "Show the messages of the run as a sequence diagram, or message chart.",
+        "Show the run's messages as a sequence diagram, also called a message chart.",
     ),
     WindowCommand(
         "enlarge-diagram", "Enlarge diagram", "View", (),
-        "Give the whole window to the diagram, and zoom in on a period, such as one election.",
+        "Fill the window with the diagram and zoom in on part of the run, such as one election.",
         lambda c: c.get(Layouts).toggle_diagram_size(),
         says=lambda c: "Shrink diagram" if c.arrangement.is_diagram_large else "Enlarge diagram",
     ),
     WindowCommand.for_panel(
         # On a French keyboard, the key of 6 is also the minus of “Smaller text”.
-        PanelId.TIMELINE, "View", ("Ctrl+6", "Alt+T"), "Show the events of each server over time.",
+        PanelId.TIMELINE, "View", ("Ctrl+6", "Alt+T"), "Show each server's events over time.",
     ),
     WindowCommand.for_panel(
         PanelId.STATE_MACHINES, "View", ("F3",),
-        "Show the state machine of each server, and how the state machines differ.",
+        "Show each server's state machine and how it differs from the others.",
         id="machines",
     ),
     WindowCommand(
         "sessions", "Client sessions", "View", ("Shift+F3",),
-        "Show or hide the data that each server stores about each client: the number of the client's last "
-        "command, and the response.",
+        "Show or hide what each server remembers about each client: the number of its last command and the "
+        "response to it.",
         _toggle_sessions,
     ),
     WindowCommand.for_panel(
         PanelId.CLIENTS, "View", ("F5",),
-        "Show the writes and reads of clients with their responses, and whether the responses are linearizable.",
+        "Show the clients' reads and writes, the responses they got, and whether those are linearizable.",
     ),
     WindowCommand.for_panel(
         PanelId.PLOTS, "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
     WindowCommand.for_panel(
         PanelId.TRY_A_SETTING, "View", (),
-        "What if you change pipelining, batching, latency or PreVote, or have a slow disk? Drag a slider to see.",
+        "Drag a slider to see the effect of pipelining, batching, latency, PreVote or a slow disk.",
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),
-        "Measure how long a cluster has no leader after its leader crashes. Compare different "
+        "Measure how long a cluster goes without a leader after the leader crashes, and compare different "
         "election timeouts.",
     ),
     WindowCommand(
@@ -317,5 +322,5 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Save the plots as an image (PNG or SVG), or save their data as a table (CSV).",
         _export_plots,
     ),
-    WindowCommand.for_panel(PanelId.SYMBOLS, "Help", ("F8",), "Show the meaning of every symbol in the window."),
+    WindowCommand.for_panel(PanelId.SYMBOLS, "Help", ("F8",), "See what every symbol in the app means."),
 )  # fmt: skip

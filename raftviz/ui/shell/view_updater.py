@@ -100,9 +100,9 @@ class ViewUpdater(QObject):
             text = ""
             if secrecy.viewpoint:
                 name = session.history.naming.name(secrecy.viewpoint.server)
-                text = f"Until you have decided, you see only what {name} knows."
+                text = f"Until you decide, you can only see what {name} knows."
             elif row.shows_all_servers and not secrecy.shows("other_servers"):
-                text = "This panel is hidden while the picture has only one server."
+                text = "This panel is hidden while the picture shows only one server."
             if row.shows_run:
                 self._window.places.frame_of(row.id).cover(row.id, text)
 

@@ -44,7 +44,7 @@ class DiagramSwitch(QWidget):
         self.tabs = PageTabs()
         self.tabs.page_chosen.connect(self.show_page)
         self.switch = tool_button(SHOW_CARDS, tip="Switch between the messages and the logs")
-        self.other_run = tool_button(SHOW_OTHER_RUN, tip="There is room for only one diagram")
+        self.other_run = tool_button(SHOW_OTHER_RUN, tip="There's only room for one diagram")
         self.switch.clicked.connect(lambda: self.choose(cards=cards.isHidden()))
         self.other_run.clicked.connect(self._show_other_run)
         for button, name in ((self.switch, "cards-or-diagram"), (self.other_run, "other-run")):

@@ -130,7 +130,7 @@ def _waiting_notes(answered: Moment, yours: Moment, rafts: Moment) -> dict[int, 
         asked = earlier.operation.asked if earlier and earlier.operation else operation.asked
         waiting.setdefault(asked, []).append(yours.naming.name(address))
     return {
-        server: RowNote((f"{listed(clients)} still {'wait' if clients[1:] else 'waits'}",))
+        server: RowNote((f"{listed(clients)} still waiting",))
         for server, clients in waiting.items()
     }
 
@@ -144,5 +144,5 @@ def _disk_table(run: HistoryCursor) -> LogsTable:
     """Return the rows, with a note that tells where the response of the deciding server is."""
     table, me = still_table(run), run.moment.staging.own_server
     waits = any(write.messages for write in run.moment.state.hosts[me].disk.writes)
-    note = RowNote(("your response", "waits for the disk" if waits else "is sent"))
+    note = RowNote(("your response", "is waiting on the disk" if waits else "was sent"))
     return _with_notes(table, {me: note})

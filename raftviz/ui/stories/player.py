@@ -42,7 +42,7 @@ class StoryPlayer(QObject):
     """Emitted with the number of the move at whose column or sentence the user points, or with 0."""
 
     def __init__(
-        self, context: AppContext, parent: QObject, way_back: str = "Return to your cluster"
+        self, context: AppContext, parent: QObject, way_back: str = "Back to your cluster"
     ) -> None:
         super().__init__(parent)
         self._controller, self._modes = context.controller, context.modes

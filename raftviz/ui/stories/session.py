@@ -29,7 +29,7 @@ from raftviz.system.wide_text import estimated_words
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.consequences.future import HARMS
 
-READ_ONLY = "the window shows another run. Press Esc to return to your cluster"
+READ_ONLY = "you're watching a different run. Press Esc to go back to your cluster"
 
 _LEAD_S = 0.8
 """The pause before the first scene."""

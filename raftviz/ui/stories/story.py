@@ -143,7 +143,7 @@ class StoryStops:
         if self.number == self.last:
             return ""
         compares = len(self.story.endings or ()) > 1 and self.number + 1 == self.last
-        return "show Raft's ending beside this one" if compares else "show the outcome"
+        return "show Raft's ending next to this one" if compares else "show the outcome"
 
     def go_to(self, number: int) -> None:
         """Rest at a stop."""

@@ -110,9 +110,7 @@ def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
             lesson_file = read_listed_file(path)
             first = found.setdefault(lesson_file.name, lesson_file)
             if first.path != path:
-                fault = (
-                    f"{path}:1: another lesson has the name “{lesson_file.name}”; rename this file"
-                )
+                fault = f"{path}:1: another lesson is already named “{lesson_file.name}”; rename this file"
                 twice.append(LessonFile(lesson_file.name, path, None, fault))
     return sorted([*found.values(), *twice], key=_place_of)
 

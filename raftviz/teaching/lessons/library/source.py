@@ -30,7 +30,7 @@ class UnreadableLessonError(LessonNotFoundError):
 
     def __init__(self, path: Path, reason: object) -> None:
         super().__init__(path, reason)
-        self.path, self.problem = path, f"cannot be read: {reason}"
+        self.path, self.problem = path, f"can't be read: {reason}"
 
     def __str__(self) -> str:
         return f"{self.path} {self.problem}"

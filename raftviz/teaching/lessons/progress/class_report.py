@@ -127,7 +127,7 @@ def _reports_without_text(
     """Yield a report for each lesson of which only the name is known. Join those from assignments."""
     by_title: dict[str, list[StudentAnswer]] = {}
     for name in names:
-        title = "Your own questions in homework" if name.startswith(OWN_LESSON) else name
+        title = "Your own homework questions" if name.startswith(OWN_LESSON) else name
         by_title.setdefault(title, []).extend(
             map(_in_todays_words, _answers(LessonIds(name), stores))
         )
@@ -206,7 +206,7 @@ def _report_of_different_tests(tests: dict[int, list[StudentAnswer]]) -> LessonR
     for place, (id_, question) in enumerate(questions.items(), 1):
         if wrong := len(tests) - correct[id_]:
             topic = titles.get(question.topic, question.topic)
-            text = f"Question {place} (“{topic}”) has no correct answer in {wrong} of {len(tests)} tests."
+            text = f"Question {place} (“{topic}”) wasn't answered correctly in {wrong} of {len(tests)} tests."
             mistakes.append(Mistake(wrong, text))
     title, asked = f"{len(tests)} different final tests", QUESTIONS * len(tests)
     return LessonReport(
@@ -253,19 +253,17 @@ def _mistakes(answers: Sequence[StudentAnswer]) -> list[Mistake]:
 def report_text(reports: Sequence[LessonReport]) -> str:
     """Return the reports of several lessons as one text in Markdown."""
     if not reports:
-        return "No student has answered a question yet."
+        return "No one has answered a question yet."
     parts = []
     changed: set[str] = set()
     for report in reports:
         note = ""
         if report.edition not in ("", CURRENT):
-            note = (
-                f" to {'another' if report.lesson in changed else 'an'} earlier text of this lesson"
-            )
+            note = f" (on {'another' if report.lesson in changed else 'an'} earlier version of this lesson)"
             changed.add(report.lesson)
         share = round(100 * report.correct / report.answers)
         students = counted(report.students, "student")
-        parts.append(f"**{report.lesson}**: {students}, {share} % correct answers{note}")
+        parts.append(f"**{report.lesson}**: {students}, {share}% of answers correct{note}")
         if report.mistakes:
             parts.append("\n".join(f"- {mistake.text}" for mistake in report.mistakes))
     return "\n\n".join(parts)

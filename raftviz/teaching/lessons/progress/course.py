@@ -76,18 +76,20 @@ class CourseItem(NamedTuple):
 
     @property
     def result(self) -> str:
-        """The progress in a few characters, such as “3 of 4” correct answers or “6 moves”."""
+        """The progress in a few characters, such as “3/4 correct” or “6 moves”."""
         progress = self.progress
         if progress.best:
             return counted(progress.best, "move" if self.counts_moves else "action")
         if self.is_finished and progress.answered_questions:
-            return f"{progress.correct_answers} of {progress.answered_questions}"
+            return f"{progress.correct_answers}/{progress.answered_questions} correct"
         if self.is_finished or self.is_challenge:
             return ""
         if self.done:
             return f"Step {self.step + 1}/{len(self.ids.steps)}"
         return (
-            f"optional,\nbest after {self.best_after}" if self.best_after else f"{self.minutes} min"
+            f"optional, do\nlesson {self.best_after} first"
+            if self.best_after
+            else f"{self.minutes} min"
         )
 
     @property
@@ -97,12 +99,12 @@ class CourseItem(NamedTuple):
         if self.progress.best:
             return f"Your best: {self.result}"
         if self.is_finished:
-            return f"Finished · {self.result} correct" if self.result else "Finished"
+            return f"Finished · {self.result}" if self.result else "Finished"
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
             return f"Step {self.step + 1} of {steps} · about {minutes} left"
         if self.best_after:
-            return f"Optional, best after lesson {self.best_after} · about {minutes}"
+            return f"Optional, do lesson {self.best_after} first · about {minutes}"
         return f"About {minutes}"
 
 

@@ -182,7 +182,7 @@ class DatabaseFile:
     def _fail(self, error: Exception) -> None:
         """Store why the file cannot be used."""
         self._is_lost = _is_damage(error) or isinstance(error, NewerVersionError)
-        self.problem = f"Your progress in lessons is not saved: {self._reason(error)}."
+        self.problem = f"Your lesson progress isn't being saved: {self._reason(error)}."
 
     def _recover(self) -> None:
         """Delete the copy of the database in memory, because the file can be used again."""
@@ -199,14 +199,14 @@ class DatabaseFile:
         import sqlite3
 
         if _is_damage(error):
-            return f"{self.path} is damaged. To start with a new file, rename the damaged file"
+            return f"{self.path} is damaged. Rename it to start over with a new file"
         if _code(error) in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
             return f"another program has locked {self.path}"
         if _code(error) == sqlite3.SQLITE_READONLY:
             return f"{self.path} is read-only"
         if isinstance(error, OSError):
-            return f"{error.filename or self.path} cannot be used ({error.strerror or error})"
-        return f"{self.path} cannot be used ({error})"
+            return f"{error.filename or self.path} can't be used ({error.strerror or error})"
+        return f"{self.path} can't be used ({error})"
 
     def _copy(self) -> "sqlite3.Connection":
         """Copy the database from the file to memory. If the file cannot be read, return an empty database."""

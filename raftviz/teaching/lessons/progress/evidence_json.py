@@ -58,7 +58,7 @@ def changes_from_json(found: object) -> tuple[ProgressChange, ...]:
 def text_from_json(found: object, key: str) -> str:
     """Return a JSON value that must be a text. ``key`` is its name for the error message."""
     if not isinstance(found, str) or found.encode(errors="replace").decode() != found:
-        raise ValueError(f"“{key}” is not a text")
+        raise ValueError(f"“{key}” isn't a string")
     return found
 
 
@@ -73,9 +73,9 @@ def _change(found: object) -> ProgressChange:
         found, "moves", len(ProgressChange._fields)
     )
     if kind not in get_args(ProgressKind):
-        raise ValueError("a move has an unknown kind")
+        raise ValueError("a move is of an unknown kind")
     if not isinstance(value, int | float) or not abs(value) <= 1e308:
-        raise ValueError("the value of a move is not a number")
+        raise ValueError("a move's value isn't a number")
     timed = tuple(
         TimedAction(_count(before), _count(at_us), text_from_json(text, "actions"))
         for before, at_us, text in (
@@ -89,17 +89,17 @@ def _change(found: object) -> ProgressChange:
 
 def _count(found: object) -> int:
     if type(found) is not int or not 0 <= found < _LARGEST:
-        raise ValueError("a time or a count is not a whole number from 0")
+        raise ValueError("a time or count isn't a whole number of 0 or more")
     return found
 
 
 def _list(found: object, key: str, length: int | None = None) -> list[Any]:
     if not isinstance(found, list) or length not in (None, len(found)):
-        raise ValueError(f"“{key}” has the wrong form")
+        raise ValueError(f"“{key}” has the wrong format")
     return found
 
 
 def _object(found: object, what: str) -> dict[str, object]:
     if isinstance(found, dict):
         return found
-    raise ValueError(f"{what} is not an object")
+    raise ValueError(f"{what} isn't an object")

@@ -103,7 +103,7 @@ def _played(player: "ChangePlayer", lesson: Lesson, attempt: Attempt) -> tuple[L
     try:
         player.play(run, attempt.changes)
     except REPLAY_ERRORS as error:
-        return run, f"the work cannot be replayed: {error}"
+        return run, f"the work can't be replayed: {error}"
     return run, ""
 
 
@@ -219,7 +219,7 @@ class ChangePlayer:
         """Go to the position of a change."""
         branch = session.branch
         if change.kept > min(len(branch), change.events):
-            raise ReplayError("a move begins after an event that has not happened")
+            raise ReplayError("a move starts after an event that never happened")
         if change.actions or change.events > change.kept:
             is_same = self._extends and change.kept == len(branch)
             world = World.at(
@@ -245,7 +245,7 @@ class ChangePlayer:
         self._events_left -= max(0, missing)
         world.run_events(time_us, missing)
         if len(world.branch) != events or not world.time_us <= time_us <= world.next_us():
-            raise ReplayError("the times of its events differ from the simulation")
+            raise ReplayError("its event times don't match the simulation")
         world.time_us = time_us
 
 
@@ -264,7 +264,7 @@ class _FormerStateCursor(StateCursor, FormerView):
 
 def _observe(run: LessonRun, change: ProgressChange) -> None:
     if not 0 <= change.value <= change.last <= change.events:
-        raise ReplayError("a move observes events that have not happened")
+        raise ReplayError("a move refers to events that never happened")
     if not run.observer.observe_states(int(change.value), change.last):
         # This observation was stored because it changed the progress, so an earlier release has judged it.
         run.observer.observe_states(int(change.value), change.last, _FormerStateCursor)
@@ -283,9 +283,9 @@ def change_progress(run: LessonRun, change: ProgressChange) -> None:
     elif change.kind == "measure" and (task := run.current.slider_task):
         positions = numbered_positions(task.study, change.last)
         if not meets_goal(task.study, positions):
-            raise ReplayError("the positions of its sliders do not meet the goal")
+            raise ReplayError("its slider positions don't meet the goal")
         run.observer.accept_measurements(run.current.open_measurements, positions)
     elif change.kind == "measure":
         run.observer.accept_measurements(run.current.open_measurements.keys() & {change.value})
     elif run.questions.answer(change.value) is None:
-        raise ReplayError("an answer has no open question")
+        raise ReplayError("it has an answer to a question that wasn't being asked")

@@ -97,7 +97,7 @@ def prepare(base: "sqlite3.Connection", path: Path | None = None) -> None:
             if path:
                 _back_up(path, base.serialize())
             if not convert(base, version, _TABLES):
-                raise DamagedProgressError("the tables are those of another program")
+                raise DamagedProgressError("its tables belong to another program")
             check_tables(base)
         base.execute(f"PRAGMA user_version = {VERSION}")
 

@@ -373,8 +373,8 @@ class ProgressStore:
             self._check_id_is_free(student_id, name)
             if not _is_same(self.student_id(name) or student_id, student_id):
                 raise StudentNameError(
-                    f"“{name}” has another id on this computer. Check your id, or add an initial "
-                    "to your name if you're someone else"
+                    f"“{name}” has a different ID on this computer. Check your ID, or add an initial to your "
+                    "name if you're someone else"
                 )
         return name
 
@@ -402,8 +402,8 @@ class ProgressStore:
         old_id, keeps_name = self.student_id(), _is_same(self.student, name)
         if not (keeps_name or _is_same(old_id, student_id)):
             raise StudentNameError(
-                "another name and id means another student, so go back and change the student. "
-                "If both have a typo, correct one at a time"
+                "a different name and ID mean a different student, so go back and switch students. If both "
+                "have a typo, fix one at a time"
             )
         # Stored students can have names that differ only in spaces.
         if not keeps_name or (name != self.student and name in self.students()):
@@ -423,14 +423,16 @@ class ProgressStore:
     def _check_name_is_free(self, name: str) -> None:
         for other in self.students():
             if _is_same(other, name):
-                raise StudentNameError(f"a student with the name “{other}” already exists")
+                raise StudentNameError(f"there's already a student named “{other}”")
 
     def _check_id_is_free(self, student_id: str, student: str) -> None:
         if _is_same(self.student_id(student), student_id):
             return
         for other, other_id in self._file.execute("SELECT student, id FROM student_id"):
             if _is_same(other_id, student_id):
-                raise StudentNameError(f"“{other}” has this id. If that's you, enter that name")
+                raise StudentNameError(
+                    f"“{other}” already has this ID. If that's you, enter that name"
+                )
 
     def unnamed_work(self) -> dict[str, int]:
         """Return how many answers each student without a name gave, in the order they started answering."""

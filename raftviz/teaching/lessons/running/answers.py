@@ -97,7 +97,7 @@ def correct_words(answer: Answer | None) -> str | None:
 
 _TEXTS: Mapping[str, str] = {
     "commit_any_term": "an entry is committed as soon as a majority stores it",
-    "vote_not_persisted": "a server saves its term and its vote only when its log changes",
+    "vote_not_persisted": "a server saves its term and vote only when its log changes",
 }
 """The wrong beliefs of students that fit a variant of Raft, by the name of the variant.
 
@@ -161,7 +161,7 @@ def result_of_test(lesson: Lesson, answers: Mapping[str, bool]) -> str:
         else:
             repeat.append(f"- [{title}](lesson:{topic}): {sum(results)} of {len(results)}")
     everything = [*chain(*topics.values())]
-    parts = [f"**Correct answers: {sum(everything)} of {len(everything)}**"]
-    parts += ["Repeat these lessons:", "\n".join(repeat)] if repeat else []
-    parts += [f"No mistakes: {', '.join(known)}."] if known else []
+    parts = [f"**You got {sum(everything)} of {len(everything)} right**"]
+    parts += ["Lessons to review:", "\n".join(repeat)] if repeat else []
+    parts += [f"No mistakes in: {', '.join(known)}."] if known else []
     return "\n\n".join(parts)

@@ -95,13 +95,13 @@ def why_not_chosen(fitting: Sequence[Arrival], question: DecisionQuestion, remed
     if len(fitting) < nth:
         how_often = f" {nth} times" if nth > 1 else ""
         return (
-            f"the {words} does not arrive{how_often} within "
-            f"{duration_text(question.within_us)}; {remedy}, or change “message” or “within”"
+            f"the {words} doesn't arrive{how_often} within {duration_text(question.within_us)}; {remedy}, or "
+            "change “message” or “within”"
         )
     names = ", ".join(dict.fromkeys(name for arrival in fitting for name in arrival.decisions))
     if not names:
-        return f"the receiver makes no decision about the {words}; choose another message"
-    return f"the decision does not fit the {words}; after “decision:”, write one of: {names}"
+        return f"the receiver has nothing to decide about the {words}; choose another message"
+    return f"this decision doesn't apply to the {words}; set “decision:” to one of: {names}"
 
 
 def decided(

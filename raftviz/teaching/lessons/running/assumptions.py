@@ -45,10 +45,10 @@ from raftviz.teaching.lessons.running.lost_goals import holders_of
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure, StepProgress
 from raftviz.teaching.lessons.running.trials import action_of
 
-OTHER_NETWORK = "The question is about a network with other working links."
-OTHER_POSITION = "The question is about another position of the cluster."
+OTHER_NETWORK = "This question is about a cluster with different links working."
+OTHER_POSITION = "This question is about a cluster in a different state."
 ACTED_AFTER_ANSWER = "You changed the cluster before the simulation showed the result."
-ACTED_BEFORE_DECISION = "The question is about the cluster before your action."
+ACTED_BEFORE_DECISION = "This question is about the cluster as it was before your action."
 
 _VISIBLE_IN_STATE = frozenset(
     {"request", "crash", "restart", "pause", "resume", "timeout"}
@@ -234,7 +234,7 @@ class AssumptionGuard:
                 step.question_departure = self._departure(number, step, own)
             posed = step.posed.get(step.block_index)
             if isinstance(posed, DecisionQuestion) and posed.decision is None:
-                sentence = f"The question is about a cluster in which the {message_words(posed.message)} comes."
+                sentence = f"This question is about a cluster where the {message_words(posed.message)} arrives."
                 step.question_departure = Departure(sentence, is_inherited=True)
             elif isinstance(posed, DecisionQuestion) and self._has_acted(first):
                 step.question_departure = Departure(ACTED_BEFORE_DECISION)
@@ -366,8 +366,8 @@ def _difference(text: str, own: StepCircumstances, assumed: StepCircumstances) -
     """Return a sentence about the first difference that can make the text false, or an empty text."""
     named = numbers_in(SERVER, text)
     for server in sorted(named & (own.running ^ assumed.running)):
-        state = "is not running" if server in own.running else "is running"
-        return f"The question is about a cluster in which {name(server)} {state}."
+        state = "isn't running" if server in own.running else "is running"
+        return f"This question is about a cluster where {name(server)} {state}."
     own_cuts, assumed_cuts = own.cuts, assumed.cuts
     if any(own_cuts[server] != assumed_cuts[server] for server in named):
         return OTHER_NETWORK
@@ -387,7 +387,7 @@ def _difference_by_actions(text: str, own: StepCircumstances, assumed: StepCircu
         return ""
     if len(own.running) != len(assumed.running):
         running = counted(len(assumed.running), "running server")
-        return f"The question is about {running}, but your cluster has {len(own.running)}."
+        return f"This question is about a cluster with {running}, but yours has {len(own.running)}."
     if sorted(own.cuts.values()) != sorted(assumed.cuts.values()):
         return OTHER_NETWORK
     differs = (

@@ -9,11 +9,11 @@ from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.running.look_ahead import NO_WAY, DeadEnd, TaskForecast
 from raftviz.teaching.lessons.running.runner import LessonRun
 
-ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
-YOUR_TURN = "The clock waits for your next action."
-GO_ON = "The task is still open."
+ACT_NOW = "The clock is paused so you can act before anything else happens."
+YOUR_TURN = "The clock is paused until your next action."
+GO_ON = "You haven't finished the task yet."
 NEXT_MOVE = "Make your next move."
-PLAY_OR_ACT = "The clock has paused. You can play or act."
+PLAY_OR_ACT = "The clock is paused. Press Play or take another action."
 
 _MOST_LINES = 2
 """The number of lines of *History* that tell the result of an attempt."""

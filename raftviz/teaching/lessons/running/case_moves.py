@@ -25,7 +25,7 @@ def case_moves(end: Moment, count: int) -> tuple[CaseMove, ...]:
 def why_no_moves(end: Moment, count: int) -> str:
     """Return why the last ``count`` actions are no moves of a case, or an empty text."""
     if not end.network.is_whiteboard:
-        return "the moves of a case need the whiteboard; add “whiteboard on” to “start”"
+        return "a case's moves need the whiteboard; add “whiteboard on” to “start”"
     records = [*islice(end.branch.acts(0, end.count), count)]
     for number, record in enumerate(reversed(records), 1):
         if isinstance(event := record.event, ActionPerformed) and event.note:

@@ -19,7 +19,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.teaching.lessons.model.cases import MessageLine
 
-_NO_DECISION = "No server decides anything in this move. Raft must survive such faults."
+_NO_DECISION = "No server makes a decision in this move. Raft has to survive faults like this one."
 
 _REQUESTS = (
     messages.RequestVoteRequest, messages.AppendEntriesRequest, messages.InstallSnapshotRequest,
@@ -59,15 +59,17 @@ def neutral_title(move: PlayedMove) -> str:
     if isinstance(act, acts.Copy) and not any(map(messages.carries_data, sent)):
         title = f"{sender} sends a heartbeat to {receivers}"
     elif isinstance(act, acts.Copy):
-        title = f"{sender} copies{f' up to #{act.up_to}' if act.up_to else ''} to {receivers}"
+        title = (
+            f"{sender} copies entries{f' up to #{act.up_to}' if act.up_to else ''} to {receivers}"
+        )
     elif isinstance(act, acts.Elect):
-        title = f"{sender} times out{f', and asks {receivers}' if reach.receivers else ''}"
+        title = f"{sender} times out{f' and asks {receivers} to vote' if reach.receivers else ''}"
     else:
         title = f"{sender} asks {receivers} for {'votes' if reach.receivers[1:] else 'a vote'}"
     if reach.mishap is None:
         return title
     is_each = reach.receivers[1:] and reach.mishap not in OF_RESULT
-    return f"{title}; {'for each, ' if is_each else ''}{reach.mishap.clause}"
+    return f"{title}, but {'each time ' if is_each else ''}{reach.mishap.clause}"
 
 
 def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:

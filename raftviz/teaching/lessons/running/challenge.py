@@ -18,7 +18,7 @@ from raftviz.teaching.puzzles.move_count import group_moves
 
 ACTIVITIES = {word: kind.activity for word, kind in BY_WORD.items()} | {
     READ: "read",
-    MISHAP: "lose or hold a part of a move",
+    MISHAP: "lose or hold part of a move",
 }
 """All words that a challenge can allow, with the names that students read."""
 
@@ -76,7 +76,7 @@ class ActionCount:
         Otherwise, return an empty text.
         """
         if self.leaves_preparation:
-            return "You have changed the run before the start of the challenge. Undo this change."
+            return "You changed the run at a point before the challenge starts. Undo that change."
         if self.forbidden_actions:
             words = " and ".join(action_names(self.forbidden_actions))
             return f"Not allowed in this challenge: {words}."

@@ -117,11 +117,11 @@ def late_stop(history: History, answer: Answer) -> str:
         return ""
     named, deciding = named_stop(history, answer), deciding_event(history, answer)
     if question.stop_at is not None and named is None:
-        return "“stop_at” is never true before the question is judged; name an earlier event"
+        return "“stop_at” never becomes true before the question is graded; name an earlier event"
     if named is None and deciding is None and not answer.correct.is_visible:
         return (
-            "playback stops when the time in “within” is over, after the event that decides the answer; "
-            "name this event, such as “stop_at: S2 receives Heartbeat”"
+            "playback doesn't stop until “within” runs out, which is after the event that decides the answer; "
+            "name that event, as in “stop_at: S2 receives Heartbeat”"
         )
     if named and deciding and named > deciding and not _stands_out(history, future, named - 1):
         later = counted(named - deciding, "event")

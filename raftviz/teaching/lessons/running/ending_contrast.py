@@ -48,7 +48,10 @@ def _leadership(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
 
 
 def _who_leads(servers: list[Server]) -> str:
-    terms = [f"{name(it.id)} leads term {it.current_term}" for it in _with_role(servers, Leader)]
+    terms = [
+        f"{name(it.id)} is the leader in term {it.current_term}"
+        for it in _with_role(servers, Leader)
+    ]
     return f"{listed(terms)}." if terms else "The cluster has no leader."
 
 
@@ -64,7 +67,7 @@ def _agreement(servers: list[Server]) -> str:
     for server in servers:
         if any(server.last_applied < other.last_applied for other in servers):
             entry = server.last_applied + 1
-            return f"{name(server.id)} is only behind: it has yet to apply entry {entry}."
+            return f"{name(server.id)} is just behind and hasn't applied entry {entry} yet."
     return "All running servers have the same values."
 
 
@@ -95,15 +98,15 @@ def _committed_only_by(ahead: Server, behind: Server) -> _Contrast | None:
         return None
     return (
         f"{name(ahead.id)} has committed {distinct_entries_words(entries)}.",
-        f"{name(behind.id)} has not committed {distinct_entries_words(entries)}.",
+        f"{name(behind.id)} hasn't committed {distinct_entries_words(entries)}.",
     )
 
 
 def _execution(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
     for server, in_raft in _paired(own, rafts):
         if server.last_applied < min(server.commit_index, in_raft.last_applied):
-            subject, entry = name(server.id), f"the committed entry {server.last_applied + 1}"
-            yield f"{subject} has not applied {entry}.", f"{subject} has applied {entry}."
+            subject, entry = name(server.id), f"committed entry {server.last_applied + 1}"
+            yield f"{subject} hasn't applied {entry}.", f"{subject} has applied {entry}."
 
 
 def _logs(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
@@ -111,7 +114,10 @@ def _logs(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
     for server, is_complete in _is_complete(own).items():
         if not is_complete and in_raft.get(server):
             subject = name(server)
-            yield f"{subject} lacks entries of the leader.", f"{subject} has the leader's entries."
+            yield (
+                f"{subject} is missing some of the leader's entries.",
+                f"{subject} has all of the leader's entries.",
+            )
 
 
 def _is_complete(servers: list[Server]) -> dict[int, bool]:
@@ -138,4 +144,4 @@ def _votes(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
 
 def _vote_of(server: Server) -> str:
     vote = f"a vote for {name(server.voted_for)}" if server.voted_for else "no vote"
-    return f"{name(server.id)} stores {vote} in term {server.current_term}."
+    return f"{name(server.id)} has recorded {vote} in term {server.current_term}."

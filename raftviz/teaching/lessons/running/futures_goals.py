@@ -5,10 +5,12 @@ from raftviz.teaching.lessons.model.blocks import FuturesTask
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
 
-OTHER_MOMENT = "The task is about the futures of another moment. Click “Restart step” to go there."
+OTHER_MOMENT = (
+    "This task is about the futures of a different moment. Click “Restart step” to go back to it."
+)
 KEEP_TIMERS = "For this task, turn off “Was it luck?”."
 DRAW_TIMERS = "For this task, turn on “Was it luck?”."
-TOO_SHORT = "These futures end before the entry is committed or lost. Choose a duration of 2 s."
+TOO_SHORT = "These futures end before the entry is committed or lost. Set the duration to 2 s."
 
 
 def obstacles(step: StepProgress, moment: Moment, asked: FuturesQuestion) -> dict[int, str]:
@@ -27,7 +29,7 @@ def _difference(wanted: FuturesQuestion, asked: FuturesQuestion) -> str:
         return DRAW_TIMERS if wanted.fresh_timers else KEEP_TIMERS
     if isinstance(entry := wanted.followed, FollowedEntry):
         if asked.followed != entry:
-            return f"For this task, first select entry {entry.index} of term {entry.term} in a log."
+            return f"For this task, first select entry {entry.index} from term {entry.term} in one of the logs."
         if asked.until_leader or asked.duration_us < wanted.duration_us:
             return TOO_SHORT
     return f"For this task, choose {wanted.runs:,} runs." if asked.runs < wanted.runs else ""

@@ -49,8 +49,8 @@ def repair_hints(repairs: Sequence[Action], naming: Naming) -> list[OfferedHint]
     """If the student's own faults block the task, return a hint that is visible without a click."""
     if not repairs:
         return []
-    words = ", and ".join(act_phrase(repair, naming) for repair in repairs)
-    return [OfferedHint(0, "Hint", f"To go on from here, first {words}.")]
+    words = " and ".join(act_phrase(repair, naming) for repair in repairs)
+    return [OfferedHint(0, "Hint", f"To continue from here, first {words}.")]
 
 
 def whiteboard_hints(

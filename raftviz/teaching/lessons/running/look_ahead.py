@@ -64,10 +64,10 @@ from raftviz.teaching.puzzles.move_count import count_moves
 _MOST_PLANS = 12
 """raftviz tries at most this number of continuations of the solution, the most probable first."""
 
-_MISSED = "This has not finished the task."
-_INCOMPLETE = "You can still finish the task with further actions."
-_IMPOSSIBLE = "The task is now impossible: {}."
-NO_WAY = "raftviz has found no way to the goal from here. Try again, or make further moves."
+_MISSED = "That didn't finish the task."
+_INCOMPLETE = "You can still finish the task, but it will take more actions."
+_IMPOSSIBLE = "You can't finish the task from here: {}."
+NO_WAY = "raftviz couldn't find a way to the goal from here. Try again, or keep making moves."
 
 
 @attrs.frozen
@@ -268,7 +268,7 @@ class LookAhead:
         made = [event.act for event in self.actions(step.student_start, at).values()]
         if self._count(made) > self.most_moves:
             return TaskForecast(spent=f"You used more than {counted(self.most_moves, unit)}.")
-        spent = f"You have no {unit} left, and the cluster has settled without reaching the goal."
+        spent = f"You have no {unit}s left, and the cluster has settled without reaching the goal."
         if not trial.world.network.is_whiteboard:
             conditions = [task.condition for task in trial.open.values()]
             conditions += [action.when for action in step.waiting_actions if action.when]

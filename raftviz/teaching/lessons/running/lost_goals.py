@@ -83,8 +83,8 @@ class _Proofs:
             activity = acts.BY_WORD[needed.arguments[0]].activity
             most = int(str(needed.value)) - (needed.relation == "<")
             times = "once" if most == 1 else f"{most} times"
-            limit = f"you may {activity} only {times} in total"
-            return limit if most > 0 else f"you may not {activity} in this task"
+            limit = f"you can only {activity} {times} in total"
+            return limit if most > 0 else f"you aren't allowed to {activity} in this task"
         if needed.name == "connected" and self._is_exceeded(needed, part):
             return "too many servers have exchanged messages"
         if not self._keeps_data:
@@ -112,24 +112,22 @@ class _Proofs:
                 for record in self._world.branch.records(0):
                     winner = record.after if record.has(WIN_ELECTION) else None
                     if isinstance(winner, Host) and winner.server.current_term == term:
-                        return f"S{winner.id} has won term {term}, so this vote is not split"
+                        return f"S{winner.id} won term {term}, so the vote wasn't split"
         return ""
 
     def _of_numbers(self, needed: Requirement, part: ast.expr) -> str:
         match needed:
             case Requirement("term" | "current_term", ("leader",), "==", int(term)):
                 if self._is_over(term):
-                    return (
-                        f"no server can become the leader of term {term}, because terms only go up"
-                    )
+                    return f"terms only go up, so it's too late for a server to win term {term}"
             case Requirement("term" | "current_term", owner) if self._is_exceeded(needed, part):
                 for host in self._hosts(*owner):
                     term = host.disk.durable.current_term
                     if term == host.server.current_term and term > int(str(needed.value)):
-                        return f"S{host.id} is in term {term}, and terms only go up"
+                        return f"S{host.id} is already in term {term}, and terms only go up"
             case Requirement("snapshot_index", (server,)) if self._is_exceeded(needed, part):
                 if self._hosts(server):
-                    return f"the snapshot of {server} has too many entries, and snapshots only grow"
+                    return f"{server}'s snapshot covers too many entries, and snapshots only grow"
             case Requirement("answered") if self._is_exceeded(needed, part):
                 return "the clients have received too many responses"
         return ""
@@ -138,15 +136,13 @@ class _Proofs:
         match needed:
             case Requirement("has", ("leader", command), "false") if needs_leader:
                 if self._is_everywhere(command) or _only_holders_lead(command, self._world):
-                    return f"no server without {command_words(command)} can win any more"
+                    return f"a server without {command_words(command)} can't win anymore"
             case Requirement("has", (server, command), "false"):
                 if any(host.id in self._keepers(command) for host in self._hosts(server)):
-                    return f"every later leader has {command_words(command)}, so {server} never deletes it"
+                    return f"every future leader will have {command_words(command)}, so {server} will never delete it"
             case Requirement("copies", (command,), "==" | "<" | "<=" as relation, int(limit)):
                 if len(self._keepers(command)) > limit - (relation == "<") >= 0:
-                    return (
-                        f"every later leader has {command_words(command)}, so no server deletes it"
-                    )
+                    return f"every future leader will have {command_words(command)}, so no server will delete it"
         return ""
 
     def _of_lost_entries(self, needed: Requirement) -> str:
@@ -155,7 +151,7 @@ class _Proofs:
             case Requirement("term_at", (_, index), "==", int(term)) if index.isdigit():
                 wanted = int(index), term
                 if self._is_over(term) and self._is_gone(lambda it: (it.index, it.term) == wanted):
-                    return f"no log has an entry {index} of term {term}, and terms only go up"
+                    return f"no log has an entry from term {term} at index {index}, and terms only go up"
         return ""
 
     def _hosts(self, server: str = "all") -> list[Host]:

@@ -90,7 +90,7 @@ class _ElectionScript:
                 trial = World.aside(self._moment)
                 play_move(trial, acts.Crash(leader))
                 if results == {server: can_win(trial, trial.hosts[server]) for server in results}:
-                    self._add(f"The leader {name(leader)} crashes.", acts.Crash(leader))
+                    self._add(f"The leader, {name(leader)}, crashes.", acts.Crash(leader))
 
     def election(self, server: int, *, wins: bool) -> WrongIdea | None:
         """Return the election of a server in a new term, or None if it cannot start one."""
@@ -100,17 +100,17 @@ class _ElectionScript:
         if found is None:
             return None
         if found.is_leader:
-            text = f"{candidate} restarts, so it no longer leads."
+            text = f"{candidate} restarts, so it's no longer the leader."
             self._add(text, acts.Crash(server), acts.Restart(server))
         asked = sorted({*found.voters, *found.refusing} - {server})
         term = 1 + max(hosts[each].server.current_term for each in (server, *asked))
         timeouts = min(term - hosts[server].server.current_term, _MOST_TIMEOUTS)
-        text = f"{candidate} times out, and starts an election."
+        text = f"{candidate} times out and starts an election."
         if timeouts > 1:
-            text = f"{candidate} times out until its term is new to its voters."
+            text = f"{candidate} keeps timing out until it has a higher term than the servers it can reach."
         members = {*found.members.voters, *found.members.outgoing}
         if unreached := sorted(members - {server, *asked}):
-            text += f" It cannot reach {names(unreached)}."
+            text += f" It can't reach {names(unreached)}."
         self._add(text, *[acts.Elect(server)] * timeouts)
         if asked:
             votes = candidacy_text(attrs.evolve(found, is_leader=False, later_term=None))
@@ -119,7 +119,7 @@ class _ElectionScript:
         check = f'{candidate}.term == {term} and {candidate}.role == "{role}"'
         return WrongIdea(
             self._line,
-            f"You expect that {candidate} {'cannot' if wins else 'can'} win.",
+            f"You thought {candidate} {'would lose' if wins else 'could win'}.",
             self._preparation,
             tuple(self._scenes),
             f"{candidate} {result} the election.",

@@ -32,9 +32,9 @@ def score_words(
     moves = counted(result.acts, unit)
     if result.by_lesson:
         details = f"Your best: {own_best}" if own_best else "Now find your own solution."
-        return f"The solution has {moves}", details
+        return f"This solution takes {moves}", details
     if has_seen_solution:
-        return f"Solved in {moves}", "This result is not saved, because you have used “Show me”."
+        return f"Solved in {moves}", "You used “Show me”, so this result won't be saved."
     star = "★ " if result.acts <= known else ""
     counts = [f"Best known: {known}"] if known else []
     if 0 < own_best < result.acts:
@@ -63,7 +63,7 @@ def move_lines(count: ActionCount, moment: Moment) -> Iterator[MoveLine]:
         if events[0] == count.moves[number - 1][0]:
             yield MoveLine(str(number), text)
         else:
-            yield MoveLine("", f"{text} This belongs to move {number}.")
+            yield MoveLine("", f"{text} This is part of move {number}.")
 
 
 def _told_together(parts: Sequence[PlayedMove]) -> list[list[PlayedMove]]:
@@ -96,7 +96,7 @@ def _action_sentence(part: PlayedMove) -> str:
     if isinstance(act, acts.ChangeMembers):
         leader = naming.name(part.end.branch[part.first].part)
         voters = naming.names(resolve(part.before, voter) for voter in act.voters)
-        return f"{leader} begins to change the members to {voters}"
+        return f"{leader} starts changing the membership to {voters}"
     if isinstance(act, acts.Request) and READ in act.needed_permissions:
         client = naming.clients.get(part.end.branch[part.first].part, "A client")
         server = naming.name(resolve(part.before, act.target or "leader"))
@@ -129,16 +129,16 @@ def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
         result = PlayedMove(first.first, whole, end) if rests(end) else None
         yield str(move_title(whole, first.before, naming, result))
     elif isinstance(act, acts.ReachVoters):
-        yield f"{naming.name(resolve(first.before, act.sender))} asks {naming.names(receivers)}"
+        yield f"{naming.name(resolve(first.before, act.sender))} asks {naming.names(receivers)} to vote"
     elif not (receivers and records[0].has(START_ELECTION)):
         yield from map(_action_sentence, parts)
     elif wins and votes and all(votes.values()):
-        noun = "vote" if len(votes) == 1 else "votes"
-        yield f"{wins[0]} with the {noun} of {naming.names(votes)}"
+        noun = "a vote" if len(votes) == 1 else "votes"
+        yield f"{wins[0]} with {noun} from {naming.names(votes)}"
         return
     else:
         timeout = move_title(acts.Elect(act.sender), first.before, naming)
-        yield f"{timeout}, and asks {naming.names(receivers)}"
+        yield f"{timeout} and asks {naming.names(receivers)} to vote"
     for is_granted, group in groupby(votes, votes.get):
         voters, answer = [*group], "yes" if is_granted else "no"
         yield f"{naming.names(voters)} {'says' if len(voters) == 1 else 'say'} {answer}"

@@ -56,15 +56,15 @@ def _facts(scene: StateView, unmet: Sequence[Requirement]) -> Iterator[str]:
     names = {requirement.name for requirement in unmet}
     yield from _faults(scene, (server for server in hosts if f"S{server}" in names))
     if not is_quorum(running, members):
-        yield "Too few servers run to form a majority."
+        yield "There aren't enough servers running to form a majority."
     elif not any(is_quorum(group, members) for group in groups):
-        yield "No group of running servers is a majority."
+        yield "No group of running servers is big enough to be a majority."
     elif leader and not any(leader.id in group and is_quorum(group, members) for group in groups):
-        yield f"The leader {name(leader.id)} cannot reach a majority."
+        yield f"The leader, {name(leader.id)}, can't reach a majority."
     elif leader and any(map(_needs_election, unmet)):
-        yield f"The leader {name(leader.id)} reaches a majority, so no other server is elected."
+        yield f"The leader, {name(leader.id)}, can still reach a majority, so no other server gets elected."
     if any(isinstance(flight, HeldFlight) for flight in scene.flights.values()):
-        yield "A message is held."
+        yield "A message is being held."
 
 
 def _faults(scene: StateView, servers: Iterable[int]) -> Iterator[str]:
@@ -75,4 +75,4 @@ def _faults(scene: StateView, servers: Iterable[int]) -> Iterator[str]:
         if status is not Status.UP:
             yield f"{name(server)} {'is paused' if status is Status.PAUSED else 'has crashed'}."
         elif leader and leader.id != server and scene.network.is_cut(leader.id, server):
-            yield f"{name(leader.id)} cannot reach {name(server)}."
+            yield f"{name(leader.id)} can't reach {name(server)}."

@@ -52,7 +52,7 @@ from raftviz.teaching.lessons.running.step_observer import StepObserver
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress, shared_events
 from raftviz.teaching.lessons.running.stop_contexts import stop_context_of
 
-NOT_IN_CHALLENGE = "this challenge does not allow it"
+NOT_IN_CHALLENGE = "this challenge doesn't allow it"
 
 
 class LessonRun:
@@ -187,17 +187,17 @@ class LessonRun:
     def _refusal(self) -> str:
         step = self.current
         if self.passages.opened:
-            return "the picture shows an earlier passage, so click “Return” first"
+            return "you're looking at an earlier passage, so click “Return” first"
         if step.action_to_play or self.reveals.plays_action:
-            return "the lesson plays its own action first"
+            return "the lesson has to play its own action first"
         if step.case:
-            return "the run of a case is finished"
+            return "the run in this case is already over"
         if step.question and not step.question.about_bug:
-            return "the lesson waits for your answer"
+            return "the lesson is waiting for your answer"
         if self.passages.waits:
             return "the lesson has more to say, so click “Continue” first"
         only_decides = step.decided_count and not step.step.tasks and self.session.is_on_whiteboard
-        return "this step has no moves for you" if only_decides else ""
+        return "there are no moves for you to make in this step" if only_decides else ""
 
     @property
     def _viewpoint(self) -> Viewpoint | None:

@@ -7,8 +7,8 @@ from raftviz.tools.experiments.studies import Positions, SliderStudy
 from raftviz.tools.experiments.sweep import run_study
 
 NO_SOLUTION = (
-    "no prepared position meets the goal; write a line “prepare” with the first values of the sliders, "
-    "and another one with a solution"
+    "none of the prepared positions meets the goal; add one “prepare” line with the sliders' starting values "
+    "and another with a solution"
 )
 
 

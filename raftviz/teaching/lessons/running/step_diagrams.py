@@ -72,7 +72,10 @@ def diagram_errors(
     if start and request.bookmark:
         ends = [end for end in ends if shared_events(start, end.branch) == start.count <= end.count]
     if start is None or not ends:
-        message = f"the bookmark “{request.bookmark}” is not in the past of this diagram; choose an earlier one on the same branch"
+        message = (
+            f"the bookmark “{request.bookmark}” doesn't come before this diagram; choose an earlier one on the "
+            "same branch"
+        )
         yield ScriptError(message, request.line, 1)
     elif request.followed and not any(
         staged(request, start, end.branch).entry_until(end) for end in ends

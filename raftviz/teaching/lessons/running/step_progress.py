@@ -68,7 +68,7 @@ class Poll:
             second = attrs.evolve(self, first=None)
             return f"First vote: {self.first.words(right)} Second vote: {second.words(right)}"
         if not self.all:
-            return "No student has answered."
+            return "No one answered."
         students = counted(self.all, "student")
         if right is None:
             return f"{students} answered."

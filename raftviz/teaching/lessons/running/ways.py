@@ -19,15 +19,15 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of, solution_of
 
 _IDEAS: dict[type, str] = {
-    acts.Elect: "The next step is an election. Which server should time out, and which would vote for it?",
-    acts.ReachVoters: "An election is still open. Which servers should receive the vote request?",
-    acts.Wake: "A client is still waiting for its result. Which server should it ask again?",
-    acts.Request: "The next step is a command of a client. Which server should receive it?",
-    acts.Crash: "A crash ends a server's role, and only its disk remains. Where would that help?",
-    acts.ChangeMembers: "The next step is a change of the members. Which servers should vote afterwards?",
-    acts.Compact: "The next step is a snapshot. Which server should replace its applied entries?",
-    acts.Restart: "You need a server that has crashed.",
-    acts.Release: "A message is still waiting. What would it change now?",
+    acts.Elect: "You need an election next. Which server should time out, and who would vote for it?",
+    acts.ReachVoters: "An election is still going on. Which servers should get the vote request?",
+    acts.Wake: "A client is still waiting for its result. Which server should it retry with?",
+    acts.Request: "You need a command from a client next. Which server should get it?",
+    acts.Crash: "A server that crashes loses its role and everything that isn't on disk. Where would that help?",
+    acts.ChangeMembers: "You need a membership change next. Which servers should be voters afterward?",
+    acts.Compact: "You need a snapshot next. Which server should replace its applied entries with one?",
+    acts.Restart: "You need one of the crashed servers back.",
+    acts.Release: "A message is still being held. What would change if it arrived now?",
 }
 
 
@@ -104,9 +104,7 @@ def _idea(move: acts.Action, state: State) -> str:
     leader, receivers = move.reach.sender, move.reach.receivers
     terms = {server: host.server.current_term for server, host in state.hosts.items()}
     if any(terms[receiver] > terms[leader] for receiver in receivers):
-        return f"{name(leader)} has missed an election. What happens if its request reaches another server?"
+        return f"{name(leader)} missed an election. What happens if its request reaches another server?"
     if any(missing_indexes(state, leader, receiver) for receiver in receivers):
-        return (
-            f"The leader {name(leader)} has entries that other logs lack. Which servers need them?"
-        )
-    return f"Even without new entries, {name(leader)} and its followers learn from a heartbeat."
+        return f"The leader, {name(leader)}, has entries that other servers are missing. Which servers need them?"
+    return f"Even without new entries, a heartbeat can tell {name(leader)} and its followers something new."

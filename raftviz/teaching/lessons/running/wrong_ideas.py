@@ -23,7 +23,7 @@ def start_of(idea: WrongIdea, home: Session, asked: Cursor) -> tuple[Session, Cu
     if not idea.bookmark:
         return home, asked
     if (marked := home.named_positions.get(idea.bookmark)) is None:
-        message = f"the lesson has not reached the bookmark “{idea.bookmark}” at the question"
+        message = f"the question comes before the lesson reaches the bookmark “{idea.bookmark}”"
         raise ScriptError(message, idea.line, 1)
     return home, Cursor(marked.branch, marked.count, marked.time_us)
 
@@ -45,14 +45,14 @@ def play_idea(idea: WrongIdea, world: World, names: Mapping[str, int]) -> list[C
 
     stops = [play(idea.preparation)]
     if idea.check.holds(world):
-        message = f"“{idea.check.text}” is true before the first sentence; check what goes wrong"
+        message = f"“{idea.check.text}” is already true before the first sentence; check for the thing that goes wrong"
         raise ScriptError(message, idea.line, 1)
     for scene in idea.scenes:
         stops.append(play(scene.statements))
         if stops[-1].count == stops[-2].count:
             raise ScriptError("nothing happens here; add actions below the sentence", scene.line, 1)
     if not idea.check.holds(world):
-        message = f"this idea does not fail: “{idea.check.text}” is false at its end"
+        message = f"this idea doesn't fail: “{idea.check.text}” is false at the end"
         raise ScriptError(message, idea.line, 1)
     return stops
 

@@ -177,7 +177,7 @@ class AutosaveController(QObject, SessionCopies):
         elif not self._has_failed:
             self._has_failed = True
             self._controller.show_status(
-                f"raftviz cannot save automatic copies of your run ({_reason(error)}). Save the run often."
+                f"raftviz can't autosave your run ({_reason(error)}), so save it often."
             )
         return True
 
@@ -249,7 +249,7 @@ class AutosaveController(QObject, SessionCopies):
             copy = unsaved.take()
         except OSError:
             self._controller.show_open_failure(
-                "The run was not restored, because it is open in another window."
+                "Couldn't restore the run because it's open in another window."
             )
             return
 
@@ -269,7 +269,7 @@ class AutosaveController(QObject, SessionCopies):
         try:
             opening = SessionLoader(read_text(str(unsaved.path)))
         except UnreadableError as error:
-            self._controller.show_open_failure(f"The run was not restored: {error}.")
+            self._controller.show_open_failure(f"Couldn't restore the run: {error}.")
             failed()
             return
 
@@ -300,9 +300,9 @@ class AutosaveController(QObject, SessionCopies):
             self._offer_next()
 
         ConfirmDialog(
-            "raftviz was not closed properly. Do you want to restore your run?",
-            f"{session_label(found)}. {found.age_text(time.time())} If you choose Later, you can "
-            "restore the run from File › Recent files.",
+            "raftviz didn't close properly. Do you want to restore your run?",
+            f"{session_label(found)}. {found.age_text(time.time())} If you choose Later, you can still restore "
+            "it from File › Recent files.",
             (
                 ("restore", "Restore", lambda: self._filing.restore(found)),
                 ("discard", "Discard", lambda: answered(found.delete)),

@@ -10,16 +10,14 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 
 
-@requires(
-    "This recording is already a file. To write it to another file, choose “Export recording…”."
-)
+@requires("This recording is already saved in a file. To save a copy, choose “Export recording…”.")
 def _can_be_saved(context: AppContext) -> bool:
     """Return whether the open session can be saved. Recordings can only be exported."""
     session = context.get(DocumentController).session
     return session.is_real_cluster or not session.is_recording
 
 
-@requires("Only simulations can be copied as text. You can export this cluster as a recording.")
+@requires("Only simulations can be copied as text, but you can export this cluster as a recording.")
 def _can_be_copied(context: AppContext) -> bool:
     return not context.get(DocumentController).session.is_recording
 
@@ -36,37 +34,38 @@ def _save_picture(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "new", "New cluster…", "File", ("Ctrl+N",),
-        "Start a new cluster with the number of servers and the settings that you choose.",
+        "Choose your own cluster size and settings.",
         lambda c: c.get(SessionOpener).new_cluster(),
     ),
     WindowCommand(
-        "new-whiteboard", "Empty whiteboard", "File", (), "Start five servers that wait for your moves.",
+        "new-whiteboard", "Blank whiteboard", "File", (), "Five servers, waiting for your first move.",
         lambda c: c.get(SessionOpener).new_whiteboard(),
     ),
     WindowCommand(
         "cluster-size", "Number of servers…", "Cluster", (),
-        "Start a new cluster with three, five, seven or another number of servers.",
+        "Start a new cluster with three, five, seven or some other number of servers.",
         lambda c: c.get(SessionOpener).new_cluster(on_whiteboard=c.controller.session.is_on_whiteboard),
     ),
     WindowCommand(
         "open", "Open…", "File", ("Ctrl+O",),
-        "Open a scenario, saved run, recording, page, lesson, class plan, exam or homework, or log files or their folder.",
+        "Open a scenario, saved run, recording, page, lesson, class plan, exam or homework. You can also open "
+        "log files or a folder of them.",
         lambda c: c.get(SessionOpener).open(),
     ),
     WindowCommand(
         "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+F",),
-        "Open the logs of a Raft cluster in a folder and its subfolders. Other files are skipped.",
+        "Open all the Raft logs in a folder and its subfolders. Other files are skipped.",
         lambda c: c.get(SessionOpener).open_folder(),
     ),
     WindowCommand(
         "recent", "Recent files", "File", ("Ctrl+Shift+O",),
-        "Open one of the files that you used recently.",
+        "Open a file you used recently.",
         lambda c: c.get(RecentMenu).open(),
     ),
     WindowCommand(
         "save", "Save", "File", ("Ctrl+S",),
-        "Save the run: all branches, bookmarks and notes, and the displayed time. For a real cluster, save a "
-        "recording of its events.",
+        "Save the run with all its branches, bookmarks and notes, and your place in it. For a real cluster, "
+        "this saves a recording of its events.",
         lambda c: c.get(DocumentController).save(), _can_be_saved,
     ),
     WindowCommand(
@@ -76,18 +75,18 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "copy-session", "Copy run as text", "Edit", ("Ctrl+Shift+C",),
-        "Copy the run to the clipboard as text, for example to send it by email.",
+        "Copy the run to the clipboard as text, so you can paste it into an email, for example.",
         lambda c: c.get(DocumentController).copy(), _can_be_copied,
     ),
     WindowCommand(
         "paste-session", "Paste run or log", "Edit", ("Ctrl+V",),
-        "Open a run, the logs of an exercise, or the lines of a log file from the clipboard.",
+        "Open what's on the clipboard: a run, the logs from an exercise, or lines from a log file.",
         lambda c: c.get(SessionOpener).paste(),
     ),
     WindowCommand(
         "export", "Export recording…", "File", ("Ctrl+E",),
-        "Write all events to a recording. raftviz can open this file later, and other programs can read it as "
-        "JSON Lines. You can also write a log for ShiViz, a program that draws the logs of distributed systems.",
+        "Save all events as a recording that you can reopen in raftviz or read as JSON Lines in other "
+        "programs. You can also export a log for ShiViz, a visualizer for distributed systems.",
         lambda c: c.get(DocumentController).export(),
     ),
     WindowCommand(

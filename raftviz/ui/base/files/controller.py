@@ -19,9 +19,9 @@ if TYPE_CHECKING:
     from raftviz.files.backups import UnsavedSession
     from raftviz.files.session_file import SessionFile
 
-EXPORT_CANCELED = "You canceled the export. No file was changed."
-ONLY_LATEST_EVENTS = "It has only the latest events, because the history became too long."
-KEPT = "Your previous run is kept. You can restore it from File › Recent files."
+EXPORT_CANCELED = "Export canceled. No files were changed."
+ONLY_LATEST_EVENTS = "The history got too long, so only the latest events are included."
+KEPT = "Your previous run has been kept. You can restore it from File › Recent files."
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -219,8 +219,8 @@ class DocumentController(QObject):
 
     def _ask_to_save(self, then: Then) -> None:
         self.ask(
-            f"Save the changes to “{self.title}”?",
-            "If you discard the changes, they are lost.",
+            f"Save your changes to “{self.title}”?",
+            "Your changes will be lost if you discard them.",
             ("save", "Save", lambda: self.save(then)),
             ("discard", "Discard", then),
             ("cancel", "Cancel", nothing),
@@ -246,8 +246,8 @@ class DocumentController(QObject):
     def _ask_to_close_cluster(self, then: Then) -> None:
         is_live = self.session.history.is_live
         self.ask(
-            "Stop the servers of this cluster?" if is_live else "Close this cluster?",
-            "If you do not save a recording, you cannot look at the events of this cluster again.",
+            "Stop this cluster's servers?" if is_live else "Close this cluster?",
+            "Unless you save a recording, you won't be able to see this cluster's events again.",
             ("save", "Save recording…", lambda: self.save(then)),
             ("discard", "Stop without saving" if is_live else "Close without saving", then),
             ("cancel", "Cancel", nothing),
@@ -346,9 +346,9 @@ class DocumentController(QObject):
     def _offer_export(self) -> None:
         """Offer to export a session that needs rules that the user wrote."""
         self.ask(
-            "This run cannot be saved.",
-            "The cluster uses rules that you wrote, and a .raft file does not contain these rules. You can "
-            "export a recording instead. A recording contains all events, and opens without your code.",
+            "This run can't be saved.",
+            "This cluster uses rules you wrote, and a .raft file can't store them. You can export a recording "
+            "instead. It includes every event and opens without your code.",
             ("export", "Export recording…", self.export),
             ("cancel", "Cancel", nothing),
         )
@@ -364,7 +364,7 @@ class DocumentController(QObject):
                 return
             self._preferences.add_recent(str(path))
             self._update_modified()
-            self._controller.show_status(f"The run was saved as {path.name}.")
+            self._controller.show_status(f"Saved the run as {path.name}.")
             then()
 
         self._create_text(done, lambda error: self._fail(path, str(error), then))
@@ -373,22 +373,19 @@ class DocumentController(QObject):
         from raftviz.files.session_writer import UnwritableError
 
         self._context.run_task(
-            "Saving …",
+            "Saving…",
             self.filed.writing(),
             done=done,
             failed=failed,
-            cancelled=lambda: self._controller.show_status(
-                "You chose Cancel. No file was changed."
-            ),
+            cancelled=lambda: self._controller.show_status("Canceled. No files were changed."),
             failures=(UnwritableError,),
         )
 
     def _fail(self, path: Path, reason: str, then: Then) -> None:
-        self._controller.show_status(f"The run was not saved: {reason}.")
+        self._controller.show_status(f"Couldn't save the run: {reason}.")
         self.ask(
-            f"“{path.name}” could not be saved.",
-            f"{reason[:1].upper()}{reason[1:]}. The file was not changed, and your changes are still "
-            "in the window.",
+            f"Couldn't save “{path.name}”.",
+            f"{reason[:1].upper()}{reason[1:]}. The file wasn't touched, and your changes are still here.",
             ("save-elsewhere", "Save as…", lambda: self.save_as(then)),
             ("close", "Close", nothing),
         )
@@ -423,11 +420,11 @@ class DocumentController(QObject):
             then()
 
         self._context.run_task(
-            "Exporting the recording …",
+            "Exporting the recording…",
             writing.working(),
             done=done,
             failed=lambda error: said(
-                f"The recording was not exported: {getattr(error, 'strerror', None) or error}. No file was changed."
+                f"Couldn't export the recording: {getattr(error, 'strerror', None) or error}. No files were changed."
             ),
             cancelled=lambda: said(EXPORT_CANCELED),
             failures=(OSError,),
@@ -440,11 +437,11 @@ class DocumentController(QObject):
 
         def done() -> None:
             QGuiApplication.clipboard().setText(filed.written)
-            self._controller.show_status("The run was copied to the clipboard.")
+            self._controller.show_status("Copied the run to the clipboard.")
 
         self._create_text(
             done,
-            lambda error: self._controller.show_status(f"The run was not copied: {error}."),
+            lambda error: self._controller.show_status(f"Couldn't copy the run: {error}."),
         )
 
     # Dialogs

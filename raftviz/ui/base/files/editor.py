@@ -12,5 +12,5 @@ def edit_file(path: Path) -> str:
     There is always a message, because desktops on Linux report success even if they have no editor.
     """
     if open_text_editor(path, open_in_default_program):
-        return f"If no editor appears, open this file in an editor of your choice: {path}"
-    return f"No editor was found. Open this file in an editor of your choice: {path}"
+        return f"If an editor doesn't appear, open this file yourself: {path}"
+    return f"Couldn't find an editor. Open this file yourself: {path}"

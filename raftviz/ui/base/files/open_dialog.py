@@ -21,7 +21,7 @@ class OpenDialog(QFileDialog):
         self.folder_button = push_button(
             "Open whole folder",
             self._open_folder,
-            tip="Open the log files or the homework in the selected folder, or else in the shown folder.",
+            tip="Open the log files or homework in the selected folder, or in the current folder if none is selected.",
         )
         self.folder_button.setAutoDefault(False)
         buttons = self.findChild(QDialogButtonBox)

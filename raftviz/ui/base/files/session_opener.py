@@ -54,11 +54,11 @@ PASTED = "pasted text"
 _TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
 """The endings of the files that can be rosters."""
 
-OPEN_FAILED = "raftviz cannot open what you chose."
+OPEN_FAILED = "raftviz couldn't open that."
 
 # Reasons why a session was not opened
-NO_TEXT = "the clipboard contains no text"
-CANCELLED = "you chose Cancel"
+NO_TEXT = "there's no text on the clipboard"
+CANCELLED = "you canceled"
 
 
 def _with_no_op_of(options: "Options", settings: "Settings") -> "Settings":
@@ -122,7 +122,7 @@ class SessionOpener(QObject):
         try:
             session = Session.of_whiteboard(settings or self._as_in_class(FIRST_CLUSTER))
         except ActionError as error:
-            self._controller.show_status(f"This whiteboard is not possible: {error}.")
+            self._controller.show_status(f"Couldn't set up this whiteboard: {error}.")
             return
         self._filing.keep_before(lambda: self._controller.open(session))
 
@@ -180,7 +180,7 @@ class SessionOpener(QObject):
         # Reject everything except regular files and folders, because reading from a named pipe could take
         # forever.
         if files.path_exists(str(path)) and not (path.is_file() or path.is_dir()):
-            self._show_error(f"{name} is not a regular file")
+            self._show_error(f"{name} isn't a regular file")
             return
         kind = kind_of_file(path)
         if kind in (DocumentKind.RECORDING, DocumentKind.PAGE):
@@ -242,7 +242,7 @@ class SessionOpener(QObject):
             try:
                 log = InputCopy(PASTED, [text.encode(errors="replace")])
             except OSError as error:
-                self._show_error(f"the text cannot be stored: {error.strerror or error}")
+                self._show_error(f"the text couldn't be stored: {error.strerror or error}")
                 return
             self._filing.keep_before(lambda: self.logs_wanted.emit([log]))
 
@@ -282,7 +282,7 @@ class SessionOpener(QObject):
             return
         self._filing.ask(
             f"Close the lesson to {purpose}?",
-            "Your progress is saved. You can continue the lesson later.",
+            "Your progress is saved, so you can continue the lesson later.",
             ("open", button, go_on),
             ("cancel", "Cancel", nothing),
         )
@@ -323,7 +323,7 @@ class SessionOpener(QObject):
 
         self._controller.pause()
         self._context.run_task(
-            f"Opening {name} …",
+            f"Opening {name}…",
             opening.working(),
             done=done,
             # An UnreadableError already names the file. A ScriptError only names the line, so add

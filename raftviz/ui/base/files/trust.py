@@ -20,7 +20,7 @@ def ask_to_run(
     """Call ``run`` if the user confirms the code with this name. ``what`` says what raftviz runs."""
     ConfirmDialog(
         f"Did you write the code in “{name}” yourself?",
-        f"raftviz runs {what}. Do not run code from people whom you do not trust.\n\n{path}",
+        f"raftviz will run {what}. Only run code from people you trust.\n\n{path}",
         (("run-code", answer, run), ("cancel", "Cancel", nothing)),
         window,
     ).open()

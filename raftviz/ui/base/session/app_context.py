@@ -101,7 +101,7 @@ class AppContext:
             write()
         except OSError as error:
             reason = error.strerror or error
-            self.controller.show_status(f"The file could not be saved to {path}: {reason}.")
+            self.controller.show_status(f"Couldn't save the file to {path}: {reason}.")
         else:
             self.controller.show_saved_file(path, warning)
 

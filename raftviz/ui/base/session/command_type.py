@@ -119,7 +119,7 @@ class WindowCommand:
 
 def obstacle_text(obstacle: str) -> str:
     """Return the tooltip of a menu entry for an action that is not possible now."""
-    return f"Not possible now: {obstacle}."
+    return f"You can't do that right now: {obstacle}."
 
 
 @requires("Select a server first.")

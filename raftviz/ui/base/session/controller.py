@@ -437,7 +437,7 @@ class SessionController(SessionSelector):
 
     def _ask_for_move(self) -> None:
         advice = "" if self.session.spoilers.staging.is_lesson else f" {START_CLOCK}"
-        self.stood_still.emit(f"Nothing happens until you move.{advice}")
+        self.stood_still.emit(f"Nothing happens until you make a move.{advice}")
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""
@@ -474,10 +474,10 @@ class SessionController(SessionSelector):
 
         self.travel(move)
         if not found:
-            searched = f"was not among the next {len(session.branch) - simulated:,} events"
+            searched = f"didn't happen in the next {len(session.branch) - simulated:,} events"
             if session.is_recording:
-                searched = "does not happen in the rest of this recording"
-            self.show_status(f"The event that you searched for {searched}.")
+                searched = "doesn't happen in the rest of this recording"
+            self.show_status(f"The event you're looking for {searched}.")
 
     def home(self) -> None:
         """Go to the start of the simulation."""
@@ -581,13 +581,13 @@ class SessionController(SessionSelector):
             return
         assert isinstance(record.event, ActionPerformed)
         if refusal := record.event.note_words(self.naming):
-            self.show_status(f"The action had no effect: {refusal}.")
+            self.show_status(f"That had no effect: {refusal}.")
         elif self.session.branch is not branch and not isinstance(self.session, Detour):
             new, old = (
                 branch_title(self.session.history, one) for one in (self.session.branch, branch)
             )
             self.show_status(
-                f"Your action created the branch “{new}”. The branch “{old}” has not changed."
+                f"Your action started a new branch, “{new}”. The branch “{old}” hasn't changed."
             )
             self.branch_opened.emit()
         else:
@@ -616,7 +616,7 @@ class SessionController(SessionSelector):
         self.dispatch(offer.action, after=offer.after)
 
     def _refuse(self, reason: str) -> None:
-        self.show_status(f"This action is not possible: {reason}.")
+        self.show_status(f"You can't do that: {reason}.")
 
     def _play_move(self) -> None:
         """Go back to the start of the move that was just made, and play its messages."""
@@ -637,7 +637,7 @@ class SessionController(SessionSelector):
         if self.edit(self.session.open_branch):
             title = branch_title(self.session.history, self.session.branch)
             self.show_status(
-                f"The branch “{title}” was created. Your actions now change only this branch."
+                f"Created the branch “{title}”. From now on, your actions only affect this branch."
             )
 
     # Undo and redo
@@ -650,7 +650,7 @@ class SessionController(SessionSelector):
         try:
             change()
         except EditError as error:
-            self.show_status(f"This change is not possible: {error}.")
+            self.show_status(f"You can't make that change: {error}.")
             return False
         self.refresh()
         return True

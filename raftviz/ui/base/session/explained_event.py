@@ -31,7 +31,7 @@ from raftviz.raft.sentences import Text, paragraph
 from raftviz.system.wide_text import estimated_words
 from raftviz.ui.base.session.player import SessionPlayer
 
-DECISION_CAPTION = "You see only what your server knows."
+DECISION_CAPTION = "You can only see what your server knows."
 """Replaces the usual sentence, which would repeat the message. It ends with the viewpoint."""
 
 _OLD_CAPTION_US = ms(300)

@@ -66,7 +66,10 @@ class StageLease:
             QTimer.singleShot(0, self._controller, partial(StageLease.withdraw, self))
 
 
-MARKING_KEYS = "Tab leads there. Move with the arrow keys, and mark with Space. Then Tab leads to the button that confirms."
+MARKING_KEYS = (
+    "Press Tab to get there. Move with the arrow keys and press Space to mark your answer. Then press Tab to "
+    "reach the button that confirms it."
+)
 
 
 class _Instruction(QLabel):

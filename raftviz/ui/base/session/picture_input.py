@@ -21,9 +21,9 @@ _KEYS = (*_STEPS, Qt.Key.Key_Space, Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _TABS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 
 _WORDS = {
-    "right": "Marked, and right.",
-    "wrong": "Marked, but wrong.",
-    "missed": "Right, but not marked.",
+    "right": "Marked and correct.",
+    "wrong": "Marked but wrong.",
+    "missed": "Correct but not marked.",
 }
 
 

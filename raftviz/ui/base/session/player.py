@@ -116,7 +116,7 @@ class SessionPlayer(QObject):
     def show_saved_file(self, path: Path, warning: str = "") -> None:
         """Show the name of a saved file in the status bar, with a warning or with buttons that open it."""
         if warning:
-            self.show_status(f"{path.name} was saved. {warning}")
+            self.show_status(f"Saved {path.name}. {warning}")
         else:
             self.file_saved.emit(str(path))
 

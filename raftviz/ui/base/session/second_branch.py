@@ -189,11 +189,10 @@ class SecondBranch(QObject):
                 beside.other.is_recording,
             )
             controller.show_status(
-                f"“{name}” is a recording that ends before the chosen time."
+                f"“{name}” is a recording that ends before this point."
                 if ends
                 else (
-                    f"The simulation of “{name}” has not reached the chosen time yet. Go to "
-                    "the same time again to continue this simulation."
+                    f"“{name}” hasn't been simulated this far yet. Go to the same time again to keep simulating."
                 )
             )
         self._read()

@@ -97,7 +97,7 @@ class SessionSelector(SessionPlayer):
         """
         flights = sorted(self.session.moment.state.flights)
         if not flights:
-            self.show_status("No message is in flight.")
+            self.show_status("There are no messages in flight.")
             return
         at = -1 if step > 0 else 0
         if isinstance(self.selected, PickedMessage) and self.selected.flight_id in flights:

@@ -33,6 +33,4 @@ def missing_font_message(text: str) -> str:
         script = unicodedata.name(missing, "rare").split()[0].capitalize()
         font, package = "Noto Sans", "fonts-noto-core"
     example = f"{font} (package {package})" if IS_LINUX else font
-    return (
-        f"A font for {script} text is missing. Install one, such as {example}, and restart raftviz."
-    )
+    return f"You don't have a font for {script} text. Install one, such as {example}, and restart raftviz."

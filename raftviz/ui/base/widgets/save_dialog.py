@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
 
 Save = Callable[[Path], object]
 
-CANNOT_WRITE = "raftviz cannot save this as a {} file."
+CANNOT_WRITE = "raftviz can't save this as a {} file."
 
 _EXPORTED = {".png", ".svg", ".pdf", ".gif", ".html", ".csv"}
 """Other programs recognize these formats by their suffix. raftviz opens its own files under any name."""

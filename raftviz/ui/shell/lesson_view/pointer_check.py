@@ -100,7 +100,7 @@ class PointerCheck:
     def faults_of_hints(self) -> Iterator[LessonFault]:
         """After the last picture, yield the errors in hints."""
         for (number, link), line in self._in_hints.items():
-            yield self._fault(link, f"wherever step {number} comes to rest", line)
+            yield self._fault(link, f"at any point where step {number} pauses", line)
 
     def _due_links(self, picture: RestingPicture) -> Iterator[tuple[str, bool]]:
         """Yield each link that must hold now, and whether its text has just appeared."""
@@ -151,8 +151,8 @@ class PointerCheck:
         first = min((step.blocks[at].line for at in self._run.folding.blocks), default=step.line)
         is_foreseen = picture.is_direct or link in _links_after_wrong_answers(step)
         if is_new and is_foreseen:
-            return self._fault(link, f"when its words appear {place}", first)
-        fault = self._fault(link, f"while its words are shown {place}", first)
+            return self._fault(link, f"when its text appears {place}", first)
+        fault = self._fault(link, f"while its text is on screen {place}", first)
         return PointerWarning(fault.line, fault.sentence)
 
     def _fault(self, link: str, when: str, first: int) -> LessonFault:
@@ -162,7 +162,7 @@ class PointerCheck:
         line = next(lines, first)
         if link.startswith(FACT):
             return LessonFault(line, f"the fact “{link.removeprefix(FACT)}” is false {when}")
-        sentence = f"“{link}” is not drawn {when}"
+        sentence = f"“{link}” isn't drawn {when}"
         pointer = read_pointer(link, self._lesson.servers)
         if self._is_crowded_out(pointer):
             return PointerWarning(line, f"{sentence}; the state machine has no room for this value")

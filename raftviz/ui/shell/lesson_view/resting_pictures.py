@@ -132,7 +132,7 @@ class WindowStudent:
                 if tells_result or not self._has_tasks():
                     yield f"task-{len(progress.done_tasks)}-done"
             else:
-                message = f"in the window, the solution does not finish the step “{step.title}”"
+                message = f"the solution doesn't finish the step “{step.title}” when it's played in the app"
                 raise ScriptError(message, step.line)
         if self._lessons.steps.read_on():
             yield f"passage-{progress.passage + 1}"
@@ -221,7 +221,7 @@ class WindowStudent:
             player.rest()
         self._wait(question.within_us)
         if answer == right and run.current.block_index == block:
-            raise ScriptError("in the window, this question cannot be answered", question.line)
+            raise ScriptError("this question can't be answered in the app", question.line)
         yield outcome
 
     def _wrong_answers(self, question: Question, right: float) -> list[float]:

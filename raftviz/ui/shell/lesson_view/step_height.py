@@ -52,8 +52,8 @@ def find_long_steps(lesson: Lesson) -> list[LessonFault]:
     return [
         LessonFault(
             step.line,
-            f"the step needs scrolling in a window of {WINDOW[0]}×{WINDOW[1]} pixels; remove about "
-            f"{ceil(excess / _PROSE[1])} lines of text, or split the step",
+            f"this step needs scrolling in a {WINDOW[0]}×{WINDOW[1]} window; cut about "
+            f"{ceil(excess / _PROSE[1])} lines of text or split the step",
         )
         for step in _posed_steps(lesson)
         if (excess := opening_height(lesson, step) - page_height(lesson, step)) > 0

@@ -36,7 +36,7 @@ from raftviz.ui.teaching.help.answer_bar import BACK_TO_ANSWER, AnswerBar
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.tools.experiments.study_page import StudyPage
 
-NO_CLUSTER = "This slide has no cluster on which you could try something."
+NO_CLUSTER = "There's no cluster on this slide to experiment with."
 
 _LEAD_US = 40_000
 """A scenario begins this long before its deciding event, which is enough for a round trip."""
@@ -114,7 +114,7 @@ def _scenario_story(link: WatchLink) -> SideStory:
     stops = [Cursor(cut, stop.count, stop.time_us) for stop in (run.cursor, *moments)]
     checker = run.checker.on_detached_branch(cut, names_causes=False)
     part = ContinuationSession(checker, stops, link.captions, NO_SECRETS)
-    return SideStory(part, f"This is a part of the scenario “{run.title}”.")
+    return SideStory(part, f"This is part of the scenario “{run.title}”.")
 
 
 def _play_on_slide(context: AppContext, detours: Detours, title: str, result: StudyResult) -> None:

@@ -84,7 +84,7 @@ def pasted_logs(typed: str) -> list[Article]:
     """Return the result that opens the logs in a text, if the text has logs of several servers."""
     with suppress(ScriptError):
         if len(logs := read_position(typed).logs) > 1 and any(logs.values()):
-            text = f"Open these {len(logs)} logs, and see if they can occur and who can win."
+            text = f"Open these {len(logs)} logs to see if they're possible and who can win."
             return [Article("Logs", typed, text, text)]
     return []
 

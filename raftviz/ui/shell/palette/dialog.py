@@ -50,11 +50,13 @@ _TYPING_MS = 600
 """Screen readers speak the first result after the user has stopped typing for this time."""
 
 WATCH_IT, START_LESSON = "Watch it", "Start lesson"
-NOTHING_FOUND = "Nothing matches this text. Try another word."
-NO_GOOD_MATCH = "No question about Raft matches well. Try other words, or browse a chapter:"
-QUESTION_IS_OPEN = "While a question is open, the search quotes only the glossary."
-OPENS_WHY = "The page “Why?” answers this question about your run."
-ONLY_COMMANDS = "The search finds only commands, because the SQLite of this Python lacks FTS5."
+NOTHING_FOUND = "Nothing matches your search. Try another word."
+NO_GOOD_MATCH = (
+    "None of the Raft questions is a good match. Try different words, or browse a chapter:"
+)
+QUESTION_IS_OPEN = "Until you answer the question, search only shows text from the glossary."
+OPENS_WHY = "The Why? page answers this question about your run."
+ONLY_COMMANDS = "Search can only find commands because your Python's SQLite is missing FTS5."
 
 
 def _result_list() -> QTreeWidget:
@@ -81,10 +83,10 @@ class CommandPalette(Dialog):
         self._is_question_open = is_question_open(context)
         self._context = context
         self.line = QLineEdit(placeholderText="Ask about Raft, type a command, or paste logs")
-        self.line.setAccessibleName("Search for a command or a text")
+        self.line.setAccessibleName("Search for a command or topic")
         self.line.installEventFilter(self)
         self.rows = _result_list()
-        self.about = PageBrowser("Text of the selected result", margin=12)
+        self.about = PageBrowser("Preview of the selected result", margin=12)
         self.open_button = push_button("Open", self._run_current)
         self.open_button.setAutoDefault(False)
         self.watch_button = push_button(WATCH_IT, self._watch)
@@ -297,7 +299,7 @@ class CommandPalette(Dialog):
             links = (f'<a href="#{chapter}">{chapter}</a>' for chapter in chapters)
             paragraphs += NO_GOOD_MATCH, " · ".join(links) + "<br>"
         elif article is None:
-            paragraphs.append("Searching …" if self.is_reading else NOTHING_FOUND)
+            paragraphs.append("Searching…" if self.is_reading else NOTHING_FOUND)
         if article is not None:
             for heading, text in ((article.title, article.text), *article.sections):
                 paragraphs += [f"<b>{escape(heading)}</b>", *map(escape, text.splitlines())]

@@ -16,7 +16,7 @@ from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.shell.command_search import matches_title
 from raftviz.ui.shell.palette.contents import command_article
 
-NEAREST_QUESTIONS, THIS_MOMENT = "Nearest questions", "Questions about this moment"
+NEAREST_QUESTIONS, THIS_MOMENT = "Closest questions", "Questions about this moment"
 
 _FIRST_COMMANDS = 5
 """If the names of more commands match, the answers come before the rest of them."""

@@ -26,9 +26,9 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 NO_CLUSTER = "“{}” needs a slide with a cluster."
-NO_CHANGE = "“{}” changes nothing that the screen shows now."
-COVERS_SLIDE = "“{}” would cover the slide. To open it, end the presentation."
-ONLY_ON_PROJECTOR = "“{}” does not work on the teacher's screen."
+NO_CHANGE = "“{}” doesn't change anything on screen right now."
+COVERS_SLIDE = "“{}” would cover the slide. End the presentation to open it."
+ONLY_ON_PROJECTOR = "“{}” doesn't work on the teacher's screen."
 
 _CLUSTER_GROUPS = ("Cluster", "Disk", "Message", "Time", "Branch", "Why")
 """The groups of the commands that need a cluster. Behind a slide without one, another slide's run is still open."""

@@ -20,10 +20,10 @@ _OF_TALK = (
 _OF_SLIDES = ("next-part", "what-if", "add-slide", "swap-screens")
 
 _OF_BAR = (
-    ("Tab", "Select the next thing", "Select the next server, message, client, entry or network link."),
-    ("1", "Choose by number (1 to 9)", "Choose an action. If the bar shows none, select this server."),
+    ("Tab", "Select the next item", "Select the next server, message, client, entry or network link."),
+    ("1", "Choose by number (1 to 9)", "Choose an action. If the bar has none, select the server with that number."),
     ("0", "Select the cluster", "Show the actions for the whole cluster."),
-    ("Backspace", "Previous actions", "Return to the previous list of actions, or clear the selection."),
+    ("Backspace", "Previous actions", "Go back to the previous list of actions, or clear the selection."),
 )  # fmt: skip
 """The bar below a slide handles these keys itself, so their rows run nothing."""
 

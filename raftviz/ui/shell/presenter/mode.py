@@ -35,9 +35,9 @@ END_TITLE = "The end"
 CONFIRM_END = "Press Esc again to end the presentation."
 TOO_SOON = "To show the answer, wait a second and press again."
 FIRST_SLIDE = "This is the first slide."
-LAST_SLIDE = "There is no further slide."
+LAST_SLIDE = "This is the last slide."
 HOW_TO_END = "Press Esc twice to end the presentation."
-STILL_SEARCHING = "raftviz is still searching. Esc returns to the slide."
+STILL_SEARCHING = "Still searching. Press Esc to go back to the slide."
 
 _WHY_SCALE = 1.5
 """In presenter mode, the text that explains an event below the cluster is larger by this factor."""
@@ -160,7 +160,7 @@ class PresenterMode(QObject):
     def toggle_overlay(self, name: str) -> None:
         """Show or hide the blank screen, the spotlight or the speaker notes."""
         overlays: dict[str, tuple[Overlay | SpeakerNotes, str]] = {
-            "blank": (self.blank, "Show the window again"),
+            "blank": (self.blank, "Bring the screen back"),
             "spotlight": (self.spotlight, "Turn off the spotlight"),
             "note": (self.note, "Hide the speaker notes"),
         }
@@ -191,7 +191,7 @@ class PresenterMode(QObject):
         if plans.show is not None:
             plans.show.begin_class()
         plans.slide_shown.emit()
-        mode = Mode("Leave the presenter mode", lambda: self.showing, self._end_if_confirmed)
+        mode = Mode("Exit presenter mode", lambda: self.showing, self._end_if_confirmed)
         window.context.modes.enter(mode, has_hint=True)
 
     def _suspend_talk(self) -> Resume | None:

@@ -184,6 +184,5 @@ class SpeakerNotes(QLabel):
         ]
         words = f"{passed[-1].name}\n{passed[-1].note}".strip() if passed else ""
         return words or (
-            "There is no note yet. When the playback reaches a bookmark, this box shows the note of the "
-            "bookmark."
+            "No notes yet. When playback reaches a bookmark, its note will appear here."
         )

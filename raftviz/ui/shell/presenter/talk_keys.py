@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 
 RUNNING = "The presentation is already running."
-SLIDER_AT_END = "The slider is at its end. Press again to leave it."
+SLIDER_AT_END = "The slider won't go any further. Press again to leave it."
 
 _Key, _Modifier = Qt.Key, Qt.KeyboardModifier
 _SIDEWAYS = (_Key.Key_Left, _Key.Key_Right)

@@ -95,11 +95,11 @@ class HomeCluster(QWidget):
         act = self.controller.dispatch
         self.crash = option_button("Crash the leader", lambda: act(Crash("leader")))
         self.write = option_button("Write", self._write)
-        self.write.setToolTip("Let a client book a seat.")
+        self.write.setToolTip("Have a client book a seat.")
         self.split = option_button("", self._split_or_heal)
         self.restart = option_button("", lambda: act(Restart(self._crashed[0])))
         self.play = text_button("play", "", self._toggle)
-        self.tools = text_button("tools", "Open with all tools ›", open_tools)
+        self.tools = text_button("tools", "Open in full view ›", open_tools)
         for id_ in ("crash", "write", "split", "restart"):
             getattr(self, id_).setObjectName(id_)
             getattr(self, id_).setProperty("invites", "true")

@@ -13,22 +13,22 @@ def _toggle_at_start(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "home-page", "Home", "File", (),
-        "Show the home page with a running cluster, the course and all other jobs. It leads back to what you leave.",
+        "Go to the home page for a live cluster, the course, and everything else. You can come back here afterward.",
         lambda c: c.get(HomeController).show(),
     ),
     WindowCommand(
         "welcome", "Course", "Help", ("Ctrl+Shift+H",),
-        "Show all lessons and challenges with your results.",
+        "See all the lessons and challenges, and how you did on each.",
         lambda c: c.get(HomeController).show_at(LEARN),
     ),
     WindowCommand(
         "lessons", "Lessons", "Lessons", ("Ctrl+Shift+L",),
-        "Show the open lesson. If no lesson is open, show the course.",
+        "Go to your current lesson, or to the course if no lesson is open.",
         lambda c: c.get(HomeController).show_course(),
     ),
     WindowCommand(
-        "class-plans", "Give a class…", "Lessons", ("Ctrl+Alt+C",),
-        "Present your own PDF with live slides between its pages, or a class that is ready.",
+        "class-plans", "Teach a class…", "Lessons", ("Ctrl+Alt+C",),
+        "Present a ready-made class, or add live slides to your own PDF.",
         lambda c: c.get(HomeController).show_at(CLASSES),
     ),
     WindowCommand(

@@ -34,10 +34,10 @@ ENTRANCES = {
     ),
     MORE: Entrance(
         "More",
-        "Other commands for teachers",
+        "More tools for teachers",
         {
-            "In a class": ("present", "add-slide", "poll", "handout", "export-picture"),
-            "Progress of students": ("class-report", "progress-table", "students"),
+            "In class": ("present", "add-slide", "poll", "handout", "export-picture"),
+            "Student progress": ("class-report", "progress-table", "students"),
             "Your own lessons": (
                 "write-lesson", "my-lessons", "record-acts", "own-lessons", "no-own-lessons",
             ),
@@ -45,18 +45,18 @@ ENTRANCES = {
     ),
     "build": Entrance(
         "Build your own Raft",
-        "Write its rules, or check your Go lab",
+        "Write the rules yourself, or check your Go lab",
         {
             "Your code": ("check-implementation", "write-raft", "import-log"),
-            "Real servers to compare with": ("new-live", "replace-lost"),
+            "Compare with real servers": ("new-live", "replace-lost"),
         },
     ),
     "logs": Entrance(
-        "Read the logs of a real cluster",
+        "Read logs from a real cluster",
         "etcd, Consul, NATS, Kafka",
         {
             "Open log files": ("open-folder", "open", "paste-session", "import-log"),
-            "After you have opened them": ("what-happened",),
+            "Once the logs are open": ("what-happened",),
         },
     ),
 }  # fmt: skip

@@ -17,23 +17,23 @@ from raftviz.ui.teaching.home.tiles import Tile
 _SIZES = (3, 5, 7)
 
 SCENARIOS = {
-    "quiet-cluster": ("A quiet cluster", "Nothing fails, and a client writes."),
+    "quiet-cluster": ("A quiet cluster", "A client keeps writing, and nothing fails."),
     "new-leader": ("A new leader", "The leader crashes, and the others elect a new one."),
     "split-vote": ("A split vote", "Two candidates get two votes each."),
     "leader-crashes": ("The leader crashes", "The next leader replaces an uncommitted entry."),
-    "partition": ("A partition and its healing", "Only the side with a majority can commit."),
-    "returning-server": ("A server returns", "Its high term makes the leader step down."),
-    "stale-read": ("A stale read", "An old leader answers with an old value."),
-    "lost-entry": ("A lost entry", "A change of the members in one step is unsafe."),
-    "figure-7": ("The paper's Figure 7", "A new leader repairs six different logs."),
-    "figure-8": ("The paper's Figure 8", "An entry on a majority can still be replaced."),
-    "storm": ("A storm", "Five servers sell seats through many faults."),
+    "partition": ("A partition heals", "Only the side with a majority can commit."),
+    "returning-server": ("A server rejoins", "Its higher term forces the leader to step down."),
+    "stale-read": ("A stale read", "An old leader returns a stale value."),
+    "lost-entry": ("A lost entry", "Changing membership in one step can be unsafe."),
+    "figure-7": ("The paper's Figure 7", "A new leader repairs six inconsistent logs."),
+    "figure-8": ("The paper's Figure 8", "An entry on a majority can still be overwritten."),
+    "storm": ("A storm", "Five servers sell seats despite many failures."),
 }
 """A title and a sentence for each scenario that comes with raftviz, the simplest first."""
 
 WHITEBOARDS = {
-    "figure-7-moves": ("Figure 7, move by move", "Repair six different logs"),
-    "figure-8-moves": ("Figure 8, move by move", "Lose an entry that a majority has"),
+    "figure-7-moves": ("Figure 7, move by move", "Repair six inconsistent logs"),
+    "figure-8-moves": ("Figure 8, move by move", "Lose an entry that's already on a majority"),
 }
 """The same for the scenarios that begin on the whiteboard."""
 
@@ -81,7 +81,7 @@ def job_sheet(
 
 
 def _cluster_tile(size: int, start: Callable[[int], object]) -> Tile:
-    about = f"Tolerate {counted(size // 2, 'crash')}"
+    about = f"Tolerates {counted(size // 2, 'crash')}"
     tile = Tile(f"servers-{size}", f"{size} servers", about, partial(start, size))
     return tile.arrange_below()
 

@@ -45,7 +45,7 @@ from raftviz.ui.teaching.lessons.menus.students import Students
 _COURSE = LEARN, "Learn Raft"
 
 _TOPICS = {
-    CASES: "In each of these runs, one move breaks a rule of Raft",
+    CASES: "In each run, one move breaks a Raft rule",
     FURTHER_TOPICS: "Go beyond the course",
 }
 """The optional chapters, which have their own sheets."""
@@ -77,10 +77,10 @@ class LessonSheets:
         course = Course(store, preferences.lesson_folders)
         chapters, following = course.chapters, course.next_step(preferences.last_opened)
         due = sum(rule.mastery is Mastery.DUE for rule in standings(store, time.time()).values())
-        practice = f"{counted(due, 'rule')} to repeat" if due else "Rounds and puzzles"
+        practice = f"{counted(due, 'rule')} to review" if due else "Quick rounds and puzzles"
         cases, needed = chapters[CASES], course.needed_lessons
         first = min((needed[case.name].number for case in cases if case.name in needed), default=1)
-        invitation = f"{counted(len(cases), 'case')}, from lesson {first} on"
+        invitation = f"{counted(len(cases), 'case')} to solve after lesson {first}"
         further = _TOPICS[FURTHER_TOPICS]
         entrances = (
             (PRACTICE, "Practice", practice),
@@ -143,7 +143,7 @@ class LessonSheets:
         chapters, needed = course.chapters, course.needed_lessons
         sections = {"": chapters[title]}
         if title == CASES and BUG_HUNTS in chapters:
-            sections[f"{BUG_HUNTS}: the hunts that you have begun"] = chapters[BUG_HUNTS]
+            sections[f"{BUG_HUNTS}: hunts you've started"] = chapters[BUG_HUNTS]
         for heading, items in sections.items():
             tiles = [self._optional_tile(item, needed.get(item.name)) for item in items]
             for item, tile in zip(items, tiles, strict=True):
@@ -157,9 +157,7 @@ class LessonSheets:
         tile = self._tile(lesson := _read(item))
         if needed is not None:
             # The title of the lesson could name the rule that a case breaks.
-            needs = (
-                f"Needs lesson {needed.number if lesson.part == CASES else needed.numbered_title}"
-            )
+            needs = f"Builds on lesson {needed.number if lesson.part == CASES else needed.numbered_title}"
             tile.about.setText(f"{lesson.about}\n{needs}".strip())
             tile.setAccessibleDescription(f"{lesson.about} {needs}. {item.state}".strip())
         return tile
@@ -167,14 +165,19 @@ class LessonSheets:
     def _tests(self) -> HomeSheet:
         context, wanted = self._context, self._wanted
         sheet = HomeSheet(
-            TESTS, "Test yourself", "Use what you have learned on new clusters", wanted, _COURSE
+            TESTS, "Test yourself", "Apply what you've learned to new clusters", wanted, _COURSE
         )
         number = context.preferences.final_test
         item = final_test_item(self._progress.store, number)
-        title, about = item.title if number else "Final test", "Ten questions on all lessons."
+        title, about = (
+            item.title if number else "Final test",
+            "Ten questions from across the course.",
+        )
         test = _with_progress(Tile("test", title, about, partial(open_final_test, context)), item)
-        about = "Start a test with new questions, or with the same questions as your class."
-        other = Tile("final-test", "Other test…", about, partial(wanted.command.emit, "final-test"))
+        about = "Get new questions, or take the same test as your class."
+        other = Tile(
+            "final-test", "Another test…", about, partial(wanted.command.emit, "final-test")
+        )
         weekly = self._tile(read_file(weekly_bug_source(weekly_bug.today())), MOTIFS["weekly-bug"])
         weekly.about.setText(context.actions["weekly-bug"].statusTip())
         sheet.add_section("", [test, other.arrange(), weekly])
@@ -184,7 +187,11 @@ class LessonSheets:
     def _own(self) -> HomeSheet:
         preferences = self._context.preferences
         folder = preferences.lesson_folder
-        about = f"From the folder “{Path(folder).name}”" if folder else "You have no folder yet"
+        about = (
+            f"From the folder “{Path(folder).name}”"
+            if folder
+            else "You haven't chosen a folder yet"
+        )
         sheet = HomeSheet(OWN_LESSONS, "My lessons", about, self._wanted)
         files = [
             lesson_file
@@ -200,11 +207,11 @@ class LessonSheets:
             sheet.add_section(part if len(parts) > 1 else "", tiles)
         faults = [lesson_file.fault for lesson_file in files if lesson_file.fault]
         if folder and not path_exists(folder):
-            faults.append(f"The folder {folder} was not found. Choose another folder")
+            faults.append(f"Couldn't find the folder {folder}. Choose another one")
         for fault in faults:
             sheet.column.addWidget(text_label(with_full_stop(fault), tone="broken"))
         commands = self._commands("my-lessons", "own-lessons", "no-own-lessons")
-        sheet.add_section("Change the list", commands)
+        sheet.add_section("Manage your lessons", commands)
         return sheet
 
     def _commands(self, *ids: str) -> list[Tile]:
@@ -236,7 +243,7 @@ class LessonSheets:
 
     def _replay_button(self, lesson: Lesson, text: str) -> QWidget:
         play = partial(self._context.get(LessonController).replay_best, lesson)
-        replay = text_button(f"replay-{lesson.name}", text, play, "Play your best solution.")
+        replay = text_button(f"replay-{lesson.name}", text, play, "Replay your best solution.")
         replay.setAccessibleName(f"Replay your best solution: {lesson.title}")
         replay.setProperty("accent", "true")
         return replay

@@ -33,7 +33,7 @@ from raftviz.ui.teaching.home.pictures import TilePicture
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, text_button
 from raftviz.ui.teaching.home.tiles import NOTE_PX, CourseProgress, Tile, note_label
 
-_HEADLINE, _INVITATION = "Raft keeps five servers in agreement,", "also when some fail. Try it."
+_HEADLINE, _INVITATION = "Raft keeps five servers in agreement,", "even when some fail. Try it."
 
 _RECENT_FILES = 3
 
@@ -74,10 +74,10 @@ class Overview(HomeSheet):
         place.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
         self.cluster_place = column_layout(place, margins=0)
         change = partial(wanted.command.emit, "variants")
-        about = "Is it still safe? If not, watch what goes wrong"
+        about = "Is Raft still safe? If not, watch it fail"
         tiles = [self._entrance(EXPLORE), Tile("variants", "Change a rule", about, change)]
         drag = partial(wanted.command.emit, "try-a-setting")
-        about = "Drag a slider, and see the whole run change"
+        about = "Drag a slider and watch the whole run change"
         tiles += Tile("try-a-setting", "Try a setting", about, drag), self._entrance(TEACH)
         self.homework: Tile | None = None
         if preferences.homework:
@@ -107,7 +107,7 @@ class Overview(HomeSheet):
         links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
         for link in links:
             link.setProperty("accent", "true")
-        counts = f"{_count(lessons, 'lesson')} · {_count(challenges, 'challenge')}"
+        counts = f"{_count(lessons, 'core lesson')} done\n{_count(challenges, 'challenge')} solved"
         bar, count = CourseProgress([*lessons, *challenges], counts), note_label(counts)
         title, state = ElidedLabel(), note_label(f"Learn Raft · {item.state}")
         title.setFont(sized_font(CAPTION_PX, bold=True))
@@ -195,7 +195,7 @@ class Overview(HomeSheet):
         """Add a row of links to suspended activities. Each has a title, and a function that resumes it."""
         links = [
             text_button(
-                "suspended", shortened(title), resume, f"Continue “{title}” where you left it."
+                "suspended", shortened(title), resume, f"Continue “{title}” where you left off."
             )
             for title, resume in ways_back
         ]

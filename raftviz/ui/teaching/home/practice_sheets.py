@@ -29,7 +29,7 @@ from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
 from raftviz.ui.teaching.home.tiles import CHECK_MARK, Tile, heading_label, note_label
 from raftviz.ui.teaching.practice.controller import PracticeController
 
-_ABOUT = "You are the server: decide, and see what your answer causes"
+_ABOUT = "You're the server: make a decision and see what happens"
 
 
 class PracticeSheets:
@@ -73,20 +73,20 @@ class PracticeSheets:
             if suspected := suspected_rule(rule.topic, rule.reviews):
                 title = f"Wrong: “{suspected.rule.text}”"
                 about = (
-                    f"{TOPICS[rule.topic].title}: your last {suspected.mistakes} mistakes fit this rule. "
-                    "Click to see a case in which Raft decides differently."
+                    f"{TOPICS[rule.topic].title}: your last {suspected.mistakes} mistakes all match this rule. "
+                    "Click to see a case where Raft decides differently."
                 )
                 show = partial(self._practice.show_case, suspected)
                 tiles.append(Tile(f"case/{rule.topic}", title, about, show).arrange())
                 if change := suspected.rule.change:
                     show = partial(self._context.show_in_panel, PanelId.RULES, change)
                     title, about = (
-                        "What does this rule cause?",
-                        "Let a cluster follow it, and see the verdict.",
+                        "Where does this rule lead?",
+                        "Try it on a cluster and see what happens.",
                     )
                     tiles.append(Tile(f"verdict/{rule.topic}", title, about, show).arrange())
         if tiles:
-            sheet.add_section("You may be following a wrong rule", tiles, narrowest=380, most=2)
+            sheet.add_section("You may be following a bad rule", tiles, narrowest=380, most=2)
 
     def _box(self, title: str) -> QFrame:
         box = QFrame()
@@ -126,7 +126,7 @@ class PracticeSheets:
         number, show = lesson_numbers()[lesson.name], partial(wanted.lesson.emit, lesson.name)
         learn = Tile("lesson", f"Lesson {number}", lesson.title, show)
         exercise = EXERCISES.get(place.exercise)
-        about = exercise.title if exercise else "This rule has no exercise."
+        about = exercise.title if exercise else "There's no exercise for this rule."
         show = partial(self._context.show_in_panel, PanelId.WRITE_RAFT, place.exercise)
         write = Tile("exercise", "Write Raft", about, show)
         write.setEnabled(exercise is not None)
@@ -155,12 +155,12 @@ def _invitation(rules: Sequence[RuleStanding]) -> tuple[str, str]:
     """Return the title and the sentence beside the button that starts a sitting."""
     due = sum(rule.mastery is Mastery.DUE for rule in rules)
     if not any(rule.has_finished_lesson for rule in rules):
-        about = "You have not finished a lesson about these rules yet. You can still try all rules."
+        about = "You haven't finished a lesson on these rules yet, but you can still try them all."
     else:
-        about = f"You practice {counted(len(topics_to_practice(rules)), 'rule')}."
+        about = f"You'll practice {counted(len(topics_to_practice(rules)), 'rule')}."
         verb = "is" if due == 1 else "are"
-        about += f" {due} {verb} due." if due else " No rule is due."
-    return "Five minutes of rounds", about
+        about += f" {due} {verb} due for review." if due else " Nothing is due for review."
+    return "Five minutes of practice", about
 
 
 def _summary(sitting: Sitting) -> tuple[str, str]:
@@ -168,21 +168,21 @@ def _summary(sitting: Sitting) -> tuple[str, str]:
     right = sum(is_right for _, is_right in sitting.answers)
     topics = TOPICS | PUZZLES
     wrong = dict.fromkeys(topics[id_].title for id_, is_right in sitting.answers if not is_right)
-    about = f"To repeat soon: {' · '.join(wrong)}" if wrong else "You decided as Raft does."
+    about = f"Review soon: {' · '.join(wrong)}" if wrong else "You made the same decisions as Raft."
     return f"{right} of {counted(len(sitting.answers), 'decision')} correct", about
 
 
 def _record(rule: RuleStanding) -> str:
     """Return what the student has done about a rule, and when the rule is due."""
     rounds = [review.is_right for review in rule.reviews if not review.lesson]
-    text = "You have not practiced this rule yet."
+    text = "You haven't practiced this rule yet."
     if rounds:
-        text = f"Correct decisions: {sum(rounds)} of {len(rounds)}."
+        text = f"You got {sum(rounds)} of {len(rounds)} right."
     if rule.went_wrong:
         where = " in a lesson" if rule.reviews[-1].lesson else ""
-        return f"{text} Your latest answer{where} was wrong."
+        return f"{text} Your last answer{where} was wrong."
     if rule.wait_s > 0:
-        return f"{text} This rule is due again in {counted(ceil(rule.wait_s / DAY_S), 'day')}."
+        return f"{text} The next review is in {counted(ceil(rule.wait_s / DAY_S), 'day')}."
     return text
 
 

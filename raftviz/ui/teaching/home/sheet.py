@@ -77,14 +77,14 @@ class HomeSheet(QWidget):
         """The button that has the focus at first."""
         self.way_back = option_button("", wanted.way_back.emit)
         self.way_back.setObjectName("way-back")
-        self.way_back.setToolTip("Return to what is open.   Esc")
+        self.way_back.setToolTip("Go back to what you were doing.   Esc")
         self.title = heading_label(title, TITLE_PX)
         heading = row_layout(None, (self.title, 1), spacing=GAP)
         if id_:
             back = option_button(f"‹ {up_title}", partial(wanted.sheet.emit, self.up_id), up_title)
             back.setObjectName("overview")
             heading.insertWidget(0, back, 0, Qt.AlignmentFlag.AlignVCenter)
-        words = "Search…" if id_ else "Ask about Raft, or paste logs…"
+        words = "Search…" if id_ else "Ask about Raft or paste logs…"
         ask = partial(wanted.command.emit, "palette")
         search = option_button(native_keys(f"{words}   Ctrl+P"), ask, "Search")
         search.setObjectName("palette")

@@ -21,11 +21,11 @@ from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, t
 from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, heading_label, note_label
 
 PLANS = {
-    "class-of-45-minutes": ("First class", "How Raft works, for a single lecture."),
+    "class-of-45-minutes": ("First class", "How Raft works, in one lecture."),
     "second-class": ("Second class", "Why Raft is safe."),
-    "third-class": ("Third class", "Clients, reads, snapshots and members."),
-    "figure-8": ("Figure 8", "Five pictures of logs, and a vote."),
-    "figure-7": ("Figure 7", "Seven different logs, and a vote."),
+    "third-class": ("Third class", "Clients, reads, snapshots and membership."),
+    "figure-8": ("Figure 8", "Five pictures of logs and a class vote."),
+    "figure-7": ("Figure 7", "Seven different logs and a class vote."),
 }
 """A title and a sentence for each class plan that comes with raftviz."""
 
@@ -47,7 +47,7 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
         button.setProperty("accent", "true")
         files.addLayout(row_layout(None, button, None))
     if files.count() == 1:
-        files.addWidget(note_label("Your classes, assignments and exams appear here."))
+        files.addWidget(note_label("Your classes, assignments and exams will appear here."))
     files.addStretch(1)
     more = text_button(MORE, "More ›", partial(wanted.sheet.emit, MORE), ENTRANCES[MORE].about)
     more.setProperty("accent", "true")
@@ -58,11 +58,11 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
 
 def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     """Return the sheet on which a teacher begins a class plan, or opens one."""
-    about, up = "Slides on which the cluster runs", (TEACH, ENTRANCES[TEACH].title)
-    sheet, plans = HomeSheet(CLASSES, "Give a class", about, wanted, up), context.get(ClassPlans)
-    about = "Write the first slide, and then add lessons and moments of a cluster."
+    about, up = "Slides with a live cluster", (TEACH, ENTRANCES[TEACH].title)
+    sheet, plans = HomeSheet(CLASSES, "Teach a class", about, wanted, up), context.get(ClassPlans)
+    about = "Write your first slide, then add lessons and moments from a run."
     new = Tile("new-plan", "New class plan…", about, partial(_begin_plan, context))
-    about = "Each page of your PDF file becomes a slide. Then put live slides between them."
+    about = "Turn each page of your PDF into a slide, then add live slides in between."
     deck = Tile("own-slides", "Use your own slides…", about, partial(_begin_with_deck, context))
     ready = [
         Tile(name, *texts, partial(plans.open, str(shipped_folder() / f"{name}.plan.md"))).arrange()

@@ -108,7 +108,7 @@ class PracticeController(QObject):
     def button_text(self) -> str:
         """The text of the main button."""
         if self._example:
-            return "Show how"
+            return "Show me how"
         return "Finish" if self.progress == 1 else "Next round"
 
     @property

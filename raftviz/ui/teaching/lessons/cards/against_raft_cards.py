@@ -22,7 +22,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 AGAINST_RAFT = "against-raft"
 """The name of the button."""
 
-UNWINNABLE = "The servers now follow Raft's rules, so this challenge cannot be won."
+UNWINNABLE = "The servers follow Raft's rules now, so this challenge can't be won."
 
 
 def raft_offers(run: LessonRun, lessons: LessonController) -> Iterator[QWidget]:
@@ -52,7 +52,7 @@ def against_raft_button(
 ) -> WrappingButton:
     """Return the button that plays a win against Raft's rules."""
     whose = "these" if win.illegal_move or run.steps[win.number].is_solved_by_lesson else "my"
-    button = WrappingButton(f"Play {whose} moves against Raft")
+    button = WrappingButton(f"Try {whose} moves against Raft")
     button.setObjectName(AGAINST_RAFT)
     button.clicked.connect(partial(lessons.side_trips.play_against_raft, win))
     if is_primary:

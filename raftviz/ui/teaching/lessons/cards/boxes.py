@@ -53,7 +53,7 @@ MARK = "mark"
 _MARK_PX = 20
 
 
-REPAIR = "The code that you receive contains a bug. Find and repair it."
+REPAIR = "The code you're given has a bug. Find it and fix it."
 """The text for tasks in which students repair a rule."""
 
 LARGE_EXPLANATION = "large-explanation"
@@ -268,12 +268,10 @@ class RulesCard(StepCard):
     """Shows the rules of a challenge."""
 
     def __init__(self, rules: ChallengeRules) -> None:
-        about = (
-            "Reach the goal with as few actions as possible. Waiting does not count as an action."
-        )
-        for word, actions in (("Allowed", rules.allowed), ("Forbidden", rules.forbidden)):
-            about += f" {word} actions: {', '.join(action_names(actions))}." if actions else ""
-        about += " An action that you undo does not count."
+        about = "Reach the goal in as few actions as you can. Waiting doesn't count as an action."
+        for word, actions in (("Allowed", rules.allowed), ("Not allowed", rules.forbidden)):
+            about += f" {word}: {', '.join(action_names(actions))}." if actions else ""
+        about += " If you undo an action, it doesn't count."
         super().__init__("Rules", text_label(native_keys(about)))
 
 
@@ -287,7 +285,7 @@ class ActionCounter(QWidget):
 
     def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
         """Show the student's count and best result. A list of moves replaces a count without a limit."""
-        of = f" of at most {rules.most}" if rules.most else ""
+        of = f" (limit {rules.most})" if rules.most else ""
         is_listed = rules.lists_moves and not rules.most
         used = "" if is_listed else f"{rules.unit.capitalize()}s: {account.acts}{of}."
         record = f"Your best solution: {counted(best, rules.unit)}." if best else ""
@@ -309,15 +307,15 @@ class WritingCard(StepCard):
             self.add(text_label(REPAIR))
         self._rule, self._lab = task.rule, lessons.lab
         self.write = push_button(
-            f"{'Repair' if task.variant else 'Write'} this rule",
+            f"{'Fix' if task.variant else 'Write'} this rule",
             partial(self._lab.write_rule, task.rule, task.variant),
-            tip="Add this function to your Python file, and open the file in your editor. raftviz tries the "
-            "rule each time you save the file.",
+            tip="Add this function to your Python file and open it in your editor. raftviz tests your rule "
+            "every time you save.",
         )
         self.watch = push_button(
             "Watch this run",
             partial(self._lab.watch, task.rule),
-            tip="Compare your rule with the correct rule. When you close the comparison, the lesson continues.",
+            tip="Compare your rule with the correct one. Close the comparison to get back to the lesson.",
         )
         self.result = text_label()
         self.add(self.result, row_layout(None, self.write, self.watch, None, spacing=8))
@@ -332,10 +330,10 @@ class WritingCard(StepCard):
             text = f"✗  {with_full_stop(lab.fault)}"
         elif result is None:
             is_tried = self._rule in lab.rules
-            text = "raftviz is trying your rule…" if is_tried else "This task is optional."
+            text = "Testing your rule…" if is_tried else "This task is optional."
         elif result.message == NOT_WRITTEN:
             file = lab.path.name if lab.path else "your file"
-            text = f"Write your code in {file}, and save the file."
+            text = f"Write your code in {file}, then save it."
         else:
             mark = "✓" if result.verdict == SURVIVED else "✗"
             line = f"Line {result.line}: " if result.verdict == ERROR else ""
@@ -349,7 +347,7 @@ class WritingLink(QWidget):
     def __init__(self, task: WritingTask, theme: Theme, lessons: LessonController) -> None:
         super().__init__()
         self._card = WritingCard(task, theme, lessons)
-        verb = "Repair" if task.variant else "Write"
+        verb = "Fix" if task.variant else "Write"
         self.link = link_button(
             f"{verb} the rule in Python", self._open, tip=exercise_of(task.rule).title
         )

@@ -20,10 +20,8 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-SKIPPED = "You have reached the end of this lesson. To finish it, do {steps}, too."
-OPTIONAL = (
-    "The course skips lesson {number} for now. It is optional, and best after lesson {later}."
-)
+SKIPPED = "You've reached the end of this lesson. To finish it, go back and do {steps}."
+OPTIONAL = "We'll skip lesson {number} for now. It's optional, and it makes more sense after lesson {later}."
 
 
 def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
@@ -34,8 +32,8 @@ def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
         steps = f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}"
         return SKIPPED.format(steps=steps), False
     ends_course = lesson.name in main_path()[-1:]
-    finished = "the last lesson of the course" if ends_course else "this lesson"
-    return f"You have finished {finished}.", True
+    finished = "the last lesson in the course" if ends_course else "this lesson"
+    return f"You've finished {finished}.", True
 
 
 class RecapCard(StepCard):
@@ -53,12 +51,10 @@ class RecapCard(StepCard):
         self.add(ending)
         if lesson.goals:
             links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
-            self.add(prose(f"You have learned about: {', '.join(links)}."))
-        result = f"Correct answers at the first try: {sum(answers.values())} of {len(answers)}."
+            self.add(prose(f"What you learned: {', '.join(links)}."))
+        result = f"You got {sum(answers.values())} of {len(answers)} right on the first try."
         if earlier := len(answers.keys() - lesson.ids.questions.keys()):
-            result += (
-                f" This includes {counted(earlier, 'question')} that this lesson no longer asks."
-            )
+            result += f" That includes {counted(earlier, 'question')} from an earlier version of this lesson."
         if answers:
             self.add(prose(result))
         for number, step in enumerate(lesson.steps):
@@ -78,7 +74,7 @@ class RecapCard(StepCard):
     ) -> None:
         """Offer practice if it has a rule of this lesson, and say if the next lesson is skipped."""
         if any(name in topic.place.lessons for topic in TOPICS.values()):
-            self.add(prose("*Practice* has short rounds in which you apply these rules."))
+            self.add(prose("*Practice* lets you apply these rules in a few short rounds."))
             button = small_button("practice", "Open Practice", lessons.practice_wanted.emit, "")
             self.add(row_layout(None, button, None, margins=0))
         for item in Course(lessons.progress.store).skipped_after(name):

@@ -53,7 +53,7 @@ def result_card(run: LessonRun, lessons: LessonController) -> ResultCard | None:
 
 def solution_card(player: StoryPlayer, lessons: LessonController) -> StepCard:
     """Return the card that replaces the step while the student's stored solution plays."""
-    view = ConsequenceView(player, lessons.side_trips.close, go_on_text="Return to the challenge")
+    view = ConsequenceView(player, lessons.side_trips.close, go_on_text="Back to the challenge")
     card = StepCard("Your best solution", view)
     card.remove_box()
     return card

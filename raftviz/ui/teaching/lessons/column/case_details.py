@@ -28,7 +28,7 @@ _MOST_LINES = 7
 def messages_html(move: CaseMove, theme: Theme) -> str:
     """Return a table with a row for each line of a move's messages."""
     if not move.messages:
-        return f'<span style="color: {theme.muted}">No message is sent.</span>'
+        return f'<span style="color: {theme.muted}">No messages were sent.</span>'
     rows = (
         f'<tr><td style="white-space: nowrap"><b>{escape(line.link)}</b>&nbsp;&nbsp;</td>'
         f'<td style="color: {theme.muted}">{escape(line.kind)}&nbsp;&nbsp;</td>'
@@ -51,11 +51,11 @@ class CaseDetails(QFrame):
         self.diagram.hide()
         self.title, self.messages = text_label(tone="strong", wraps=False), text_label()
         self.messages.setAlignment(Qt.AlignmentFlag.AlignTop)
-        tip = "Switch between the servers' cards and a diagram of the moves up to the selected one."
+        tip = "Switch between the server cards and a diagram of the moves up to this one."
         self.switch = small_button("case-diagram", DIAGRAM, self._toggle, tip)
         self._area = QScrollArea(widgetResizable=True)
         self._area.setFrameShape(QFrame.Shape.NoFrame)
-        self._area.setAccessibleName("Messages of the selected move")
+        self._area.setAccessibleName("Messages in the selected move")
         self._area.setWidget(self.messages)
         head = row_layout(None, self.title, None, self.switch, margins=0)
         column_layout(self, head, self._area, margins=_MARGINS, spacing=0)
@@ -103,7 +103,7 @@ class CaseDetails(QFrame):
             return
         self._reserve_room(case)
         at = self._lessons.run.current.shown_move(session.cursor) if self._lessons.run else None
-        self.title.setText("No move is selected" if at is None else f"Messages of move {at + 1}")
+        self.title.setText("No move selected" if at is None else f"Messages in move {at + 1}")
         set_html(self.messages, "" if at is None else messages_html(case.moves[at], self._theme))
         if not self.diagram.isHidden():
             self.diagram.first = case.moves[0].first

@@ -25,7 +25,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 EARLIER = "Earlier"
 
-_MEANINGS = {"↶": "Text", "✓": "Done", "✗": "Answered wrongly"}
+_MEANINGS = {"↶": "Text", "✓": "Done", "✗": "Wrong answer"}
 
 
 class FoldedLine(WrappingButton):
@@ -59,10 +59,10 @@ class FoldedLine(WrappingButton):
         self.setCheckable(True)
         if run.passages.opened and run.passages.opened.text == text:
             self.setChecked(True)
-            self.setToolTip("Return to where you were.")
+            self.setToolTip("Go back to where you were.")
             self.clicked.connect(lessons.steps.read_on)
         else:
-            self.setToolTip("Show this passage with its picture.")
+            self.setToolTip("Show this passage and its picture again.")
             self.clicked.connect(lambda _=False: lessons.steps.open_passage(text))
 
     def set_stale_links(self, links: set[str]) -> None:

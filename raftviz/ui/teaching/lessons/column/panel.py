@@ -82,13 +82,13 @@ class LessonPanel(View):
         self.all_lessons = link_button(lessons.up_text, lessons.go_up)
         self.all_lessons.setObjectName("all-lessons")
         tools = context.actions["lesson-tools"]
-        self.hide_tools = small_button("tools", "Hide the tools", tools.trigger, tools.statusTip())
+        self.hide_tools = small_button("tools", "Hide tools", tools.trigger, tools.statusTip())
         self.hide_tools.setProperty("primary", "true")
         self._activities = context.get(Activities)
         resume_run = partial(self._activities.resume, Activity.RUN)
         self.leave = link_button("‹ Back to your cluster", resume_run)
         again = context.actions["lesson-start-again"]
-        self.start_again = link_button("Start again", again.trigger, tip=again.statusTip())
+        self.start_again = link_button("Start over", again.trigger, tip=again.statusTip())
         self._part = ElidedLabel()
         self._part.setProperty("tone", "accent")
         self._title = text_label(scale=1.3, bold=True)
@@ -205,7 +205,7 @@ class LessonPanel(View):
         on, tasks = self.buttons.on, self.lessons.tasks
         solves_task = self._plays and not (tasks.can_play or self.lessons.steps.reading_text)
         if on.isVisible() and on.isEnabled() and not (tasks.is_playing or solves_task):
-            texts.append(f"To go on, press “{on.accessibleName()}”.")
+            texts.append(f"To continue, press “{on.accessibleName()}”.")
         return texts
 
     def spoken_result(self) -> str:
@@ -534,7 +534,7 @@ class LessonPanel(View):
             if step.is_done and (not step.is_skipped or step.step.id in stored)
         }
         if item := self.lessons.homework_item:
-            caption = item.caption if run.number in item.steps else "Not in this homework item"
+            caption = item.caption if run.number in item.steps else "Not part of this homework item"
             left = open_steps(self.lessons.progress.store, lesson)
             done = (done | {at for at in item.steps if lesson.steps[at].has_work}) - left
             if [*item.steps] == [run.number]:

@@ -48,10 +48,10 @@ class ResultLine(QFrame):
         self._reading = QTimer(self, singleShot=True)
         self._reading.timeout.connect(self._end_reading)
         self.label = text_label(scale=_SCALE)
-        tip = "Go back to a moment from which you can finish the task."
+        tip = "Go back to a point where you can still finish the task."
         self.retry = push_button("Try again", lessons.tasks.try_again, tip=tip)
         self.why = link_button(
-            "Why?", self._caption_widget.asked.emit, tip="Show the causes of this event."
+            "Why?", self._caption_widget.asked.emit, tip="See what caused this event."
         )
         self.why.setProperty("accent", "true")
         self._buttons = row_layout(None, self.retry, None, self.why, margins=0)

@@ -51,7 +51,7 @@ class StepButtons(QWidget):
             return link_button(text, action.trigger, tip=action.statusTip())
 
         self.back = push_button("Back", actions["lesson-back"].trigger)
-        self.undo = link_button("Undo", undo, tip="Take back your last action.")
+        self.undo = link_button("Undo", undo, tip="Undo your last action.")
         self.hint = link("Hint", "lesson-hint")
         self.show_me = link("Show me", "lesson-show")
         self.restart = link("Restart step", "lesson-reset")
@@ -105,7 +105,7 @@ class StepButtons(QWidget):
         hides_solution = follows_page and not (step.case and step.wrong_tries)
         self.show_me.setVisible(works and not (run.lesson.is_test or hides_solution))
         self.restart.setVisible(works and has_help)
-        self.restart.setText("Start again" if run.lesson.is_challenge or series else "Restart step")
+        self.restart.setText("Start over" if run.lesson.is_challenge or series else "Restart step")
         self.undo.setVisible(
             any(
                 not (isinstance(task, MeasurementTask) or only_plays(step, task))
@@ -173,7 +173,7 @@ def series_bar() -> QProgressBar:
     """Return the bar that replaces the steps in a series of lessons."""
     bar = QProgressBar(textVisible=False)
     bar.setObjectName("series")
-    bar.setAccessibleName("Progress of the rounds")
+    bar.setAccessibleName("Practice progress")
     return bar
 
 
@@ -191,7 +191,7 @@ class StepIndicator(QWidget):
         self._at = 0
         self._done: set[int] = set()
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self.setAccessibleName("Steps of the lesson")
+        self.setAccessibleName("Lesson steps")
         self.setFixedHeight(18)
 
     @guarded(default=QSize(200, 18))

@@ -15,9 +15,8 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _KEY = (
-    "A bar lasts from the request to the response. A dashed bar has no response yet. "
-    "▸ marks a repeated request. ● marks a moment at which an operation can have taken effect. "
-    "No order explains a red response."
+    "Each bar runs from request to response, and a dashed bar is still waiting. ▸ marks a retry. ● marks a "
+    "moment when the operation could have taken effect. A response is red if no order can explain it."
 )
 
 _TEXT_SCALE = 1.5

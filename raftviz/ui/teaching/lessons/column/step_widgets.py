@@ -82,7 +82,7 @@ from raftviz.ui.teaching.lessons.questions.question_card import (
     add_slide_question,
 )
 
-RETURNED = "The cluster was reset for this part, so it can differ from how you left it."
+RETURNED = "We reset the cluster for this part, so it may not be the way you left it."
 
 EVENT_LABEL = "last-event"
 """The name of the label in which a slide shows the sentence about the last event."""
@@ -276,7 +276,7 @@ class StepWidgets:
         self._add_move_cards(run, widgets)
         if not step.step.blocks:  # A slide keeps its question from the class until its stop.
             widgets += [
-                StepCard("Later on this slide, the class votes", text_label(asked.question))
+                StepCard("The class votes later on this slide", text_label(asked.question))
                 for asked in run.lesson.steps[run.number].predictions
             ]
         if note := self.task_note:

@@ -63,11 +63,13 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     made = [moves[0].before.changed, *(move.after.changed for move in moves)]
     # The card lists no sentences, so the columns of the diagram have no numbers.
     changed = ContinuationSession(home.checker, [*map(_cursor, made)], [""] * len(moves), secrecy)
-    opening = "The servers now follow Raft's rules, and the same moves are made."
+    opening = "Here are the same moves, but now the servers follow Raft's rules."
     if win.illegal_move:
-        opening += " We begin with the illegal move."
+        opening += " We'll start with the illegal move."
     elif moves[0].before.changed.count < win.prepared:
-        opening += " We begin before your task, because the changed rule acted earlier."
+        opening += (
+            " The changed rule already had an effect before your task, so we'll start earlier."
+        )
     return SideStory(
         raft,
         opening,
@@ -96,7 +98,7 @@ def _text(move: RepeatedMove, win: ChangedRuleWin) -> Text:
 def _turning_texts(move: RepeatedMove, win: ChangedRuleWin) -> Iterator[str]:
     yield move.difference
     if _number_in_case(move, win) > win.illegal_move:
-        yield f"The cause lies earlier, in move {win.illegal_move}."
+        yield f"The cause goes back to move {win.illegal_move}."
     if win.hides_rule:
         return
     if win.hunted_bug:  # Repeat the words of the rule that the student has chosen.
@@ -132,12 +134,12 @@ def _endings(
             for table in (left, right)
         )
     result, result_in_raft = contrast or ("", "")
-    text = f"{result} {harm}".strip() or "The moves reach the goal."
+    text = f"{result} {harm}".strip() or "These moves reach the goal."
     tickets = () if harm_in_raft else _tickets(changed, raft.moment)
     outcome = " ".join([result_in_raft or _possible_moves(repetition), *tickets]).strip()
     sentences = [outcome or _other_result(changed.moment, raft.moment)]
     if harm or harm_in_raft:
-        sentences.append(harm_in_raft or "No guarantee is violated.")
+        sentences.append(harm_in_raft or "None of Raft's guarantees are violated.")
     tone = "broken" if harm else "strong"
     tone_in_raft = "broken" if harm_in_raft else "good"
     return (
@@ -156,9 +158,9 @@ def _possible_moves(repetition: RaftRepetition) -> str:
 def _other_result(changed: Moment, raft: Moment) -> str:
     """Say how Raft's run ends, if it has the same moves and the same tickets."""
     for operation in still_waiting(raft, changed):
-        return f"{raft.naming.name(operation.command.client)} still waits for a response."
+        return f"{raft.naming.name(operation.command.client)} is still waiting for a response."
     contrast = ending_contrast(changed, raft)
-    return contrast[1] if contrast else "All moves are possible, but the result differs."
+    return contrast[1] if contrast else "Every move is still possible, but the result is different."
 
 
 def _harm(run: ContinuationSession) -> str:
@@ -167,7 +169,7 @@ def _harm(run: ContinuationSession) -> str:
     if (loss := _loss(run)) or not violations:
         return loss
     violation = (run.violations or violations)[-1]
-    excuse = " The moves break an assumption of Raft." if violation.assumption else ""
+    excuse = " These moves break one of Raft's assumptions." if violation.assumption else ""
     return f"{violation.property.title} is violated.{excuse}"
 
 
@@ -183,7 +185,7 @@ def _loss(run: ContinuationSession) -> str:
             was_leader = violation.property == properties.LEADER_COMPLETENESS
             verb = f"won term {loser.current_term} without" if was_leader else "lost"
             entries = distinct_entries_words(violation.lost)
-            return f"{end.naming.name(loser.id)} {verb} {entries}, which a server has committed."
+            return f"{end.naming.name(loser.id)} {verb} {entries}, which had been committed."
     return ""
 
 
@@ -195,7 +197,7 @@ def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
     tickets = {receipt.passenger: receipt for receipt in receipts_at(end) if receipt.passenger}
     for passenger, ticket in tickets.items():
         if passenger not in results:
-            yield f"No ticket was ever issued to {passenger}."
+            yield f"{passenger} never got a ticket."
         elif ticket.command in lost and results[passenger] != ticket.result:
             yield f"{passenger} gets {results[passenger]} instead."
         elif ticket.command in lost:

@@ -50,9 +50,13 @@ if TYPE_CHECKING:
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-STEP_BEGINS_AGAIN = "This lesson has changed since you left it, so this step begins again."
-PLACE_IS_GONE = "This lesson has changed, so you cannot continue exactly where you left it."
-LINKED_STEP_IS_GONE = "The link names a step that this lesson no longer has. This step replaces it."
+STEP_BEGINS_AGAIN = (
+    "This lesson has changed since you were last here, so you'll start this step over."
+)
+PLACE_IS_GONE = "This lesson has changed, so you can't continue exactly where you left off."
+LINKED_STEP_IS_GONE = (
+    "That link points to a step that's no longer in the lesson. This step replaces it."
+)
 
 
 class LessonController(QObject):
@@ -248,9 +252,7 @@ class LessonController(QObject):
         try:
             self.load(name, step, resumes=resumes)
         except LessonNotFoundError as error:
-            self._controller.show_open_failure(
-                with_full_stop(f"The lesson was not opened: {error}")
-            )
+            self._controller.show_open_failure(with_full_stop(f"Couldn't open the lesson: {error}"))
             return False
         return True
 
@@ -268,7 +270,7 @@ class LessonController(QObject):
             self.plan_wanted.emit(name)
             if step:
                 self._controller.show_status(
-                    f"A class plan has no steps, so “#{step}” was ignored."
+                    f"Class plans don't have steps, so “#{step}” was ignored."
                 )
             return
         from raftviz.teaching.lessons.library.catalog import find_lesson, own_file
@@ -406,7 +408,7 @@ class LessonController(QObject):
             if folder
             else "no longer includes your own lessons"
         )
-        self._controller.show_status(f"The list of lessons {change}.")
+        self._controller.show_status(f"The lesson list {change}.")
 
     def following(self) -> CourseItem | None:
         """Return the next step after the open lesson. If no list contains this lesson, return None."""

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.progress.evidence_store import FirstTry
     from raftviz.teaching.lessons.running.runner import LessonRun
 
-_SEEN = "You have seen the correct answer, so this question gives no points."
-_STILL_OPEN = "To get the point for this question, restart the step and answer again."
+_SEEN = "You've seen the correct answer, so you can't earn points for this question."
+_STILL_OPEN = "To earn the point for this question, restart the step and answer it again."
 
 
 @attrs.frozen
@@ -69,9 +69,9 @@ def question_note(first: "FirstTry | None", shown: str) -> str:
     if first.chosen == shown:
         return ""
     return (
-        f"You have already answered: “{first.chosen.rstrip('.')}”. This answer is "
-        f"{'correct' if first.is_right else 'wrong'}, and it is saved. "
-        "Another answer does not change your points."
+        f"You already answered “{first.chosen.rstrip('.')}”, which was "
+        f"{'correct' if first.is_right else 'wrong'}. That answer is saved, so answering again won't change "
+        "your score."
     )
 
 
@@ -85,7 +85,7 @@ def tasks_note(store: ProgressStore, run: "LessonRun") -> str:
     if run.lesson.is_challenge:
         work = "solved this challenge"
     elif earned == ids:
-        work = f"finished the {'tasks' if len(ids) > 1 else 'task'} of this step"
+        work = f"finished the {'tasks' if len(ids) > 1 else 'task'} in this step"
     else:
-        work = f"finished {len(earned)} of the {len(ids)} tasks of this step"
-    return f"You have already {work}. Your points are saved."
+        work = f"finished {len(earned)} of the {len(ids)} tasks in this step"
+    return f"You've already {work}, and your points are saved."

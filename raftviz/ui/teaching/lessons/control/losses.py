@@ -17,12 +17,14 @@ _LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
         "this step",
         ("show-solution", "Show solution"),
     ),
-    "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
-    "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
+    "skip": ("Skip to a later step?", "the steps you skip", ("skip", "Skip")),
+    "vote": ("Use the class's vote as your answer?", "this step", ("vote", "Use the vote")),
 }
 """For each way to lose points: the question, the affected steps, and the id and text of the button."""
 
-ENDS_RESULTS = "You can still play this challenge, but raftviz then saves no new result or star."
+ENDS_RESULTS = (
+    "You'll still be able to play this challenge, but you won't earn a new score or a star."
+)
 
 
 def loss_dialog(
@@ -38,16 +40,16 @@ def loss_dialog(
     costs = []
     if costs_points:
         costs.append(
-            f"The open questions and tasks of {which} then give no points in your homework."
+            f"You won't get homework points for any unfinished questions or tasks in {which}."
         )
     elif loss == "skip":
         costs.append(
-            "That step can give the bug away, so the steps you skip won't count in your score."
+            "That step could reveal the bug, so the steps you skip won't count toward your score."
         )
     if ends_results:
         costs.append(ENDS_RESULTS)
     answers = (*button, go_on), ("cancel", "Cancel", nothing)
-    dialog = ConfirmDialog(question, " ".join([*costs, "You cannot undo this."]), answers, parent)
+    dialog = ConfirmDialog(question, " ".join([*costs, "You can't undo this."]), answers, parent)
     dialog.buttons[-1].setDefault(True)
     dialog.buttons[-1].setFocus()
     return dialog

@@ -139,7 +139,7 @@ class ProgressRecorder:
         steps = (step for number, step in run.steps.items() if number in numbers)
         if self._stores(run) and record_solved(self.store, run, steps):
             self._controller.show_status(
-                "raftviz has solved the skipped steps, so they no longer count in your score."
+                "The steps you skipped were solved for you, so they no longer count toward your score."
             )
 
     def save_shown_tasks(self, run: "LessonRun") -> None:
@@ -187,12 +187,12 @@ class ProgressRecorder:
         self.store.step_done(run.lesson.name, run.current.step.id)
         if has_seen_solution(self.store, run.lesson):
             self._controller.show_status(
-                "This solution does not count in your score, because you have used “Show me”."
+                "You used “Show me”, so this solution doesn't count toward your score."
             )
             return
         try:
             text = solution_text(run.session, run.lesson.title, run.current.start, end)
         except UnwritableError as error:
-            self._controller.show_status(with_full_stop(f"Your solution cannot be saved: {error}"))
+            self._controller.show_status(with_full_stop(f"Couldn't save your solution: {error}"))
             return
         self.store.challenge_done(run.lesson.name, result.acts, text)

@@ -76,7 +76,7 @@ class SideTrips(QObject):
         assert mistake is not None
         self.close()
         controller.ask_on_picture(None)
-        player = StoryPlayer(self._context, self, "Return to the lesson")
+        player = StoryPlayer(self._context, self, "Back to the lesson")
         play_mistake_story(player, run, mistake, is_corrected=answer.is_right)
         self.decided, self.wrong_value = answer, int(mistake.value)
         self._begin(player, answer, "")
@@ -96,7 +96,7 @@ class SideTrips(QObject):
             return False
         self.close()
         self._context.controller.ask_on_picture(None)
-        player = StoryPlayer(self._context, self, "Return to the lesson")
+        player = StoryPlayer(self._context, self, "Back to the lesson")
         player.load(story)
         player.show()
         self.decided = self.refuted = answer
@@ -184,7 +184,7 @@ class SideTrips(QObject):
         from raftviz.ui.stories.player import StoryPlayer
 
         self.close()
-        self.solution = player = StoryPlayer(self._context, self, "Return to the challenge")
+        self.solution = player = StoryPlayer(self._context, self, "Back to the challenge")
         player.load(story)
         player.play()
         self._begin(player, None, "")
@@ -200,7 +200,7 @@ class SideTrips(QObject):
         controller.show_aside(attempt)
         self.attempt = attempt
         attempt.make_replay_undoable()
-        mode = Mode("Return to the challenge", lambda: self.attempt is attempt, self.close)
+        mode = Mode("Back to the challenge", lambda: self.attempt is attempt, self.close)
         self._context.modes.enter(mode, has_hint=True)
         self.changed.emit()
         controller.refresh()

@@ -355,7 +355,7 @@ class StepController(QObject):
         If the step waits for a measurement, start this measurement instead. A test shows no solutions.
         """
         if self._run is not None and self._run.lesson.is_test:
-            self._controller.show_status("A test does not show its solutions.")
+            self._controller.show_status("You can't see solutions in a test.")
             return
         tasks = self._run.current.open_measurements if self._run else {}
         if self._run is not None and tasks and not self._run.current.slider_task:
@@ -417,7 +417,9 @@ class StepController(QObject):
             try:
                 move(self._run)
             except ScriptError as error:
-                self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
+                self._controller.show_status(
+                    with_full_stop(f"There's an error in this step: {error}")
+                )
             self._moved(self._run)
 
     def _moved(self, run: "LessonRun") -> None:

@@ -31,7 +31,7 @@ class UnsavedProgress(QObject):
         if not self._file.has_postponed:
             self._timer.stop()
             self._context.controller.show_status(
-                self._file.problem or "Your progress is saved again."
+                self._file.problem or "Your progress is being saved again."
             )
 
     def may_close(self) -> bool:
@@ -46,8 +46,8 @@ class UnsavedProgress(QObject):
     def _ask(self) -> None:
         self._is_asking = True
         self._filing.ask(
-            "Close without your latest progress?",
-            f"{self._file.problem} While this window is open, raftviz keeps trying to save it.",
+            "Close without saving your latest progress?",
+            f"{self._file.problem} raftviz will keep trying as long as this window is open.",
             ("retry", "Try again", self._close),
             ("discard", "Close without saving", self._discard),
             ("cancel", "Cancel", nothing),

@@ -35,10 +35,10 @@ _FILE_TYPES = {
     f"HTML with answers, for teachers (*{_PAGE})": True,
 }
 """For each file type in the dialog: whether the handout includes answers."""
-_LONG = "Long PDF with a page for each question"
+_LONG = "Long PDF, one question per page"
 _LONG_FILE_TYPES = {
     f"{_LONG} (*{_PDF})": False,
-    f"{_LONG}, and answers (*{_PDF})": True,
+    f"{_LONG}, with answers (*{_PDF})": True,
 }
 """The additional file types for a class plan, whose other handouts are brief."""
 _MARGIN, _GAP = 56, 14
@@ -109,13 +109,13 @@ def _ask(
         context.save_file(path, lambda: write_atomically(path, data), warning)
 
     def report(error: Exception) -> None:
-        message = f"The handout could not be created. The lesson has an error: {error}"
+        message = f"Couldn't create the handout because the lesson has an error: {error}"
         context.controller.show_status(with_full_stop(message))
 
     def save(kind: str, path: Path) -> None:
         steps = saving(path, answers=kinds[kind], is_brief=is_class and kind in _FILE_TYPES)
         context.run_task(
-            "Saving the handout …", steps, done=lambda: None, failures=(ScriptError,), failed=report
+            "Saving the handout…", steps, done=lambda: None, failures=(ScriptError,), failed=report
         )
 
     savers = {kind: partial(save, kind) for kind in kinds}

@@ -98,7 +98,7 @@ def block_html(block: Block, lesson: Lesson) -> str:
         case WritingTask():
             code = starting_code_of(block.rule, block.variant)
             code = code.partition("    raise NotImplementedError")[0]
-            word, title = "Repair" if block.variant else "Write", exercise_of(block.rule).title
+            word, title = "Fix" if block.variant else "Write", exercise_of(block.rule).title
             return f"<p>☐ &nbsp;{word} this rule: {escape(title)}</p>{code_block(code, LIGHT)}"
     return ""
 
@@ -157,7 +157,7 @@ def answer_html(question: Question, answer: str | None) -> str:
         return f"<p>Correct answer:</p>{code_block(answer, LIGHT)}<p>{because}</p>"
     if isinstance(question, CaseQuestion):
         return f"<p>{escape(question.verdict)} {because}</p>{legal_moves_html(question)}"
-    sentence = with_full_stop(answer or "it depends on earlier actions")
+    sentence = with_full_stop(answer or "it depends on what you did earlier")
     return f"<p>Correct answer: {escape(sentence)} {because}</p>"
 
 

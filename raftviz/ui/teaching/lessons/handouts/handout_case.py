@@ -71,11 +71,11 @@ def _facts(host: Host, end: Moment) -> Iterator[str]:
         older = [
             fact for fact in _persistent_facts(host.disk.durable, naming) if fact not in in_memory
         ]
-        yield f"on disk still {' and '.join(older)}" if older else "all on disk"
+        yield f"disk still has {' and '.join(older)}" if older else "all on disk"
 
 
 def _persistent_facts(state: Persistent, naming: Naming) -> Iterator[str]:
-    vote = f"voted {naming.name(state.voted_for)}" if state.voted_for else "no vote"
+    vote = f"voted for {naming.name(state.voted_for)}" if state.voted_for else "no vote"
     yield f"term {state.current_term} ({vote})"  # The same vote can be new in another term.
     if state.snapshot:
         yield f"snapshot up to #{state.snapshot.last_included_index}"

@@ -202,7 +202,7 @@ class _Composer:
         if lesson.hidden_variant:
             bug = escape(VARIANTS[lesson.hidden_variant].title)
             self.solutions.add(
-                f"<p>Students can have different bugs. These answers are for this bug: {bug}.</p>"
+                f"<p>Students may get different bugs. These answers assume this one: {bug}.</p>"
             )
         for number in numbers:
             yield from self._add_step(lesson, lesson.steps[number], solved, numbers)
@@ -266,7 +266,9 @@ class _Composer:
             head = self._numbered(on_paper(question), question.facts)
             self.solutions.add(head + answer_html(question, correct_words(answer)))
             if self._later_heading:
-                self.sheets.add("<p><i>More questions of this lesson are at the end.</i></p>")
+                self.sheets.add(
+                    "<p><i>There are more questions for this lesson at the end.</i></p>"
+                )
             form = answer_form(question, lesson.servers, is_brief=True)
             self._later_questions.append(self._later_heading + _case_table(part) + head + form)
             self._later_heading = ""
@@ -278,8 +280,8 @@ class _Composer:
         if self._later_questions:
             self.sheets.begins_page = True
             self.sheets.heading = (
-                "<h2>More questions</h2><p><i>A question can reveal earlier answers. Cover this page, "
-                "and uncover each question when the class reaches it.</i></p>"
+                "<h2>More questions</h2><p><i>A question may reveal earlier answers. Cover this page, and "
+                "uncover each question when the class gets to it.</i></p>"
             )
             for question in self._later_questions:
                 self.sheets.add(question)
@@ -354,7 +356,7 @@ class _Composer:
             for moment in moments
         )
         if picture and picture == self._picture:
-            return "<p><i>The cluster is the same as in the previous picture.</i></p>"
+            return "<p><i>The cluster hasn't changed since the last picture.</i></p>"
         self._picture = picture or self._picture
         return picture
 

@@ -20,17 +20,19 @@ def _in_lesson(context: AppContext) -> bool:
     return context.get(LessonController).run is not None
 
 
-@requires("Open a lesson first. A test shows no solutions.")
+@requires("Open a lesson first. Tests don't show their solutions.")
 def _has_solutions(context: AppContext) -> bool:
     return _in_lesson(context) and not _lesson(context).is_test
 
 
-@requires("Open a lesson first. A handout reveals answers, so open homework has none.")
+@requires(
+    "Open a lesson first. Handouts reveal answers, so you can't save one for unfinished homework."
+)
 def _has_handout(context: AppContext) -> bool:
     return _in_lesson(context) and not context.get(LessonController).hides_solutions
 
 
-@requires("First finish the current step of a lesson, and wait until its answers are visible.")
+@requires("Finish the current lesson step first, and wait for its answers to appear.")
 def _can_go_on(context: AppContext) -> bool:
     lessons = context.get(LessonController)
     run = lessons.run
@@ -38,7 +40,7 @@ def _can_go_on(context: AppContext) -> bool:
     return has_next or lessons.can_finish or bool(lessons.steps.reading_text)
 
 
-@requires("First open a challenge that you have solved.")
+@requires("Open a challenge you've solved first.")
 def _has_solution(context: AppContext) -> bool:
     lessons = context.get(LessonController)
     lesson = lessons.run.lesson if lessons.run else None
@@ -65,19 +67,19 @@ def _start_poll(context: AppContext) -> None:
     if not audience.polling:
         audience.set_polling(polling=True)
         leave = partial(audience.set_polling, polling=False)
-        context.modes.enter(Mode("Stop the poll", lambda: audience.polling, leave))
+        context.modes.enter(Mode("End the poll", lambda: audience.polling, leave))
     audience.ask_for_votes()
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "final-test", "Final test…", "Lessons", ("Ctrl+Shift+T", "Ctrl+Alt+T"),
-        "Answer ten questions to test what you have learned.",
+        "Test what you've learned with ten questions.",
         lambda c: c.open_dialog(FinalTestDialog(c)),
     ),
     WindowCommand(
         "weekly-bug", "Bug of the week", "Lessons", ("Alt+Shift+U",),
-        "Find and repair a hidden bug. Each week has another bug, which is the same for all students.",
+        "Find and fix a hidden bug. There's a new one every week, and everyone gets the same one.",
         lambda c: c.get(LessonController).ask_to_open(weekly_bug.NAME),
     ),
     WindowCommand(
@@ -90,47 +92,47 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "lesson-hint", "Show hint", "Lessons", ("Ctrl+I",),
-        "Show a hint for the current step of the lesson.",
+        "Get a hint for this step.",
         lambda c: c.get(LessonController).tasks.open_hint(), _in_lesson,
     ),
     WindowCommand(
         "lesson-show", "Show me", "Lessons", ("Ctrl+J",),
-        "Play the solution of the current lesson step in a separate branch. The step then earns no points.",
+        "Watch this step's solution in a separate branch. You won't earn points for the step.",
         lambda c: c.get(LessonController).steps.show_me(), _has_solutions,
     ),
     WindowCommand(
-        "lesson-reset", "Restart the step", "Lessons", ("Ctrl+Shift+R",),
-        "Reset the current lesson step and start it again. Your previous actions stay in a separate branch.",
+        "lesson-reset", "Restart step", "Lessons", ("Ctrl+Shift+R",),
+        "Start this step over. What you've done so far is kept in a separate branch.",
         lambda c: c.get(LessonController).steps.reset(), _in_lesson,
     ),
     WindowCommand(
-        "lesson-start-again", "Start the lesson again", "Lessons", (),
-        "Go back to the start of the lesson, with a new cluster. Your first answers and your points stay.",
+        "lesson-start-again", "Restart lesson", "Lessons", (),
+        "Start the lesson over with a new cluster. You keep your first answers and your points.",
         lambda c: c.get(LessonController).start_again(), _in_lesson,
     ),
     WindowCommand(
-        "lesson-close", "Close the lesson", "Lessons", ("Ctrl+Shift+W",),
-        "Close the lesson, but keep its cluster open.",
+        "lesson-close", "Close lesson", "Lessons", ("Ctrl+Shift+W",),
+        "Close the lesson but keep its cluster open.",
         lambda c: c.get(LessonController).close(), _in_lesson,
     ),
     WindowCommand(
         "students", "Choose student…", "Lessons", ("Ctrl+Alt+P",),
-        "Switch to another student. raftviz stores the progress of each student separately.",
+        "Switch to another student. Each student's progress is saved separately.",
         lambda c: c.get(Students).show(),
     ),
     WindowCommand(
-        "student-add", "Add a student…", "Lessons", ("Alt+Shift+N", "Ctrl+Alt+A"),
-        "Add a student to the list of students.",
+        "student-add", "Add student…", "Lessons", ("Alt+Shift+N", "Ctrl+Alt+A"),
+        "Add a new student on this computer.",
         lambda c: c.get(Students).show(add=True),
     ),
     WindowCommand(
         "student-remove", "Remove this student…", "Lessons", ("Alt+Shift+K", "Ctrl+Alt+K"),
-        "Delete the current student and all progress of this student.",
+        "Delete this student and all their progress.",
         lambda c: c.get(Students).ask_to_remove(c.get(Students).progress.student),
     ),
     WindowCommand(
         "forget-lesson", "Reset progress in this lesson…", "Lessons", ("Ctrl+Alt+F",),
-        "Delete the current student's progress in the open lesson.",
+        "Delete the current student's progress in this lesson.",
         lambda c: c.get(Students).ask_to_forget(_lesson(c)), _in_lesson,
     ),
     WindowCommand(
@@ -140,28 +142,27 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "class-report", "Class report…", "Lessons", ("Ctrl+Alt+I",),
-        "Show how many answers of the students are correct, and which mistakes about Raft are the most "
-        "frequent.",
+        "See how many answers students got right and which Raft mistakes are most common.",
         lambda c: c.get(Students).show_report(),
     ),
     WindowCommand(
         "progress-table", "Export progress…", "Lessons", ("Ctrl+Alt+E",),
-        "Save the progress of all students as a table for a spreadsheet.",
+        "Save every student's progress as a table you can open in a spreadsheet.",
         lambda c: c.get(Students).ask_for_table(),
     ),
     WindowCommand(
         "poll", "Poll the class", "Lessons", ("Ctrl+Alt+V",),
-        "Enter how many students chose each answer to a question. Press Esc to end the poll.",
+        "Ask the class a question and enter how many students chose each answer. Press Esc to end the poll.",
         _start_poll, _in_lesson,
     ),
     WindowCommand(
         "handout", "Save handout…", "Lessons", ("Ctrl+Alt+H",),
-        "Save the open lesson as a document to print, with space for answers.",
+        "Save this lesson as a printable handout with space for answers.",
         _ask_for_handout, _has_handout,
     ),
     WindowCommand(
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),
-        "Play your best solution of the open challenge.",
+        "Watch your best solution to this challenge.",
         lambda c: c.get(LessonController).replay_best(_lesson(c)), _has_solution,
     ),
 )  # fmt: skip

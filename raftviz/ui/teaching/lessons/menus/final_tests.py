@@ -25,7 +25,7 @@ def open_final_test(context: AppContext, number: int = 0) -> None:
     context.preferences.final_test = number
     resume = partial(context.get(LessonController).resume, name_of_test(number))
     context.run_task(
-        "Preparing the questions …",
+        "Preparing the questions…",
         prepare_questions(number),
         done=lambda: context.get(DocumentController).keep_before(resume),
     )
@@ -39,12 +39,12 @@ class FinalTestDialog(ScrollingDialog):
         self._context = context
         self.column.addWidget(
             text_label(
-                "Each test has a number, which determines the questions. To get the same questions as "
-                "your class, enter the number that your class uses."
+                "The test number decides which questions you get. To take the same test as your class, enter "
+                "your class's number."
             )
         )
         self.number = NumberInput(MAX_NUMBER)
-        self.number.setAccessibleName("Number of the test")
+        self.number.setAccessibleName("Test number")
         self.number.setValue(random.choice(NEW_TESTS))
         self.number.selectAll()
         start = push_button("Start", self._start)

@@ -72,22 +72,22 @@ class Students:
 
         self._ask(
             f"Remove the student “{visible_name(name)}”?",
-            "This deletes the student's progress in all lessons and in practice. You cannot undo this.",
+            "This deletes all of the student's progress in lessons and practice. You can't undo this.",
             "Remove",
             remove,
-            f"Student removed: {visible_name(name)}.",
+            f"Removed the student “{visible_name(name)}”.",
         )
 
     def ask_to_forget(self, lesson: "Lesson | None" = None) -> None:
         """Ask whether to reset the current student's progress in one lesson or in all lessons."""
-        what = f"in “{lesson.title}”" if lesson else "in all lessons and in practice"
+        what = f"in “{lesson.title}”" if lesson else "in all lessons and practice"
         self._ask(
-            f"Reset the progress {what}?",
-            f"Student: {visible_name(self.progress.student)}. This deletes the stored answers, the solutions of "
-            "challenges and the list of finished steps. You cannot undo this.",
+            f"Reset progress {what}?",
+            "This deletes the saved answers, challenge solutions and finished steps for "
+            f"“{visible_name(self.progress.student)}”. You can't undo this.",
             "Reset",
             lambda: self.progress.forget(lesson.ids if lesson else None),
-            f"The progress {what} was reset.",
+            f"Progress {what} has been reset.",
         )
 
     def _ask(
@@ -147,7 +147,7 @@ class StudentsDialog(Dialog):
         self.name = QLineEdit()
         self.name.setMaxLength(LONGEST_NAME)
         self.name.setPlaceholderText("New student")
-        self.name.setAccessibleName("Name of the new student")
+        self.name.setAccessibleName("New student's name")
         self.name.returnPressed.connect(self._add)
         self.add = self._button("Add", self._add)
         self.error = text_label(tone="broken")
@@ -160,9 +160,7 @@ class StudentsDialog(Dialog):
         self.names.itemActivated.connect(self.choose.click)
         column_layout(
             self,
-            text_label(
-                "Choose a student. raftviz stores the progress of each student on this computer."
-            ),
+            text_label("Choose a student. Each student's progress is saved on this computer."),
             (self.names, 1),
             row_layout(None, (self.name, 1), self.add),
             self.error,

@@ -24,7 +24,7 @@ class AnswersForm(QWidget):
         super().__init__()
         self._current = current
         self.text = QLineEdit(placeholderText="Why are election timeouts random?")
-        self.because = QLineEdit(placeholderText="The class reads this with the right answer.")
+        self.because = QLineEdit(placeholderText="The class sees this along with the right answer.")
         self.answers = [QLineEdit() for _ in range(MOST_ANSWERS)]
         self.marks = [QRadioButton() for _ in self.answers]
         rows = []
@@ -90,11 +90,11 @@ class AnswersForm(QWidget):
             if answer
         ]
         if not text or len(options) < 2:
-            raise ShareError("write the question and at least two answers")
+            raise ShareError("enter a question and at least two answers")
         if len({option.text for option in options}) < len(options):
             raise ShareError("two answers are the same; change or delete one of them")
         if not any(option.condition is ALWAYS for option in options):
-            raise ShareError("mark the right answer with the round button before it")
+            raise ShareError("mark the right answer by clicking the circle next to it")
         because = because if self._has_markup else escaped(because)
         if old is None:
             return Question(0, text, "", tuple(options), because, is_shuffled=False, is_marked=True)

@@ -57,13 +57,13 @@ class QuestionChooser(QWidget):
         self.list.setSizeAdjustPolicy(
             ComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
         )
-        self.text = QLineEdit(placeholderText="Will S2 become the leader?", maxLength=300)
+        self.text = QLineEdit(placeholderText="Will S2 become leader?", maxLength=300)
         self.condition = QLineEdit(placeholderText="leader == S2")
-        self.condition.setToolTip("The guide “Scenario language” describes conditions.")
+        self.condition.setToolTip("The “Scenario language” guide explains how to write conditions.")
         self._own = QWidget(self)
         column_layout(
             self._own,
-            field_label("A question whose answer is yes or no", self.text),
+            field_label("Yes-or-no question", self.text),
             self.text,
             field_label("The answer is yes if this condition becomes true", self.condition),
             self.condition,
@@ -90,7 +90,7 @@ class QuestionChooser(QWidget):
             return self._questions.get(self.list.currentData()[1:])
         text, condition = one_line(self.text.text()), self.condition.text().strip()
         if not text or not condition:
-            raise ShareError("write the question, and the condition under which the answer is yes")
+            raise ShareError("enter a question and the condition that makes the answer yes")
         try:
             return yes_or_no(text, parse_condition(condition, self._servers))
         except ScriptError as error:

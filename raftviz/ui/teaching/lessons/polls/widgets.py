@@ -46,7 +46,7 @@ class PollForm(QWidget):
         assert run is not None
         first = run.progress.poll.first
         self.task = (
-            "After the students have discussed the question, enter how many students choose each answer."
+            "Let the students discuss the question, then enter how many choose each answer."
             if first
             else "Enter how many students chose each answer."
         )
@@ -72,7 +72,7 @@ class PollForm(QWidget):
         for row, answer in enumerate(answers.values()):
             hands = DigitsInput(MOST_HANDS)
             hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
-            hands.setAccessibleName(f"Number of students for: {answer}")
+            hands.setAccessibleName(f"Number of students who chose: {answer}")
             hands.setProperty("hands", "true")
             if on_slide and not hands.value():
                 hands.clear()
@@ -96,7 +96,7 @@ class PollForm(QWidget):
             "Vote again", lambda: lessons.audience.vote_again(run, store())
         )
         self.again.setToolTip(
-            "Keep these numbers, and let the students vote a second time after a discussion."
+            "Keep these numbers and have the students vote again after a discussion."
         )
         if on_slide:
             column.addWidget(_Footer(self.again, self.done))
@@ -150,7 +150,7 @@ def _count_label(vote: Poll, row: int, answer: str, title: str) -> QLabel:
     count.setAlignment(Qt.AlignmentFlag.AlignCenter)
     if any(vote.hands):
         count.setText(str(vote.hands[row]))
-        students = f"{counted(vote.hands[row], 'student')} for: {answer}"
+        students = f"{counted(vote.hands[row], 'student')} chose: {answer}"
         count.setAccessibleName(f"{title}: {students}" if title else students)
     return count
 
@@ -184,6 +184,6 @@ class PollResult(QWidget):
             row.show_result(theme, shares or [float(is_right)], is_right=is_right)
             self.rows.append(row)
         column.addLayout(_grid(self.rows, columns))
-        note = "first and second vote" if poll.first else note
+        note = "first and second votes" if poll.first else note
         if on_slide or note:
             column.addWidget(_Footer(text_label(note, tone="muted", wraps=False)))

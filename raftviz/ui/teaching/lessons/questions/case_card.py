@@ -151,7 +151,7 @@ class CaseCard(QuestionCard):
         if move in case.illegal_moves:
             rules = " ".join(f"{brief_rule(case.rules[at])}." for at in case.rules_broken_by(move))
             is_found = self._answer is not None and self._answer.is_own and self._answer.is_right
-            line = f"{'✓ Right. ' if is_found else ''}Move {move + 1} broke this rule: {rules}"
+            line = f"{'✓ Correct. ' if is_found else ''}Move {move + 1} broke this rule: {rules}"
             tone, text = "good" if is_found else "strong", case.because
         else:
             line = f"Move {move + 1} was legal.{'' if self.is_finished else ' Try another one.'}"

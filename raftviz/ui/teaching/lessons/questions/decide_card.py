@@ -30,9 +30,9 @@ from raftviz.ui.teaching.lessons.cards.mistake_cards import PLAY_AGAIN, rule_wid
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
 
-FOLLOWS_RAFT = "The picture follows Raft's answer, not yours."
-GOES_ON = "The lesson goes on with Raft's answer."
-WITHOUT_BAD_LUCK = "The lesson goes on with Raft's answer, and without the bad luck."
+FOLLOWS_RAFT = "The picture shows Raft's answer, not yours."
+GOES_ON = "The lesson continues with Raft's answer."
+WITHOUT_BAD_LUCK = "The lesson continues with Raft's answer, this time without the bad luck."
 DECIDE_AGAIN = "Decide again"
 COMPARE_TRIES = "Compare with my first answer"
 CONTINUE_WITH_RAFT = "Continue with Raft's answer"

@@ -12,7 +12,7 @@ from raftviz.ui.teaching.lessons.cards.mistake_cards import rule_widgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
 
-BACK_TO_LESSON = "Return to the lesson's cluster"
+BACK_TO_LESSON = "Back to the lesson's cluster"
 
 
 class IdeaCard(StepCard):

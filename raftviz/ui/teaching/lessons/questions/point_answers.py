@@ -56,8 +56,8 @@ def point_instruction(question: Question, servers: int) -> str:
     nouns = dict.fromkeys(_NOUNS[type(target)] for target in targets_of(question, servers).values())
     what = " or ".join(nouns)
     if question.kind == "several":
-        return f"In the picture, click each {what} that fits."
-    return f"In the picture, click one {what}."
+        return f"Click every matching {what} in the picture."
+    return f"Click one {what} in the picture."
 
 
 class PointResult(QLabel):

@@ -43,15 +43,15 @@ YOUR_ANSWER = "your answer"
 RIGHT, WRONG = "✓ Correct.", "✗ Not correct."
 """The verdicts on an answer that is code, and so does not fit into a line."""
 
-NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
+NO_MISTAKE = "That means the explanation doesn't apply, and your answer won't count as a mistake."
 _WATCH = "Watch the simulation. The correct answer will appear here."
-ONLY_A_GUESS = "You could not know this, so your guess is no mistake."
-SEVERAL_HANDS = "Raise your hand for each right answer."
-VOTE_AGAIN = "Convince your neighbor. Then vote again."
+ONLY_A_GUESS = "You had no way of knowing, so this doesn't count as a mistake."
+SEVERAL_HANDS = "Raise your hand for every answer you think is right."
+VOTE_AGAIN = "Convince your neighbor, then vote again."
 TRY_AGAIN = "Try another answer."
-STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
-WITHOUT_CHANGE = "This is the result without your change:"
-RETURN_FIRST = "Go there before you answer. Your finished tasks still count."
+STILL_COUNTS = "That means the explanation doesn't apply, but your answer still counts."
+WITHOUT_CHANGE = "Here's what happens without your change:"
+RETURN_FIRST = "Go back to that cluster before you answer. The tasks you've finished still count."
 
 
 def _is_guess(question: Question, lessons: LessonController) -> bool:
@@ -240,7 +240,7 @@ class PredictCard(QuestionCard):
             return None
         if run.is_demonstrating or stop_position(run.session.history, answer) is None:
             return None
-        tip = "Play the events from the question to its answer again."
+        tip = "Replay what happened between the question and its answer."
         button = link_button(
             "Watch again", lambda: self._lessons.steps.watch_again(answer), tip=tip
         )
@@ -251,8 +251,8 @@ class PredictCard(QuestionCard):
     def _add_way_back(self) -> QPushButton | None:
         if self.departure is None or self._answer or self._lessons.audience.votes_elsewhere:
             return None
-        tip = "Show the cluster that the question is about. Your own attempt stays in History."
-        button = push_button("Go to this position", self._lessons.steps.return_to_question, tip=tip)
+        tip = "Show the cluster this question is about. Your own attempt stays in History."
+        button = push_button("Go to that cluster", self._lessons.steps.return_to_question, tip=tip)
         self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
         return button
 
@@ -355,7 +355,7 @@ class PredictCard(QuestionCard):
         """Return how a class answers the open question. The form tells a single student."""
         question = self._question
         then = (
-            " Then the simulation shows what happens."
+            " Then the simulation will show what happens."
             if question.is_simulated and not question.facts
             else ""
         )
@@ -386,7 +386,7 @@ class PredictCard(QuestionCard):
     def _explanation(self, answer: Answer) -> str:
         question, truth = self._question, answer.correct.value
         if truth is None:
-            return "None of the answers is correct in this run."
+            return "In this run, none of the answers is correct."
         is_nothing = question.kind == "several" and not truth and self.result is not None
         is_marked = self._slide_text is not None and bool(self.marked) and not is_nothing
         if is_marked and self._slide_text and not self._slide_text.explains:
@@ -399,7 +399,7 @@ class PredictCard(QuestionCard):
         elif answer.is_right and answer.is_own:
             correct = ""
         elif question.about_bug == "code" and not is_marked:
-            correct = "The answer with the check mark is correct."
+            correct = "The correct answer has a check mark."
         if answer.is_own and not answer.is_right and _is_guess(question, self._lessons):
             correct = f"{ONLY_A_GUESS} {correct}"
         gap = " " if self._slide_text else "\n\n"

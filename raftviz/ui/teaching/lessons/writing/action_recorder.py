@@ -27,15 +27,13 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 
-ENDED = "Your actions are no longer recorded, because another run was opened."
-NOTHING_DONE = (
-    "No actions were recorded. While you record, crash a server or write a value, for example."
-)
-BEGUN = "Do what your lesson should repeat, such as crashing a server. Then press Esc."
+ENDED = "Another run was opened, so your actions are no longer being recorded."
+NOTHING_DONE = "Nothing was recorded. Try crashing a server or writing a value while you record."
+BEGUN = "Do whatever you want your lesson to replay, such as crashing a server. Then press Esc."
 
 _PURPOSES = {
-    "do": "The lesson performs the actions while students watch",
-    "solution": "The actions solve a task; students see them with “Show me”",
+    "do": "The lesson plays these actions while students watch",
+    "solution": "These actions solve a task, and “Show me” plays them",
 }
 """For each directive that can contain the actions, what the lesson does with them."""
 
@@ -81,7 +79,7 @@ class ActionRecorder:
 
         if self._controller.session.is_recording:
             self._controller.show_status(
-                "You cannot perform actions in this file, because a recording cannot be changed."
+                "This file is a recording, so you can't perform actions in it."
             )
             return
         run = self._lessons.run
@@ -141,7 +139,7 @@ class ActionRecorder:
                 for name in _PURPOSES
             }
         except RecordError as error:
-            message = with_full_stop(f"You cannot stop the recording now: {error}")
+            message = with_full_stop(f"You can't stop recording right now: {error}")
             self._controller.show_status(message)
             return
         self._end()
@@ -167,33 +165,35 @@ class RecordedActionsDialog(Dialog):
         self._context, self._start, self._step = context, start, step
         self._path = own_file(context.get(LessonController).source)
         purposes = [(_PURPOSES[name], text) for name, text in texts.items()]
-        self.kind = ComboBox("Purpose of the actions in the lesson", purposes)
+        self.kind = ComboBox("How the lesson uses these actions", purposes)
         self.text = QPlainTextEdit(self.kind.currentData())
         self.kind.currentIndexChanged.connect(
             lambda _: self.text.setPlainText(self.kind.currentData())
         )
         self.text.setReadOnly(True)
         self.text.setFont(mono_font(10))
-        self.text.setAccessibleName("The actions as text for a lesson")
+        self.text.setAccessibleName("Your actions as lesson text")
         self.text.setMinimumHeight(self.fontMetrics().lineSpacing() * 10)
         if self._path is None:
             title = "Start a new lesson"
-            words = "The new lesson begins with the cluster as it was before these actions."
+            words = "The new lesson will start with the cluster as it was before these actions."
         else:
             title = "Insert into lesson"
-            words = f"raftviz adds this text at the end of the step “{step}”, and shows it in the editor."
+            words = (
+                f"This text will be added to the end of the step “{step}” and shown in the editor."
+            )
         self.about = text_label(words, tone="muted")
         self.copy = push_button("Copy", self._copy)
         self.write = push_button(title, self._write)
         foot = row_layout(None, self.write, self.copy, None, push_button("Close", self.reject))
-        heading = text_label("A lesson can repeat what you did. Choose how it uses your actions:")
+        heading = text_label("A lesson can replay what you did. Choose how to use your actions:")
         parts = heading, self.kind, (self.text, 1), self.about, foot
         column_layout(self, *parts, margins=(20, 18, 20, 18), spacing=10)
         self.write.setDefault(True)
 
     def _copy(self) -> None:
         QGuiApplication.clipboard().setText(self.kind.currentData())
-        self._context.controller.show_status("The actions were copied to the clipboard.")
+        self._context.controller.show_status("Copied the actions to the clipboard.")
         self.accept()
 
     def _write(self) -> None:

@@ -33,28 +33,27 @@ def _show_own_lessons(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "write-lesson", "Write a lesson…", "Lessons", ("Alt+Shift+E",),
-        "Write a lesson that begins with the shown cluster, or edit the open lesson.",
+        "Write a lesson that starts with the current cluster, or edit the open lesson.",
         _write_lesson,
     ),
     WindowCommand(
         "my-lessons", "Edit my lessons…", "Lessons", (),
-        "Show the lessons that you have written, and edit them.", _show_own_lessons,
+        "Browse and edit the lessons you've written.", _show_own_lessons,
     ),
     WindowCommand(
         "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
-        "Record what you do to the cluster, such as crashing a server, so that your lesson can "
-        "repeat it.",
+        "Record what you do to the cluster, such as crashing a server, so your lesson can replay it.",
         lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
     ),
     WindowCommand(
         "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
-        "Choose a folder with your own lessons, and show them on the home page.",
+        "Choose the folder that holds your own lessons. They'll appear on the home page.",
         _ask_for_folder,
     ),
     WindowCommand(
         "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
-        "Remove the lessons in your folder from the home page. The files are not deleted.",
+        "Remove your own lessons from the home page. The files won't be deleted.",
         lambda c: c.get(LessonController).choose_folder(""),
-        requires("You have not chosen a folder with your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
+        requires("You haven't chosen a folder for your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
     ),
 )  # fmt: skip

@@ -17,10 +17,10 @@ def confirm_copies(
         return
     others = [copy for copy in copies if copy not in replacing]
     ask(
-        f"Replace {names_text(replacing)} in the chosen folder?",
-        "Your document needs files with these names, but the files in the folder have other contents. "
-        "If you keep them, the saved document shows them instead of yours.",
-        ("keep", "Keep the files", lambda: save(others)),
+        f"Replace {names_text(replacing)} in that folder?",
+        "The folder already has different files with the same names as yours. If you keep them, the saved "
+        "document will show those files instead.",
+        ("keep", "Keep existing files", lambda: save(others)),
         ("replace", "Replace", lambda: save(copies)),
     )
 

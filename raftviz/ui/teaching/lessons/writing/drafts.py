@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 DELAY_MS = 1_000
 """The time in ms from a change of the text to its copy."""
 
-NO_COPIES = "raftviz cannot save automatic copies of this text. Save the lesson often."
+NO_COPIES = "raftviz can't autosave this text, so save your lesson often."
 
 
 def checksum(data: bytes) -> str:
@@ -116,8 +116,8 @@ class LessonDrafts(QObject):
             self._offer(others)
 
         ConfirmDialog(
-            f"raftviz was not closed properly. Do you want to restore your changes to {path.name}?",
-            f"{found.age_text(time.time())} If you choose Later, raftviz asks again when you edit the lesson.",
+            f"raftviz didn't close properly. Do you want to restore your changes to {path.name}?",
+            f"{found.age_text(time.time())} If you choose Later, you'll be asked again when you edit the lesson.",
             (
                 ("restore", "Restore", lambda: self._restore(found, path)),
                 ("discard", "Discard", discard),
@@ -133,8 +133,8 @@ class LessonDrafts(QObject):
                 backup = found.take()
             except (OSError, ValueError):
                 self._context.controller.show_status(
-                    f"Your changes to {path.name} were not restored. "
-                    f"{found.path} is damaged, or is open in another window."
+                    f"Couldn't restore your changes to {path.name}. {found.path} is either damaged or open in "
+                    "another window."
                 )
                 return
             editor.restore(path, base, text)

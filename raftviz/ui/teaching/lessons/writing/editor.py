@@ -39,9 +39,9 @@ from raftviz.ui.teaching.lessons.writing.drafts import NO_COPIES, LessonDrafts, 
 from raftviz.ui.teaching.lessons.writing.editor_place import EditorPlace
 from raftviz.ui.teaching.lessons.writing.lesson_text import ERROR, WARNING, LessonTextEdit
 
-CHANGED_ELSEWHERE = "Another program has changed the file. Your text here is not saved yet."
-RESTORED = "Your text was restored. It is not saved yet."
-CHECK_FAILED = "The check ended unexpectedly. To check the lesson again, save it."
+CHANGED_ELSEWHERE = "Another program changed this file. Your text here hasn't been saved yet."
+RESTORED = "Your text has been restored, but it isn't saved yet."
+CHECK_FAILED = "The check stopped unexpectedly. Save the lesson to check it again."
 
 
 class LessonEditor(Dialog):
@@ -104,27 +104,29 @@ class LessonEditor(Dialog):
         insert, record = self.text.insert_part, self._context.actions["record-acts"]
         top = row_layout(
             None,
-            button("step", "Add step", add_step, "Add a step after the step with the cursor."),
-            button("task", "Add task", add_task, "Add a task to the step with the cursor."),
+            button("step", "Add step", add_step, "Add a step after the one you're editing."),
+            button("task", "Add task", add_task, "Add a task to the step you're editing."),
             button("record", "Record actions", record.trigger, record.statusTip()),
             None,
         )  # fmt: skip
         questions = row_layout(
             None,
-            button("question", "Add question", add_question, "Add a question to the step with the cursor."),
-            button("decision", "Add decision", add_decision, "Let the student decide for a server, in the step with the cursor."),
-            button("point", "Add click question", add_point, "Add a question that students answer with clicks in the picture."),
+            button("question", "Add question", add_question, "Add a question to the step you're editing."),
+            button("decision", "Add decision", add_decision, "Have the student make a server's decision in "
+            "the step you're editing."),
+            button("point", "Add click question", add_point, "Add a question that students answer by clicking "
+            "in the picture."),
             None,
         )  # fmt: skip
         foot = row_layout(
             None,
             (self.summary, 1),
-            button("save-as", "Save as…", self._ask_for_file, "Save the text in another file."),
+            button("save-as", "Save as…", self._ask_for_file, "Save the text to another file."),
             button(
                 "save",
                 "Save",
                 self.save,
-                native_keys("Save the lesson, show it and check it.   Ctrl+S"),
+                native_keys("Save, preview and check the lesson.   Ctrl+S"),
             ),
         )
         parts = top, questions, self.note, (self.text, 1), self.remarks, foot
@@ -197,7 +199,7 @@ class LessonEditor(Dialog):
         except (OSError, ScriptError) as error:
             reason = error.message if isinstance(error, ScriptError) else error.strerror or error
             say = self.say if self.isVisible() else self._context.controller.show_open_failure
-            say(with_full_stop(f"{path.name} cannot be edited: {reason}"))
+            say(with_full_stop(f"Can't edit {path.name}: {reason}"))
             return False
         if path == self.path:
             self._replace_text(text)
@@ -242,11 +244,11 @@ class LessonEditor(Dialog):
             self._write(self.path, then)
             return
         self._ask(
-            f"Another program has changed {self.path.name}. Which text do you want to keep?",
-            "To keep both texts, save your text in another file.",
+            f"Another program changed {self.path.name}. Which version do you want to keep?",
+            "To keep both, save yours to another file.",
             ("save-as", "Save as…", self._ask_for_file),
-            ("mine", "Keep my text", lambda: self._write(self.path, then)),
-            ("theirs", "Load the file", lambda: self._load(self.path)),
+            ("mine", "Keep mine", lambda: self._write(self.path, then)),
+            ("theirs", "Reload the file", lambda: self._load(self.path)),
         )
 
     def _ask_for_file(self) -> None:
@@ -269,7 +271,7 @@ class LessonEditor(Dialog):
         except OSError as error:
             reason = error.strerror or error
             self.say(
-                f"{path.name} was not saved ({reason}), so choose another folder with “Save as…”."
+                f"Couldn't save {path.name} ({reason}). Use “Save as…” to choose another folder."
             )
             return
         self._use_file(path, data)
@@ -286,8 +288,8 @@ class LessonEditor(Dialog):
             then()
 
         self._ask(
-            f"Save the changes to {self.path.name}?",
-            "If you discard the changes, they are lost.",
+            f"Save your changes to {self.path.name}?",
+            "Your changes will be lost if you discard them.",
             ("save", "Save", lambda: self.save(then)),
             ("discard", "Discard", discard),
         )
@@ -315,7 +317,7 @@ class LessonEditor(Dialog):
         if errors:
             self.summary.setText(f"The lesson has {total}.")
         elif found:
-            self.summary.setText(f"The lesson works, with {total}.")
+            self.summary.setText(f"The lesson works but has {total}.")
         else:
             self.summary.setText("The lesson works.")
 
@@ -365,7 +367,7 @@ class LessonEditor(Dialog):
 def _read(path: Path) -> bytes:
     """Return the contents of a file, up to ``MAX_SIZE`` + 1 bytes. Raises OSError."""
     if not path.is_file():
-        raise OSError("the file does not exist")
+        raise OSError("the file doesn't exist")
     with path.open("rb") as file:
         return file.read(MAX_SIZE + 1)
 

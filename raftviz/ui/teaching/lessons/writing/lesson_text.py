@@ -24,7 +24,7 @@ class LessonTextEdit(QPlainTextEdit):
         self._margin = QWidget(self)
         self._margin.installEventFilter(self)
         self.updateRequest.connect(lambda *_: self._margin.update())
-        self.setAccessibleName("The text of the lesson")
+        self.setAccessibleName("Lesson text")
         self.setTabChangesFocus(True)
 
     @property

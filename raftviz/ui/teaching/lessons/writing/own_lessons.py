@@ -20,9 +20,9 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.editor import editor_of
 
 FROM_THE_RUN = native_keys(
-    "The lesson begins with your cluster. Edit the text, and press Ctrl+S to see the result."
+    "The lesson starts with your cluster. Edit the text, then press Ctrl+S to see the result."
 )
-STANDARD_CLUSTER = "A lesson cannot repeat this run, so your lesson begins with a standard cluster."
+STANDARD_CLUSTER = "A lesson can't replay this run, so yours starts with a standard cluster."
 
 
 def write_lesson(context: AppContext) -> None:
@@ -36,8 +36,8 @@ def write_lesson(context: AppContext) -> None:
     else:
         context.get(DocumentController).ask(
             "Edit a copy of this lesson?",
-            "This lesson is part of raftviz and cannot be changed. You can edit a copy, or write "
-            "a lesson that begins with the shown cluster.",
+            "Built-in lessons can't be changed. You can edit a copy, or write a new lesson that starts with "
+            "the current cluster.",
             (
                 "copy",
                 "Edit a copy",
@@ -74,8 +74,7 @@ def _create(context: AppContext, write: Callable[[Path], tuple[Path, str]]) -> N
         path, note = write(context.preferences.folder_for_own_files())
     except OSError as error:
         context.controller.show_status(
-            f"The lesson was not created ({error.strerror or error}), so choose another folder "
-            "in Edit › Settings…"
+            f"Couldn't create the lesson ({error.strerror or error}). Choose another folder in Edit › Settings…"
         )
     else:
         edit_lesson(context, path, note)
@@ -117,15 +116,14 @@ class MyLessonsDialog(ScrollingDialog):
             f"Folder: {folder}"
             if folder
             else (
-                "With your first lesson, raftviz creates the folder “raftviz lessons” in your documents."
+                "When you write your first lesson, raftviz creates a “raftviz lessons” folder in your documents."
             )
         )
         self.fill(
             text_label("My lessons", scale=1.3, bold=True),
             text_label(
-                "You can write your own lessons. A new lesson begins with the cluster that the window "
-                "shows. Each lesson is a text file that you can give to your students. The list of "
-                "lessons includes all lessons in your folder."
+                "You can write your own lessons, starting from the cluster on screen. Each one is a text file "
+                "you can give to your students. Every lesson in your folder appears in the lesson list."
             ),
             text_label(where, tone="muted"),
             row_layout(None, (self.files, 1), self.edit),
