@@ -64,8 +64,10 @@ def _reason(score: ItemScore) -> str:
         return _NO_REPLAY
     causes = [_FORFEITS[cause] for cause in score.forfeits]
     if wrong := sum(bool(result.answer) and not result.is_correct for result in score.answers):
-        were = "was" if wrong == 1 else "were"
-        causes.insert(0, f"Only first answers count, and {wrong} {were} wrong.")
+        causes.insert(
+            0,
+            f"You got {counted(wrong, 'question')} wrong on the first try, and only that try counts.",
+        )
     return " ".join(causes)
 
 
