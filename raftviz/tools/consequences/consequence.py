@@ -30,7 +30,7 @@ Kind = Literal["harm", "delay", "none"]
 _MOST_LONG_ACTIONS = 11
 """The most scenes after the decision, if no short way to a harm exists."""
 
-NO_DELAY_FOUND = "Nothing breaks, and raftviz measured no delay in this run."
+NO_DELAY_FOUND = "Nothing breaks, and raftviz didn't measure any delay in this run."
 
 
 @attrs.frozen
@@ -122,7 +122,7 @@ def find_plain_consequence(
     teller = _Teller(Future.at(checker, start), decision)
     decided, by_raft = teller.after(answer), teller.after(decision.right)
     if why_harmless := decision.why_harmless(answer):
-        simple = "Raft still waits, because this keeps its rule simple."
+        simple = "Raft waits anyway to keep its rule simple."
         return teller.of_no_effect(decided, by_raft, str(why_harmless), simple)
     is_unsafe = decision.is_unsafe(answer)
     if is_unsafe and (found := (yield from teller.search_short_harm(answer, most))):

@@ -191,19 +191,19 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
     for client in decided.clients.values():
         if client.operation is not None:
             command = client.operation.command.text
-            who, what = "the client", f"its response for {command_words(command)}"
+            who, what = "the client", f"a response to {command_words(command)}"
             if passenger := passenger_of(command):
                 who, what = for_display(passenger), ticket_words(passenger)
             elif decision.read and decision.read.pending.command == client.operation.command:
                 what = "the result of its read"
             answered = partial(_is_answered, client.id, client.serial)
             yield ClusterGoal(
-                who, f"gets {what}", f"waits for {what}", answered, passenger=passenger
+                who, f"gets {what}", f"doesn't get {what}", answered, passenger=passenger
             )
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
         entry = entries_words([last]) if "commits" in decision.untaught else f"entry {last.index}"
-        yield ClusterGoal("you", f"store {entry}", f"lack {entry}", stores, last)
+        yield ClusterGoal("you", f"store {entry}", f"don't get {entry}", stores, last)
     if decision.name == COMMIT:
         # The last missing entry would give Raft's answer away, so the goal is the first one.
         server = decided.hosts[me].server
@@ -211,13 +211,13 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
         yield ClusterGoal(
             "you",
             f"execute entry {index}",
-            f"cannot execute entry {index}",
+            f"can't execute entry {index}",
             lambda world: world.hosts[me].server.commit_index >= index,
             server.log[index],
         )
     if decision.name == SAVE:
         who, responded = name(sender), partial(_has_responded, me, sender)
-        yield ClusterGoal(who, "has your response", "waits for you", responded)
+        yield ClusterGoal(who, "gets your response", "doesn't get your response", responded)
 
 
 def _has_leader(me: int, term: int, world: World) -> bool:

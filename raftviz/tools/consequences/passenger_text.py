@@ -29,11 +29,11 @@ def passenger_sentences(
     sentences = []
     for has_repeated in (False, True):
         if group := [passenger for passenger in seats if (passenger in repeats) == has_repeated]:
-            again = f"{again_words(group)}, and " if has_repeated else ""
+            again = f"{again_words(group)} and " if has_repeated else ""
             gets = "get their tickets" if group[1:] else f"gets {seats[group[0]]}"
             sentences.append(f"{listed(group)} {again}{gets}.")
     for obstacle, group in unserved.items():
-        lacks = "have no tickets" if group[1:] else "has no ticket"
+        lacks = "don't have tickets" if group[1:] else "doesn't have a ticket"
         sentences.append(f"{listed(group)} {lacks}{obstacle}.")
     return sentences
 
@@ -60,5 +60,5 @@ def _obstacle(booking: Operation, moment: Moment, me: int) -> str:
     asked = waiting.asked if waiting and waiting.command == booking.command else booking.asked
     if is_leading(moment.state.hosts[asked]):
         return " yet"
-    subject = "you are" if asked == me else f"{name(asked)} is"
-    return f", because {subject} not the leader"
+    subject = "you aren't" if asked == me else f"{name(asked)} isn't"
+    return f" because {subject} the leader"

@@ -24,13 +24,13 @@ from raftviz.system.word_lists import listed
 from raftviz.tools.consequences.delay import GoalDelay, still_waiting
 from raftviz.tools.consequences.future import HARMS
 
-RECOVERS = "After that, the cluster recovers anyway."
+RECOVERS = "After that, the cluster recovers."
 
-WITHOUT_YOU = "The cluster has committed this entry anyway, so you fall behind."
+WITHOUT_YOU = "The cluster committed this entry without you, so you fall behind."
 
-_LEFT_BEHIND = "The other servers go on without you."
+_LEFT_BEHIND = "The other servers continue without you."
 
-NO_HARM_FOUND = "This answer is a risk: it breaks nothing here, but it can in another run."
+NO_HARM_FOUND = "This answer is risky. It doesn't break anything here, but it could in another run."
 
 _AGREEMENT = "No server executes a different entry."
 
@@ -40,7 +40,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     if harm.property not in HARMS:
         return _of_further_harm(harm, decision)
     voice = Voice(STANDARD_NAMING, decision.server.id)
-    unknown = str(harm.explanation), "This does not happen."
+    unknown = str(harm.explanation), "That doesn't happen here."
     later = yours.branch[harm.event].after
     earlier = yours.branch[harm.earlier].after if harm.earlier >= 0 else None
     if not (isinstance(later, Host) and isinstance(earlier, Host)):
@@ -64,7 +64,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
         f"{voice.names(earlier.id)} executed {rival_words(old, new)}, "
         f"but {voice.names(later.id)} later executed {rival_words(new, old)}"
     )
-    return f"As entry {harm.index}, {both}.", _AGREEMENT
+    return f"At index {harm.index}, {both}.", _AGREEMENT
 
 
 def lost_entry(harm: Violation, yours: World) -> Entry | None:
@@ -84,8 +84,8 @@ def of_risk(decision: OpenDecision, answer: int) -> str:
     deletes = decision.name == DELETE and answer != NO_ENTRY
     if deletes and (decision.right == NO_ENTRY or answer < decision.right):
         return (
-            f"Entry {answer} had no conflict, so deleting it is a risk: "
-            "in another run, a commit relies on your copy."
+            f"Entry {answer} didn't conflict, so deleting it is risky. In another run, a commit could depend "
+            "on your copy."
         )
     return NO_HARM_FOUND
 
@@ -103,13 +103,13 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
     """Return the lines about a wrong execution, a stale read, or entries after a conflicting snapshot."""
     if decision.read:
         return (
-            "The read misses a command that was committed before it.",
-            "No client reads an old value.",
+            "The read misses a command that was already committed when it began.",
+            "No client reads a stale value.",
         )
     if not decision.execution:
         return (
-            f"You kept entry {harm.index}, but the snapshot replaced the entry before it, which violates Log Matching.",
-            "Your log contains nothing that conflicts with the snapshot.",
+            f"You kept entry {harm.index}, but the snapshot replaced the entry before it. That violates Log Matching.",
+            "Nothing in your log conflicts with the snapshot.",
         )
     command = decision.execution.command.text
     if passenger := for_display(passenger_of(command)):
@@ -118,27 +118,34 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
             f"On your server, {passenger} has {seats}.",
             f"{passenger} has one seat for each booking.",
         )
-    words, times = command_words(command), "no effect" if decision.right else "its effect twice"
-    return f"On your server, the request {words} has {times}.", "The request has its effect once."
+    words, times = (
+        command_words(command),
+        "has no effect" if decision.right else "takes effect twice",
+    )
+    return f"On your server, the request {words} {times}.", "The request takes effect exactly once."
 
 
 def of_later_role(me: int, decided: World, end: World) -> str:
     """Return a further sentence if the last picture shows another role than the one that Raft has chosen."""
     chosen, last = (role_name(world.hosts[me].server) for world in (decided, end))
-    return f" You became a {last} only later." if end.hosts[me].is_up and last != chosen else ""
+    return (
+        f" You didn't become a {last} until later."
+        if end.hosts[me].is_up and last != chosen
+        else ""
+    )
 
 
 def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:
     """Return the lines about a lost command. It ``is_kept`` if Raft has confirmed it, too."""
     if passenger := for_display(passenger_of(entry.text)):
         seat = ticket_words(passenger, "seat")
-        rafts = f"keeps {seat}" if is_kept else "has no ticket, so no promise is broken"
+        rafts = f"keeps {seat}" if is_kept else "never got a ticket, so no promise is broken"
         return f"{passenger} loses {seat}.", f"{passenger} {rafts}."
     command = entries_words([entry])
     unconfirmed = f"No client got “ok” for {command}, so no promise is broken."
     return (
         f"The confirmed command {command} is lost.",
-        f"The confirmed command {command} is kept." if is_kept else unconfirmed,
+        f"The confirmed command {command} survives." if is_kept else unconfirmed,
     )
 
 
@@ -191,11 +198,11 @@ def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> str:
         line = f"In the end, {goal.who} {goal.missed}."
     if passengers := [*dict.fromkeys(filter(None, booked))]:
         wait = (
-            "wait for their tickets"
+            "are still waiting for their tickets"
             if passengers[1:]
-            else f"waits for {ticket_words(passengers[0])}"
+            else f"is still waiting for {ticket_words(passengers[0])}"
         )
-        unserved = f"{listed(passengers)} still {wait}."
+        unserved = f"{listed(passengers)} {wait}."
         return unserved if goal.passenger else f"{line} {unserved}"
     entry, committed = goal.own_entry, world.branch.committed(len(world.branch))
     if entry is not None and committed.event_of(entry.index, entry.term) is not None:
@@ -212,7 +219,7 @@ def _of_recovery(delay: GoalDelay, start: World) -> str:
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:
-        return f"{missed} during a needless disk write."
+        return f"{missed} until an unnecessary disk write finishes."
     return f"{missed} {cost}. {RECOVERS}"
 
 

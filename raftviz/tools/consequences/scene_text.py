@@ -12,8 +12,8 @@ from raftviz.raft.addresses import name
 from raftviz.raft.sentences import Phrase
 
 OPENINGS: dict[type, str] = {
-    acts.Whiteboard: "from here on, only the named messages arrive",
-    acts.Heal: "the network is repaired",
+    acts.Whiteboard: "from here on, only the messages mentioned here arrive",
+    acts.Heal: "the network heals",
 }
 """The words for actions whose titles would sound like commands to the user."""
 
@@ -35,7 +35,7 @@ def scene_text(
     )
     match act:
         case acts.Decide():
-            again = ", and keep deciding the same way" if answers > 1 else ""
+            again = " and keep deciding the same way" if answers > 1 else ""
             opening = f"you {decision.deed(act.answer)}{again}"
         case acts.EnableVariant(server=int(server)):
             opening = f"{name(server)} follows the same rule"
@@ -45,7 +45,7 @@ def scene_text(
             opening = clock_words(before, after)
             if answers:
                 # The diagram omits retries that change nothing, so a count would contradict it.
-                opening += ", and you decide the same way again"
+                opening += ", and you make the same decision again"
     after = attrs.evolve(after, secrecy=of_beginner(decision.untaught))
     return move_text(
         before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id

@@ -149,38 +149,55 @@ _CRASH, _MOVE, _ACTION = "crash", "move", "action"
 
 _NOUNS: dict[type, str] = {
     acts.Partition: "partition",
-    acts.Cut: "cut",
-    acts.Drop: "drop",
-    acts.Hold: "hold",
-    acts.Delay: "delay",
-    acts.Heal: "heal",
-    acts.Restore: "restored link",
+    acts.Cut: "link cut",
+    acts.Drop: "message drop",
+    acts.Hold: "message hold",
+    acts.Delay: "message delay",
+    acts.Heal: "network repair",
+    acts.Restore: "link repair",
     acts.Restart: "restart",
     acts.FillDisk: "full disk",
-    acts.Wipe: "wipe",
+    acts.Wipe: "disk wipe",
 }
 
 
 def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase:
-    """Return actions as a noun phrase, such as “your cut S3 → S2 at 333 ms”.
+    """Return actions as a noun phrase, such as “S1's crash at 70 ms” or “your partition from 195 to 465 ms”.
 
-    If a fault is over, the phrase also says when it ended. Actions of one kind share their noun: “your crashes of S1 at
-    225 ms and S2 at 263 ms”. If a lesson or a scenario performed one of them, the phrase begins with “the”.
+    Actions of one kind share their noun: “your crashes of S1 at 225 ms and S2 at 263 ms”. If a lesson or a scenario
+    performed one of them, “the” replaces “your”.
     """
-    past, details = past.present, dict[tuple[str, str], list[Text]]()
+    past, details = past.present, dict[tuple[str, str], list[tuple[Text, str]]]()
     for action in sorted(set(actions)):
         noun, word, detail = _noun(past, action)
-        end = end_of(past, action)
-        span = _span(past, action, -1 if end in actions else end, noun) if has_times else ""
-        details.setdefault((noun, word), []).append(Phrase((detail, span)))
+        end = -1 if noun == _CRASH else end_of(past, action)
+        span = _span(past, action, -1 if end in actions else end) if has_times else ""
+        details.setdefault((noun, word), []).append((detail, span))
     owner = "your" if all(map(past.moment.is_by_user, actions)) else "the"
     phrases = []
     for (noun, word), items in details.items():
-        first, *others = [*{str(item): item for item in items if str(item)}.values()] or [""]
+        if word == " of" and not items[1:]:
+            phrases.append(say("{it}'s {noun}{span}", it=items[0][0], noun=noun, span=items[0][1]))
+            continue
+        texts = (Phrase((" " if detail else "", detail, span)) for detail, span in items)
+        first, *others = [*{str(item): item for item in texts if item}.values()] or [""]
         rest = (Phrase((" and" if item is others[-1] else ",", item)) for item in others)
         subject = f"{owner} {plural(noun) if items[1:] else noun}{word}"
         phrases.append(Phrase((subject, first, *rest)))
     return enumerated(phrases) if phrases else NOTHING_SAID
+
+
+def cause_words(
+    past: RunPast, *actions: int, link: str = "because", has_times: bool = True
+) -> Phrase:
+    """Return “because of your partition at 70 ms”. One crash gets a clause: ``link`` and “you crashed S1 at 70 ms”."""
+    past = past.present
+    noun, _, server = _noun(past, actions[0]) if len(actions) == 1 else ("", "", "")
+    if noun != _CRASH:
+        return say("because of {it}", it=action_words(past, *actions, has_times=has_times))
+    crash = "you crashed {it}" if past.moment.is_by_user(actions[0]) else "{it} crashed"
+    when = past.when(actions[0]) if has_times else ""
+    return say(f"{link} {crash}{{when}}", it=server, when=when)
 
 
 def blamed_by(blames: Iterable[Blame]) -> Blame:
@@ -189,7 +206,7 @@ def blamed_by(blames: Iterable[Blame]) -> Blame:
 
 
 def _noun(past: RunPast, action: int) -> tuple[str, str, Text]:
-    """Return the noun for an action, its preposition and its object, such as “crash”, “ of” and “ S1”."""
+    """Return the noun for an action, its preposition and its object, such as “crash”, “ of” and “S1”."""
     record, mention = past.record(action), past.moment.naming.mention
     act, after = action_of(record), record.after
     noun = _NOUNS.get(type(act), _MOVE if act and act.reach else _ACTION)
@@ -198,18 +215,16 @@ def _noun(past: RunPast, action: int) -> tuple[str, str, Text]:
         if links := sorted(old.cuts ^ new.cuts):
             source, target = map(mention, links[0])
             arrow = "↔" if links[1:] else "→"
-            return noun, "", say(" {a} {arrow} {b}", a=source, arrow=arrow, b=target)
+            return noun, "", say("({a} {arrow} {b})", a=source, arrow=arrow, b=target)
     if isinstance(after, Host) and noun != _MOVE:
         if isinstance(record.before, Host) and record.before.status is not after.status:
             noun = {Status.CRASHED: _CRASH, Status.PAUSED: "pause"}.get(after.status, noun)
-        return noun, " on" if noun == _ACTION else " of", say(" {it}", it=mention(after.id))
+        return noun, " on" if noun == _ACTION else " of", mention(after.id)
     return noun, "", ""
 
 
-def _span(past: RunPast, action: int, end: int, noun: str) -> str:
+def _span(past: RunPast, action: int, end: int) -> str:
     if not past.when(action) or past.when(end) in ("", past.when(action)):
         return past.when(action)
-    if noun == _CRASH:
-        return f"{past.when(action)} ({past.when(end, 'until').strip()})"
     start = past.moment.history.times.number(past.record(action).time_us, 0)
     return f" from {start}{past.when(end, 'to')}"

@@ -42,7 +42,7 @@ def lost_entries_words(causality: CausalityIndex, number: int, record: Record) -
     for leader, follower in pairs:
         if _has_lost_entries(causality, leader, follower, number + 1):
             lost = say(
-                "{follower} has lost entries that it had confirmed to {leader}.",
+                "{follower} lost entries it had already acknowledged to {leader}.",
                 follower=causality.history.naming.mention(follower),
                 leader=causality.history.naming.mention(leader),
             )

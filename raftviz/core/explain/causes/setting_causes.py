@@ -49,7 +49,7 @@ def setting_causes(past: CausalityIndex, number: int) -> list[tuple[Phrase, int]
         for difference in _differences_before(past, event, server) if server > 0 else ():
             if difference.setting in settings and (server, difference) not in found:
                 words = say(
-                    "{server} differs: {words}.",
+                    "{server} is set up differently: {words}.",
                     server=history.naming.mention(server),
                     words=difference.words,
                 )

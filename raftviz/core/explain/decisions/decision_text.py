@@ -23,6 +23,8 @@ from raftviz.raft.sentences import (
     about_entries,
     about_message,
     as_phrase,
+    capitalized,
+    enumerated,
     joined,
     needing,
     paragraph,
@@ -34,27 +36,27 @@ from raftviz.raft.state_machine import command_words
 _QUESTIONS = {
     d.VOTE: "Do you <vote> for {sender}?",
     d.ACCEPT: "Do you accept the request?",
-    d.DELETE: "Where do you start to delete entries?",
-    d.COMMIT: "Up to which entry do you <commit>?",
+    d.DELETE: "Where do you start deleting entries?",
+    d.COMMIT: "How far do you <commit>?",
     d.LEAD: "Do you become the <leader>?",
     d.STEP_DOWN: "Do you step down?",
-    d.SAVE: "Must you write to your disk before you respond?",
+    d.SAVE: "Do you have to write to disk before you respond?",
     d.EXECUTE: "Do you execute this command?",
     d.READ: "Do you answer the read now?",
     d.KEEP: "Which entries stay in your log?",
 }
 
 NO_AND_YES = {
-    d.VOTE: ("No, I refuse", "Yes, I <vote> for {sender} in <term> {term}"),
+    d.VOTE: ("No, I don't", "Yes, I <vote> for {sender} in <term> {term}"),
     d.ACCEPT: ("No, I reject it", "Yes, I accept it in <term> {term}"),
-    d.DELETE: ("I delete nothing", "From {answer:entry}"),
+    d.DELETE: ("I don't delete anything", "From {answer:entry}"),
     d.COMMIT: ("Nothing new", "Up to {answer:entry}"),
-    d.LEAD: ("No, I stay a <candidate>", "Yes, I lead"),
-    d.STEP_DOWN: ("No, I lead <term> {term}", "Yes, I become a <follower>"),
-    d.SAVE: ("No, I respond at once", "Yes, I write first"),
+    d.LEAD: ("No, I stay a <candidate>", "Yes, I'm the leader"),
+    d.STEP_DOWN: ("No, I lead in <term> {term}", "Yes, I become a <follower>"),
+    d.SAVE: ("No, I respond right away", "Yes, I write first"),
     d.EXECUTE: ("No, I skip it", "Yes, I execute it"),
     d.READ: ("No, I wait", "Yes, I answer"),
-    d.KEEP: ("No entry", "The entries after the snapshot"),
+    d.KEEP: ("None of them", "The entries after the snapshot"),
 }
 
 _MOST_NAMED = 3
@@ -67,7 +69,10 @@ def question_text(decision: OpenDecision, own_question: str = "") -> Phrase:
         _QUESTIONS[decision.name], sender=mention(decision.flight.source)
     )
     if decision.name == d.STEP_DOWN:
-        return paragraph(question, say("If you stay, you lead <term> {term}.", term=decision.term))
+        return paragraph(
+            question,
+            say("If you don't, you'll be the leader in <term> {term}.", term=decision.term),
+        )
     return question
 
 
@@ -87,10 +92,10 @@ def verdict_title(decision: OpenDecision, answer: int) -> str:
     if answer == decision.right:
         return "Correct"
     if answer in decision.equal:
-        return "The log ends up the same here, but Raft never deletes a matching entry"
+        return "The log ends up the same this time, but Raft never deletes a matching entry"
     if decision.why_harmless(answer):
         return "Safe here, but not Raft's rule"
-    return "Unsafe" if decision.is_unsafe(answer) else "Safe, but too careful"
+    return "Unsafe" if decision.is_unsafe(answer) else "Safe, but too cautious"
 
 
 def answer_line(answer: str, *, is_right: bool | None = None) -> str:
@@ -114,10 +119,10 @@ def verdict_line(decision: OpenDecision, answer: int) -> str:
 def verdict_text(decision: OpenDecision, answer: int | None = None) -> Phrase:
     """Return what Raft does and why. It begins with “You” if ``answer`` is right, or else “In Raft, you would”."""
     return say(
-        "{you} {deed}, because {reason}.",
-        you="You" if answer == decision.right else "In Raft, you would",
+        "{you} {deed}. {reason}.",
+        you="You were right to" if answer == decision.right else "In Raft, you would",
         deed=decision.deed(decision.right),
-        reason=decision.reason(),
+        reason=capitalized(decision.reason()),
     )
 
 
@@ -159,12 +164,12 @@ def _message_sentences(  # noqa: PLR0911 - one return per message
             is_repeated = (
                 is_current and isinstance(role, Candidate) and flight.source in role.granted
             )
-            verb = "gives" if granted else "refuses"
+            verb = "<votes>" if granted else "refuses to <vote>"
             again = " again" if is_repeated else ""
             return say(
-                "{sender} {verb} you its <vote>{again}. The response has <term> {term}.",
+                "{sender} {verb} for you{again}. Its response is from <term> {term}.",
                 sender=sender,
-                verb=verb,
+                verb=say(verb),
                 again=again,
                 term=term,
             )
@@ -181,19 +186,19 @@ def _message_sentences(  # noqa: PLR0911 - one return per message
             )
         case messages.AppendEntriesResponse(term=term, success=True, match_index=index):
             stored = (
-                say("confirms your log up to {index:entry}", index=index)
+                say("acknowledges your log up to {index:entry}", index=index)
                 if index
                 else say("accepts your <heartbeat>")
             )
             return say(
-                "{sender} {stored}. The response has <term> {term}.",
+                "{sender} {stored}. Its response is from <term> {term}.",
                 sender=sender,
                 stored=stored,
                 term=term,
             )
     assert isinstance(message, messages.AppendEntriesResponse)
     return say(
-        "{sender} rejects your request. The response has <term> {term}.",
+        "{sender} rejects your request. Its response is from <term> {term}.",
         sender=sender,
         term=message.term,
     )
@@ -203,18 +208,20 @@ def _entries_text(
     sender: Phrase, request: AppendEntriesRequest, untaught: Ideas, *, names_commit: bool
 ) -> Phrase:
     entries, index = request.entries, request.prev_log_index
-    what = joined(" and ", map(_entry_text, entries)) or say("a <heartbeat>")
+    what = enumerated(map(_entry_text, entries)) or say("a <heartbeat>")
     if entries and "log_checks" in untaught:
         what = entries_words(entries)
     elif len(entries) > _MOST_NAMED:
         first, last = entries[0].index, entries[-1].index
-        what = about_entries(f"the entries {first} to {last}", first, last)
+        what = about_entries(f"entries {first}–{last}", first, last)
     before = say(
         "The previous entry has index {index} and <term> {term}.",
         index=index,
         term=request.prev_log_term,
     )
-    commit = say("Its <commit> index is {leader_commit}.", leader_commit=request.leader_commit)
+    commit = say(
+        "The leader's <commit> index is {leader_commit}.", leader_commit=request.leader_commit
+    )
     return paragraph(
         say(
             "{sender}, the <leader> of <term> {term}, sends {what}.",
@@ -222,7 +229,7 @@ def _entries_text(
             term=request.term,
             what=what,
         ),
-        needing("log_checks", before if index else "No entry comes before."),
+        needing("log_checks", before if index else "There's no previous entry."),
         commit if names_commit else "",
     )
 
@@ -243,7 +250,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     article = {"leader": "the ", "not a member": ""}.get(word, "a ")
     facts = [
         say(
-            "You are {article}{role} in <term> {term}.",
+            "You're {article}{role} in <term> {term}.",
             article=article,
             role=word,
             term=me.current_term,
@@ -252,9 +259,9 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     if decision.name in (d.VOTE, d.SAVE):
         vote = "yourself" if me.voted_for == me.id else mention(me.voted_for)
         facts.append(
-            say("You have <voted> for {vote} in this <term>.", vote=vote)
+            say("You've already <voted> for {vote} in this <term>.", vote=vote)
             if me.voted_for
-            else say("You have not <voted> in this <term>.")
+            else say("You haven't <voted> in this <term>.")
         )
     has_entries = not d.has_no_entries(decision.flight.message, me)
     if decision.name in (d.VOTE, d.ACCEPT) and "log_checks" in decision.untaught:
@@ -267,11 +274,9 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
         facts.append(_terms_text(me, is_past=brings_entries and decision.name == d.COMMIT))
     if decision.name == d.LEAD and isinstance(role, Candidate):
         others = role.granted - {me.id}
-        pronoun = "those" if len(others) > 1 else "that"
+        noun = "votes" if len(others) > 1 else "one"
         votes = (
-            say(" and {pronoun} of {servers}", pronoun=pronoun, servers=mentions(others))
-            if others
-            else ""
+            say(" and {noun} from {servers}", noun=noun, servers=mentions(others)) if others else ""
         )
         facts.append(
             say(
@@ -281,7 +286,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
             )
         )
         if role.refused:
-            facts.append(say("{servers} refused.", servers=mentions(role.refused)))
+            facts.append(say("{servers} voted no.", servers=mentions(role.refused)))
     if decision.name == d.COMMIT:
         facts.append(say("Your <commit> index is {commit_index}.", commit_index=me.commit_index))
     if decision.name == d.COMMIT and isinstance(role, Leader):
@@ -308,22 +313,22 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
     if decision.name == d.KEEP:
         request = decision.flight.message
         assert isinstance(request, messages.InstallSnapshotRequest)
-        template = "You install the snapshot, which ends with {index:entry} of <term> {term}."
+        template = "You install the snapshot, which ends with {index:entry} from <term> {term}."
         return (say(template, index=request.last_included_index, term=request.last_included_term),)
     is_leader = isinstance(decision.server.role, Leader)
     if decision.name == d.DELETE or (decision.name == d.COMMIT and not is_leader):
         return (say("You accept the request."),)
     if decision.name == d.SAVE:
         is_vote = isinstance(decision.flight.message, RequestVoteRequest)
-        deed = say("decide about the <vote>") if is_vote else "handle the request"
-        return (say("You {deed} as Raft does.", deed=deed),)
+        deed = say("decide how to <vote>") if is_vote else "handle the request"
+        return (say("You {deed} the way Raft does.", deed=deed),)
     return ()
 
 
 def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
     command = due.command
     entry = say(
-        "This message lets you apply {index:entry} ({command}). It is request {serial} of {client}.",
+        "This message lets you apply {index:entry} ({command}), which is request {serial} from {client}.",
         index=due.index,
         command=command_words(command.text),
         serial=command.serial,
@@ -332,30 +337,31 @@ def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
     serials = {command.session_key: 0, **due.sessions}
     named = sorted([*serials][:_MOST_NAMED], key=abs)
     rows = (
-        f"request {serials[key]} of {due.owner(key)}"
+        f"request {serials[key]} from {due.owner(key)}"
         if serials[key]
-        else f"no request of {due.owner(key)} yet"
+        else f"nothing from {due.owner(key)} yet"
         for key in named
     )
-    more = ", and others" if len(serials) > len(named) else ""
-    return entry, say("Your table of sessions has {rows}.", rows=" and ".join(rows) + more)
+    more = ", among others" if len(serials) > len(named) else ""
+    return entry, say("Your session table shows {rows}.", rows=" and ".join(rows) + more)
 
 
 def _read_facts(read: d.WaitingRead, me: Server, sender: int) -> tuple[Phrase, ...]:
     term = me.log.term_at(read.applied)
     return (
         say(
-            "A read waits with the read index {index}, the last entry that its answer must include. After this response, your last applied index is {applied}{term}.",
+            "A read is waiting. Its read index is {index}, so the answer has to include everything up to that "
+            "entry. After this response, your last applied index is {applied}{term}.",
             index=read.pending.index,
             applied=read.applied,
-            term=say(" (an entry of <term> {term})", term=term) if term else "",
+            term=say(" (an entry from <term> {term})", term=term) if term else "",
         ),
         say(
-            "So far, {servers} responded to requests that you sent after the read arrived.",
-            servers=mentions(read.confirmed) if read.confirmed else "no follower",
+            "So far, {servers} responded to requests you sent after the read arrived.",
+            servers=mentions(read.confirmed) if read.confirmed else "none of your followers",
         ),
         say(
-            "Now {sender} responds to a request that you sent {when} the read arrived.",
+            "Now {sender} responds to a request you sent {when} the read arrived.",
             sender=mention(sender),
             when="after" if read.is_fresh else "before",
         ),
@@ -376,7 +382,7 @@ def _members_text(members: Configuration, servers: int) -> Phrase | None:
     if members.members != members.voters:
         return say("The voters are {voters}.", voters=mentions(members.voters))
     if len(members.voters) < servers:
-        return say("The cluster now consists only of {voters}.", voters=mentions(members.voters))
+        return say("The cluster is now just {voters}.", voters=mentions(members.voters))
     return None
 
 
@@ -403,7 +409,7 @@ def _terms_text(server: Server, *, is_past: bool) -> Phrase:
     The log ``is_past`` if the picture already shows the entries of the request in it.
     """
     runs = [[*run] for _, run in groupby(server.log, lambda entry: entry.term)][-_MOST_NAMED:]
-    entries = joined(", ", (_span_text(run[0], run[-1]) for run in runs))
+    entries = enumerated(_span_text(run[0], run[-1]) for run in runs)
     if is_past:
         return say("Before this request, you had {entries}.", entries=entries or "no entries")
     if not runs:
@@ -414,7 +420,7 @@ def _terms_text(server: Server, *, is_past: bool) -> Phrase:
 def _span_text(first: Entry, last: Entry) -> Phrase:
     span = f"entry {first.index}" if first is last else f"entries {first.index}–{last.index}"
     return about_entries(
-        say("{span} of <term> {term}", span=span, term=first.term), first.index, last.index
+        say("{span} from <term> {term}", span=span, term=first.term), first.index, last.index
     )
 
 
@@ -428,6 +434,6 @@ def _copies_text(me: int, role: Leader) -> Phrase:
         for at in sorted(by_index)
     ]
     if not parts:
-        return say("No <follower> has confirmed an entry so far.")
+        return say("No <follower> has acknowledged any entries yet.")
     copies = joined("; ", parts)
-    return say("Confirmed so far: {copies}.", copies=copies)
+    return say("Acknowledged so far: {copies}.", copies=copies)

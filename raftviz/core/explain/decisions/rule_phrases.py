@@ -66,11 +66,11 @@ def _entries(first: int, last: int) -> str:
 
 
 def _up_to(index: int) -> str:
-    return f"up to #{index}" if index else "no entry"
+    return f"up to #{index}" if index else "no entries"
 
 
 def _timer(timer: Timer) -> StepPhrase:
-    words = {Timer.KEEP: "its timer continues", Timer.SAME: "uses the same timeout again"}
+    words = {Timer.KEEP: "its timer keeps running", Timer.SAME: "reuses the same timeout"}
     return _detail(words.get(timer, "resets its timer to a random timeout"))
 
 
@@ -149,7 +149,7 @@ class RulePhrases:
     ) -> StepPhrase:
         if members.has_vote(server.id):
             return _detail("is a voting member", result)
-        return StepPhrase("is no voting member in its latest configuration", result)
+        return StepPhrase("isn't a voter in its latest configuration", result)
 
     def election_term(self, result: int, server: Server) -> StepPhrase | None:
         return StepPhrase(f"stays in term {result}") if result == server.current_term else None
@@ -163,7 +163,7 @@ class RulePhrases:
         return StepPhrase(f"asks {f'all {len(others)}' if is_all else self.naming.names(result)}")
 
     def last_log(self, result: tuple[int, int], log: Log) -> StepPhrase:
-        last = "#{} of term {} as its last entry".format(*result)
+        last = "#{} (term {}) as its last entry".format(*result)
         return StepPhrase(f"reports {last if any(result) else 'an empty log'}")
 
     def timer_for_election(self, result: Timer) -> StepPhrase:
@@ -171,17 +171,17 @@ class RulePhrases:
 
     def hears_from_leader(self, result: bool, server: Server, recently: bool) -> StepPhrase:
         hears = recently and server.current_term
-        text = "still hears from a leader" if hears else "knows no working leader"
+        text = "is still hearing from a leader" if hears else "knows of no working leader"
         return StepPhrase(text, not result)  # a vote needs the opposite of this rule
 
     def binding_vote(self, result: int, server: Server, _: RequestVoteRequest) -> StepPhrase | None:
         if result == server.voted_for:
             return None
-        return StepPhrase(f"disregards its vote for {self.naming.name(server.voted_for)}")
+        return StepPhrase(f"ignores its vote for {self.naming.name(server.voted_for)}")
 
     def may_vote(self, result: bool, voted_for: int, candidate: int) -> StepPhrase:
         voted = "itself" if voted_for == self.server.id else self.naming.name(voted_for)
-        return StepPhrase(f"has voted for {voted}" if voted_for else "has not voted", result)
+        return StepPhrase(f"has voted for {voted}" if voted_for else "hasn't voted", result)
 
     def log_is_up_to_date(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
         if term != log.last_term:
@@ -202,7 +202,7 @@ class RulePhrases:
         is_known = voter in (role.granted if isinstance(role, Candidate) else granted)
         if result == granted and (is_known or voter not in granted):
             return StepPhrase(f"has already counted {name}")
-        return StepPhrase(f"counts the vote of {name}{' again' if is_known else ''}")
+        return StepPhrase(f"counts {name}'s vote{' again' if is_known else ''}")
 
     def quorum(self, result: bool, voters: Collection[int], members: Configuration) -> StepPhrase:
         return StepPhrase(self._share(self.votes, voters, members), result)
@@ -230,7 +230,7 @@ class RulePhrases:
         return _detail(f"nextIndex starts at {result}")
 
     def begins_with_no_op(self, result: bool, wanted: bool) -> StepPhrase:
-        return StepPhrase("appends a no-op") if result else _detail("does not append a no-op")
+        return StepPhrase("appends a no-op") if result else _detail("doesn't append a no-op")
 
     # What a leader sends
 
@@ -247,11 +247,11 @@ class RulePhrases:
         return StepPhrase(f"the new entry gets term {result}")
 
     def prev_log_term(self, result: int, log: Log, first: int) -> StepPhrase | None:
-        return _detail(f"asks to check #{first - 1} of term {result}") if first > 1 else None
+        return _detail(f"asks for a match at #{first - 1} (term {result})") if first > 1 else None
 
     def may_answer(self, result: bool, index: int, commit_index: int) -> StepPhrase:
-        response = "responds at once" if result else "no response yet"
-        return StepPhrase(f"#{index} is not committed: {response}")
+        response = "responds right away" if result else "no response yet"
+        return StepPhrase(f"#{index} isn't committed: {response}")
 
     # What a follower stores
 
@@ -262,11 +262,11 @@ class RulePhrases:
         elif index < log.snapshot_index:
             text = f"#{index} is in its snapshot"
         elif own is None:
-            text = f"lacks #{index}"
+            text = f"is missing #{index}"
         elif own == term:
-            text = f"has #{index} of term {term}"
+            text = f"has #{index} from term {term}"
         else:
-            text = f"its #{index} has term {own} ≠ {term}"
+            text = f"its #{index} has term {own}, not {term}"
         return StepPhrase(text, result)
 
     def follows_despite_mismatch(self, result: bool) -> StepPhrase | None:
@@ -276,7 +276,7 @@ class RulePhrases:
         return StepPhrase("doesn't reset its timer") if result is Timer.KEEP else None
 
     def conflict_at(self, result: tuple[int, int], log: Log, index: int, term: int) -> StepPhrase:
-        return StepPhrase("reports term {1} from #{0} on".format(*result))
+        return StepPhrase("reports term {1} starting at #{0}".format(*result))
 
     def keeps_committed(self, result: bool, conflict: int | None, commit: int) -> StepPhrase | None:
         if conflict is None:
@@ -285,7 +285,7 @@ class RulePhrases:
         return StepPhrase(f"its conflicting #{conflict} is {state}", result, is_detail=result)
 
     def kept_at_conflict(self, result: int, previous: int, commit: int) -> StepPhrase | None:
-        return StepPhrase(f"keeps {_up_to(result)} at a conflict") if result < previous else None
+        return StepPhrase(f"keeps {_up_to(result)} after a conflict") if result < previous else None
 
     def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:
         first = log.last_common_index(result) + 1
@@ -306,12 +306,12 @@ class RulePhrases:
         text = f"the leader committed {_up_to(theirs)}"
         if result < commit_index:
             return StepPhrase(
-                text, effect=f"its commit index falls from {commit_index} to {result}"
+                text, effect=f"its commit index drops from {commit_index} to {result}"
             )
         if theirs <= commit_index:
             return _detail(f"{text}: nothing new to commit")
         if request.last_new_index < theirs:
-            text += f", but this request lacks #{request.last_new_index + 1}"
+            text += f", but this request stops before #{request.last_new_index + 1}"
         return StepPhrase(text, result > commit_index)
 
     # What a leader learns
@@ -324,16 +324,16 @@ class RulePhrases:
 
     def next_index_after_success(self, result: int, old: int, match_index: int) -> StepPhrase:
         verb = "stays" if result == old else "becomes"
-        return _detail(f"nextIndex of {self._sender} {verb} {result}")
+        return _detail(f"{self._sender}'s nextIndex {verb} {result}")
 
     def skips_terms(self, result: bool, wanted: bool) -> StepPhrase | None:
-        return None if result == wanted else StepPhrase("goes back by one entry")
+        return None if result == wanted else StepPhrase("goes back one entry")
 
     def back_off(
         self, result: int, log: Log, match_index: int, response: AppendEntriesResponse
     ) -> StepPhrase:
         index, term = response.conflict_index, response.conflict_term
-        hint = f"has term {term} from #{index} on" if term else f"lacks #{index}"
+        hint = f"has term {term} starting at #{index}" if term else f"is missing #{index}"
         return StepPhrase(f"{self._sender} {hint}", effect=f"tries #{result}")
 
     def next_index_after_rejection(
@@ -344,7 +344,7 @@ class RulePhrases:
     def replicated_index(self, result: int, leader: Leader, members: Configuration) -> StepPhrase:
         committed, stored = self.server.commit_index, leader.match_index
         if max(result, *stored.values()) <= committed:
-            return _detail(f"no known copy after the committed #{committed}")
+            return _detail(f"no known copies past #{committed}, which is committed")
         index = max(result, committed + 1)
         holders = [server for server, match in stored.items() if match >= index]
         copies = self._share(Counted.COPIES, holders, members, f" of #{index}")
@@ -358,7 +358,7 @@ class RulePhrases:
         if replicated <= commit_index:
             return None
         term = log.term_at(replicated)
-        text = f"the current term {term}" if term == current else f"term {term} ≠ {current}"
+        text = f"the current term ({term})" if term == current else f"term {term}, not {current}"
         return StepPhrase(f"#{replicated} has {text}", result > commit_index)
 
     # State machines, snapshots and disks
@@ -368,9 +368,9 @@ class RulePhrases:
     ) -> StepPhrase:
         words = command_words(command.text)
         if result[1] == SESSION_EXPIRED:
-            return StepPhrase(f"does not execute {words}: its session has expired")
+            return StepPhrase(f"doesn't execute {words}: the session has expired")
         if result[0] is replica and command.client:
-            return StepPhrase(f"does not execute {words} again")
+            return StepPhrase(f"doesn't execute {words} again")
         return _detail(f"executes {words}")
 
     def applied_after_failure(self, result: int, last_applied: int, index: int) -> StepPhrase:
@@ -390,12 +390,12 @@ class RulePhrases:
     def installed_state(self, result: Replica, old: Replica, received: Replica) -> StepPhrase:
         if result == received:
             return _detail("replaces its state machine")
-        return StepPhrase("keeps values that the snapshot lacks")
+        return StepPhrase("keeps values that aren't in the snapshot")
 
     def retains_suffix(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
-        text = f"{'has' if log.term_at(index) == term else 'lacks'} #{index} of term {term}"
+        text = f"{'has' if log.term_at(index) == term else 'is missing'} #{index} from term {term}"
         if not len(log):
-            return _detail(f"{text}: has no entries to keep")
+            return _detail(f"{text}: no entries to keep")
         return StepPhrase(
             text, result, effect="keeps later entries" if result else "deletes its log"
         )
@@ -431,16 +431,18 @@ class RulePhrases:
         return None if result == voted_for else StepPhrase("forgets its vote")
 
     def may_take_over(self, result: bool, match_index: int, last_index: int) -> StepPhrase:
-        return StepPhrase(f"its successor has {_up_to(match_index)}, needs #{last_index}", result)
+        return StepPhrase(
+            f"its successor has {_up_to(match_index)} and needs #{last_index}", result
+        )
 
     def may_change_members(self, result: bool, log: Log, commit: int, term: int) -> StepPhrase:
         changes = log.configurations
         if changes and changes[-1][0] > commit:
-            text = f"the change in #{changes[-1][0]} is not committed"
+            text = f"the change in #{changes[-1][0]} isn't committed"
         elif log.term_at(commit) != term:
-            text = f"has committed no entry of term {term}"
+            text = f"hasn't committed an entry from term {term}"
         else:
-            text = "no earlier change of members is pending"
+            text = "no earlier membership change is pending"
         # A leader asks this after each event. It matters if a user has asked for a change.
         is_asked = (
             isinstance(self.happened, ChangeVoters | ChangeLearners) and log is self.server.log
@@ -465,12 +467,12 @@ class RulePhrases:
             return StepPhrase(f"catching up took {time}, at least an election timeout", result)
         time = f", after {counted(duration, 'heartbeat')}" if duration >= timeout else ""
         return StepPhrase(
-            f"new servers confirmed up to #{match_index}, need #{until}{time}", result
+            f"new servers acknowledged up to #{match_index} and need #{until}{time}", result
         )
 
     def read_index(self, result: int, log: Log, commit_index: int, term: int) -> StepPhrase:
         is_new = log.term_at(commit_index) != term
-        remark = f", no commit in term {term}" if is_new else ""
+        remark = f", nothing committed in term {term}" if is_new else ""
         return StepPhrase(f"read index {result}{remark}")
 
     def read_is_ready(self, result: bool, index: int, commit: int, applied: int) -> StepPhrase:
@@ -491,4 +493,4 @@ class RulePhrases:
         if until <= 0:
             return StepPhrase("has no lease", result)
         left = f"lasts {counted(until - beats, 'more heartbeat')}"
-        return StepPhrase(f"its lease {left if beats < until else 'has ended'}", result)
+        return StepPhrase(f"its lease {left if beats < until else 'has expired'}", result)

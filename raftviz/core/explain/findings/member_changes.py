@@ -156,7 +156,7 @@ def _difference(
 ) -> tuple[tuple[str, ...], str]:
     """Return in labels and in words how the voters change, or else the learners."""
     if after.outgoing:
-        return (JOINT,), "begins joint consensus"
+        return (JOINT,), "starts joint consensus"
     unnamed = (SOME_CHANGE,), ""
     if before is None:
         return unnamed
@@ -179,7 +179,7 @@ def _difference(
     if promoted := names(after.promoted, before.promoted):
         text = " ".join(promoted)
         labels = f"prepare {text}", f"({text})"
-        return labels, f"prepares the promotion of {listed(promoted)}"
+        return labels, f"prepares to promote {listed(promoted)}"
     return unnamed
 
 
@@ -190,8 +190,8 @@ def _signed(added: Sequence[str], removed: Sequence[str]) -> tuple[str, ...]:
 
 
 def _words(added: Sequence[str], removed: Sequence[str], noun: str) -> str:
-    return ", and ".join(
-        f"{verb} the {noun}{'s' if names[1:] else ''} {listed(names)}"
+    return " and ".join(
+        f"{verb} {noun}{'s' if names[1:] else ''} {listed(names)}"
         for verb, names in (("adds", added), ("removes", removed))
         if names
     )

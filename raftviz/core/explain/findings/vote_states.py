@@ -28,10 +28,9 @@ VoteState = Literal["granted", "refused", "coming", "open", "cannot"]
 VOTE_STATES: dict[VoteState, str] = {
     "granted": "granted",
     "refused": "refused",
-    "coming": "requested, but the response has not arrived yet",
+    "coming": "requested, but the response hasn't arrived yet",
     "open": "not received yet, but the candidate can ask for it",
-    "cannot": "cannot arrive, because the voter has crashed or ignored the request, or because the network "
-    "loses the messages",
+    "cannot": "can't arrive because the voter crashed or ignored the request, or the network is losing the messages",
 }
 
 

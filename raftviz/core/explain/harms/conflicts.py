@@ -159,14 +159,14 @@ class _Conflict:
         """Mark both leaders of one term."""
         if self.actor is None:
             return NO_HARM
-        term = f" of term {self.actor.current_term}" if self.moment.secrecy.shows_terms else ""
+        term = f" in term {self.actor.current_term}" if self.moment.secrecy.shows_terms else ""
         notes = [
             (server, f"{'second' if server == self.actor.id else 'first'} leader{term}")
             for server in sorted(self.violation.servers)
         ]
-        template = "{leaders} both became the <leader>[ of <term> {term}]."
+        template = "{leaders} both became the <leader>[ in <term> {term}]."
         if len(notes) == 1:
-            template = "{leaders} became the <leader>[ of <term> {term}] twice."
+            template = "{leaders} became the <leader> twice[ in <term> {term}]."
         leaders = self.moment.naming.mentions(self.violation.servers)
         sentence = say(template, leaders=leaders, term=self.actor.current_term)
         return Harm(servers=self.violation.servers, notes=tuple(notes), sentence=sentence)
@@ -185,7 +185,7 @@ class _Conflict:
             and missing_requests(host.server, self.violation.lost)
             == missing_requests(leader, self.violation.lost)
         )
-        return self._loss(holder, leader, "leads without" if is_unchanged else "led without")
+        return self._loss(holder, leader, "is leading without" if is_unchanged else "led without")
 
     def lost_entry(self) -> Harm:
         """Mark a committed entry that a server has deleted or lost."""
@@ -250,7 +250,7 @@ class _Conflict:
             return self._two_entries("appended")
         servers = sorted(self.violation.servers)
         others = self.violation.servers - {self.record.part}
-        words = f"#{self.index} follows another #{self.index - 1}"
+        words = f"#{self.index} follows a different #{self.index - 1}"
         # If a snapshot hides one of the different entries, mark the entry that follows it.
         hidden = [
             (server, self.index)
@@ -261,7 +261,7 @@ class _Conflict:
             tiles=self._filled(hidden or [(server, self.index - 1) for server in servers]),
             notes=tuple([(server, words) for server in servers]),
             sentence=say(
-                "{server} has the same entry {index} as {other}, but another entry before it.",
+                "{server} has the same entry {index} as {other}, but the entry before it is different.",
                 server=self.mention(self.record.part),
                 index=self.index,
                 other=self.moment.naming.mentions(others) if others else "earlier",
@@ -291,7 +291,7 @@ class _Conflict:
         entries = server.log.slice(1, second.index)
         places = [(server.id, entry.index) for entry in entries if entry.command == second.command]
         template = "{server} executed {entry} twice"
-        template += ", so {passenger} has a seat too many." if passenger_of(second.text) else "."
+        template += ", so {passenger} has one seat too many." if passenger_of(second.text) else "."
         return Harm(
             self._receipts([second]),
             self._filled(places),
@@ -480,7 +480,7 @@ class _Conflict:
         if not lost and lacks(loser, entry):
             words = f"#{entry.index}"
             sentence = say(
-                "{server} {verb} entry {index}, one of several entries with {entry}.",
+                "{server} {verb} entry {index}, one of several entries that contain {entry}.",
                 server=self.mention(loser.id),
                 verb=verb,
                 index=entry.index,
@@ -503,13 +503,13 @@ class _Conflict:
         if receipts and receipts[0].passenger:
             promised = (promise if is_earlier else response_clause)(receipts[0], self.moment.naming)
         elif is_earlier:
-            promised = say("it was already confirmed")
+            promised = say("it had already been confirmed")
         else:
             promised = say(
                 "it was confirmed later" if receipts and is_late else "it was <committed>"
             )
         return say(
-            "{server} {verb} {entry}[, although {promised}].",
+            "{server} {verb} {entry}[, even though {promised}].",
             server=self.mention(server.id),
             verb=verb,
             entry=entry_words(entry),
@@ -527,7 +527,7 @@ class _Conflict:
                 (self.actor.id, f"{verb} {self._words(second, first)} as #{self.index}"),
             ),
             sentence=say(
-                "{actor} {verb} {second} as entry {index}, where {witness} had {verb} {first}.",
+                "{actor} {verb} {second} as entry {index}, but {witness} had already {verb} {first} at that index.",
                 actor=self.mention(self.actor.id),
                 witness="it" if self.actor.id == self.witness.id else self.mention(self.witness.id),
                 verb=verb,

@@ -14,7 +14,7 @@ def contradiction(wrong: Receipt, earlier: Receipt | None, naming: Naming) -> Ph
     """Say what a client has got, and which ``earlier`` response rules this out."""
     got = response_clause(wrong, naming)
     if earlier is None:
-        fault = "was not the next free seat" if wrong.passenger else "is the wrong result"
+        fault = "wasn't the next free seat" if wrong.passenger else "is the wrong result"
         return say("{got}, which {fault}.", got=got, fault=fault)
     return say("{got}, but {promise}.", got=got, promise=promise(earlier, naming))
 
@@ -25,21 +25,21 @@ def promise(receipt: Receipt, naming: Naming) -> Phrase:
         seat = for_display(receipt.result)
         return say("{who} already had {seat}", who=_holder(receipt, naming), seat=seat)
     if receipt.result == "ok":
-        return say("{what} was already confirmed", what=quoted_command(receipt.command.text))
-    return say("earlier {got}", got=response_clause(receipt, naming))
+        return say("{what} had already been confirmed", what=quoted_command(receipt.command.text))
+    return say("{got} earlier", got=response_clause(receipt, naming))
 
 
 def rival_words(entry: Entry, rival: Entry) -> Phrase:
     """Return an entry in a few words. Add its term if the command does not tell it from ``rival``."""
     words = entry_words(entry)
     if str(words) == str(entry_words(rival)) and entry.term != rival.term:
-        return say("{words}[ of <term> {term}]", words=words, term=entry.term)
+        return say("{words}[ from <term> {term}]", words=words, term=entry.term)
     return words
 
 
 def entry_words(entry: Entry) -> Phrase:
     """Return what an entry contains, such as “Bob's booking”."""
-    return say("a change of the members") if entry.configuration else entries_words([entry])
+    return say("a membership change") if entry.configuration else entries_words([entry])
 
 
 def response_clause(receipt: Receipt, naming: Naming) -> Phrase:

@@ -14,43 +14,44 @@ from raftviz.raft.server import Server
 
 NOTES = {
     properties.ELECTION_SAFETY: "second leader",
-    properties.LEADER_APPEND_ONLY: "deleted {entry} as the leader",
+    properties.LEADER_APPEND_ONLY: "deleted {entry} while leading",
     properties.LOG_MATCHING: "logs differed up to {entry}",
-    properties.LEADER_COMPLETENESS: "a leader lacked {entry}",
+    properties.LEADER_COMPLETENESS: "a leader was missing {entry}",
     properties.STATE_MACHINE_SAFETY: "executed a different entry",
     properties.COMMIT_QUORUM: "committed {entry} too early",
     properties.DURABLE_COMMITS: "lost {entry}",
     properties.ORDERING: "log and state disagreed at {entry}",
     properties.CORRECT_MATCH_INDEX: "copies of {entry} were miscounted",
-    properties.CORRECT_SNAPSHOTS: "stored a wrong snapshot",
+    properties.CORRECT_SNAPSHOTS: "stored a bad snapshot",
     properties.MONOTONIC_TERM: "went back to an older term",
-    properties.MONOTONIC_COMMIT_INDEX: "took back a commit",
-    properties.VOTE_ONCE: "did not keep its vote",
+    properties.MONOTONIC_COMMIT_INDEX: "undid a commit",
+    properties.VOTE_ONCE: "didn't keep its vote",
     properties.COMMITTED_ENTRIES_KEPT: "lost {entry}",
     properties.WRITE_BEFORE_SENDING: "sent before writing to disk",
     properties.APPLIED_IN_ORDER: "executed out of order",
     properties.CORRECT_RESPONSES: "confirmed too early",
     properties.EXACTLY_ONCE_EXECUTION: "executed a command twice",
     properties.LINEARIZABILITY: "sent a wrong result",
-    properties.NO_PANIC: "stopped on an error",
+    properties.NO_PANIC: "stopped with an error",
     properties.TIMELY_REPLICATION: "left a follower behind",
     properties.BOUNDED_MESSAGES: "sent a request twice",
-    properties.ONE_CHANGE_AT_A_TIME: "changed members too early",
+    properties.ONE_CHANGE_AT_A_TIME: "changed membership too early",
     properties.OVERLAPPING_MAJORITIES: "allowed two majorities",
     properties.PRE_VOTE_BEFORE_ELECTION: "had too few pre-votes",
     properties.LEADER_KEEPS_A_MAJORITY: "led without a majority",
     properties.SUCCESSOR_HAS_ALL_ENTRIES: "handed over too early",
     properties.CURRENT_READS: "answered a read too early",
-    properties.LIVENESS: "makes no progress",
+    properties.LIVENESS: "isn't making progress",
 }
 
 _SENTENCES = {
     properties.COMMIT_QUORUM: "{server} <committed> {entry} too early.",
-    properties.CORRECT_MATCH_INDEX: "The <leader> is wrong about who stores {entry}.",
-    properties.CORRECT_RESPONSES: "{server} confirmed a request that was not safely stored.",
-    properties.CURRENT_READS: "{server} answered a read before it knew all <committed> entries.",
-    properties.WRITE_BEFORE_SENDING: "{server} sent a message too early, before it had written to its disk.",
-    properties.OVERLAPPING_MAJORITIES: "{server} changed the members, so that two separate groups are each a <majority>.",
+    properties.CORRECT_MATCH_INDEX: "The <leader> is wrong about which servers have {entry}.",
+    properties.CORRECT_RESPONSES: "{server} confirmed a request that wasn't safely stored.",
+    properties.CURRENT_READS: "{server} answered a read before it knew about all the <committed> entries.",
+    properties.WRITE_BEFORE_SENDING: "{server} sent a message before it had finished writing to disk.",
+    properties.OVERLAPPING_MAJORITIES: "{server} changed the membership in a way that lets two separate "
+    "groups each form a <majority>.",
 }
 """For the other rules, the first sentence of the violation's account is plain enough."""
 
@@ -77,9 +78,9 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
     servers = [record.part] if record.part in violation.servers else sorted(violation.servers)
     template = _SENTENCES.get(raft_property, "")
     if raft_property is properties.MONOTONIC_TERM and not moment.secrecy.shows_terms:
-        words, template = "forgot an election", "{server} forgot an <election>."
+        words, template = "forgot an election", "{server} forgot about an <election>."
     if raft_property is properties.CORRECT_RESPONSES and index:
-        template = "{server} executed {entry} in the place of a confirmed command."
+        template = "{server} executed {entry} in place of a confirmed command."
     entry: Text = f"entry {index}"
     if isinstance(record.after, Host):
         actor = record.after.server
@@ -87,16 +88,16 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
         if raft_property in _ABOUT_COPIES and (
             follower := _false_confirmer(moment, violation, actor)
         ):
-            servers, words = [follower], f"confirmed #{index}, but has not saved it"
-            template = "{server} confirmed {entry}, but does not have it on its disk."
+            servers, words = [follower], f"acked #{index} but hasn't saved it"
+            template = "{server} acknowledged {entry} but doesn't have it on disk."
             host, term = moment.state.hosts[follower], actor.log.term_at(index) or 0
             log = host.server.log
             if index <= log.snapshot_index and not log_holds(log, index, term):
-                words = f"confirmed #{index}, but its snapshot differs"
-                template = "{server} confirmed {entry}, but its snapshot has another entry there."
+                words = f"acked #{index}, but its snapshot differs"
+                template = "{server} acknowledged {entry}, but its snapshot has a different entry at that index."
             elif log_holds(host.disk.durable.log, index, term):
-                words = f"confirmed #{index} before saving it"
-                template = "{server} confirmed {entry} before it was on its disk."
+                words = f"acked #{index} before saving it"
+                template = "{server} acknowledged {entry} before writing it to disk."
     return servers, words, say(template, server=moment.naming.mentions(servers), entry=entry)
 
 

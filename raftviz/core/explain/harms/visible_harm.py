@@ -40,9 +40,9 @@ class HarmKind(Enum):
 
     LOST_BOOKING = "Make a passenger lose a ticket."
     EXECUTED_TWICE = "Make a command run twice."
-    STALE_READ = "Make a client read an old value."
-    TWO_LEADERS = "Make two servers lead the same term."
-    DIFFERENT_COMMANDS = "Make two servers apply different commands at one index."
+    STALE_READ = "Make a client read a stale value."
+    TWO_LEADERS = "Get two leaders in the same term."
+    DIFFERENT_COMMANDS = "Make two servers apply different commands at the same index."
 
 
 @attrs.frozen
@@ -95,7 +95,7 @@ def _harms(
     if wrong:
         receipt = receipt_in(moment.branch, wrong.event)
         if receipt and _is_read(moment, receipt):
-            yield VisibleHarm(HarmKind.STALE_READ, "a client reads an old value", wrong.property)
+            yield VisibleHarm(HarmKind.STALE_READ, "a client reads a stale value", wrong.property)
     if cause and counts_torn_tickets and (booking := first_with_ticket(moment, lost)):
         passenger = passenger_of(booking.text)
         clause = _loss_clause(passenger)
@@ -109,7 +109,9 @@ def _disagreements(moment: Moment, first: dict[Property, Violation]) -> Iterator
     """Yield the harms that only a comparison of the servers shows."""
     if rivals := first.get(properties.ELECTION_SAFETY):
         leaders = moment.naming.names(rivals.servers)
-        yield VisibleHarm(HarmKind.TWO_LEADERS, f"{leaders} lead the same term", rivals.property)
+        yield VisibleHarm(
+            HarmKind.TWO_LEADERS, f"{leaders} are both leaders in the same term", rivals.property
+        )
     if different := first.get(properties.STATE_MACHINE_SAFETY):
         clause = f"servers apply different commands at index {different.index}"
         yield VisibleHarm(HarmKind.DIFFERENT_COMMANDS, clause, different.property)

@@ -71,13 +71,13 @@ def may_argue(moment: Moment) -> bool:
 def newer_log_clause(moment: Moment, own: Log, other: Log, whose: Phrase) -> Phrase:
     """Say why a voter's ``own`` log is more up-to-date than an ``other`` one. Lengths count only after terms."""
     if "log_checks" in moment.secrecy.untaught:
-        template = "it has a newer entry than {whose}"
+        template = "it has a newer entry than {whose} does"
     elif not other.last_index:
-        template = "its last <term> is {term}, and {whose}'s log is empty"
+        template = "its log ends in <term> {term} and {whose}'s log is empty"
     elif own.last_term > other.last_term:
-        template = "its last <term> {term} is newer than {whose}'s last term {other_term}"
+        template = "its log ends in a later <term> than {whose}'s ({term} vs. {other_term})"
     else:
-        template = "both last <terms> are {term}, but it has {length} entries, and {whose} only {other_length}"
+        template = "both logs end in <term> {term} but its own is longer than {whose}'s ({length} vs. {other_length})"
     return say(
         template,
         whose=whose,

@@ -112,11 +112,11 @@ def defeat_argument(
         trait = "that has already voted in this term"
         group = ServerGroup(spent, f"voted for {'others' if others else name(first)}")
     else:
-        trait, group = "that must refuse", ServerGroup(against, "must refuse")
+        trait, group = "that has to vote no", ServerGroup(against, "must vote no")
     template = _verdict(moment, candidate, is_imagined=not refusing, is_by_logs=against is newer)
-    template += f": every <majority> includes a server {trait}. "
-    template += "{voter} is such a server, and {refuses}: {reason}."
-    me, refuses = name(candidate), "refuses" if refusing else "would refuse"
+    template += f" because every <majority> includes a server {trait}. "
+    template += "{voter}, for example, {refuses} because {reason}."
+    me, refuses = name(candidate), "votes no" if refusing else "would vote no"
     phrase = say(template, me=me, term=term, voter=name(voter.id), refuses=refuses, reason=reason)
     reached = {candidate, *answers}
     best = sorted(
@@ -131,10 +131,10 @@ def defeat_argument(
 def _verdict(moment: Moment, candidate: int, *, is_imagined: bool, is_by_logs: bool) -> str:
     """Return the template for the widest defeat that is certain."""
     if is_imagined and may_win_anyway(moment, candidate):
-        return "With these logs, a new <election> of {me} would fail"
+        return "With these logs, {me} would lose a new <election>"
     if is_by_logs and not may_gain_by_messages(moment, candidate):
-        return "{me} cannot win"
-    return "{me} cannot win <term> {term}"
+        return "{me} can't win"
+    return "{me} can't win <term> {term}"
 
 
 def _refusers(voters: list[Host], candidate: Server, term: int) -> tuple[frozenset[int], ...]:
@@ -188,7 +188,7 @@ def shown_majorities(moment: Moment) -> MajorityArgument | None:
     witness = min(shared, key=lambda server: (server == leaders[-1][1], server), default=0)
     phrase = say("")
     if entry and witness in holders_group(moment, entry).servers:
-        template = "{witness} has {entry}, and also gave one of the <votes>."
+        template = "{witness} has {entry} and also cast one of the <votes>."
         phrase = say(template, witness=name(witness), entry=entries_words((entry,)))
     return MajorityArgument((*groups,), witness, phrase, "§5.4.1", premises_of(moment.state))
 

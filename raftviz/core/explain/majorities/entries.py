@@ -36,15 +36,18 @@ def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Major
     order = sorted(
         logs, key=lambda server: (server not in lacking, server != witness, server not in keepers)
     )
-    template = "{entry} is safe: every <majority> includes a server that has "
-    template += "it" if entry == guard else "the later entry {guard}"
+    template = "Every <majority> includes a server that has "
+    template += (
+        "{entry}, so it's safe" if entry == guard else "a later entry, {guard}, so {entry} is safe"
+    )
     if lacking:
         template += (
-            ", and {witness} would refuse {rival}, because {reason}. No log without {guard} can end in a "
-            "<term> above {term}: none does now, and each later <leader> needs such a vote."
+            ". {witness} wouldn't vote for {rival} because {reason}. No log without {guard} ends in a <term> "
+            "above {term}, and none ever will, since every future <leader> needs a vote from a server like "
+            "{witness}."
         )
     else:
-        template += ", such as {witness}. No log lacks {guard}, so each later <leader> has it."
+        template += ". {witness} and all the other servers have {guard}, so every future <leader> will have it too."
     phrase = say(
         template,
         entry=entries_words((entry,)),

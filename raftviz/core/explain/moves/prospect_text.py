@@ -32,25 +32,25 @@ def prospect_sentence(move: PlayedMove, election: ShownElection) -> Text:
     late = sorted(votes_in_flight(moment, server) - {*granted, *election.unasked})
     by_changed_rule = not all(map(rules.votes_like_raft, (server, *(against[v] for v in better))))
     if not isinstance(server.role, Candidate):
-        template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
+        template = "{me} gave up its <election> when it saw a higher <term> ({now})."
     elif election.prospect is Prospect.OPEN and not answers:
-        template = "{me} timed out, and asks for <votes>[ in <term> {term}]."
+        template = "{me} timed out and is asking for <votes>[ in <term> {term}]."
         if not (moment.staging.hides_moves or moment.staging.is_slide):
-            template += " You are the network: which servers does its request reach?"
+            template += " You're the network. Which servers does its request reach?"
     elif election.prospect is Prospect.NEXT_TERM:
-        template = "{me} cannot win <term> {term}" + (" without {absent}" if absent else "")
-        reason = "{spent} had already <voted> in this term" if spent else "{refusing} refused"
-        template += f", because {reason}."
-        template += " It cannot get the vote of {others} either." if others else ""
+        template = "{me} can't win <term> {term}" + (" without {absent}" if absent else "")
+        reason = "{spent} already <voted> in that term" if spent else "{refusing} voted no"
+        template += f" because {reason}."
+        template += " It can't get a vote from {others} either." if others else ""
     elif election.prospect is not Prospect.OPEN and better and by_changed_rule:
-        template = "{me} is not elected: by the changed rule, its log gets no <vote> from {better}."
+        template = "{me} wasn't elected. Under the changed rule, {better} won't <vote> for a server with that log."
     elif election.is_going_on:
-        template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
+        template = "{me} has {votes}[ in <term> {term}] and needs {needed}."
         if late:
-            template += " The votes of {late} are" if late[1:] else " The vote of {late} is"
+            template += " The votes from {late} are" if late[1:] else " {late}'s vote is"
             template += " still in flight."
         elif refusing and election.prospect is Prospect.UNKNOWN:
-            template += " It got no vote from {refusing}."
+            template += " It didn't get a vote from {refusing}."
     else:
         template = _attempt(move, election) + _hopeless_template(election, server, rules, better)
     count = rules.count(server, {*granted, *answers, *election.unasked})
@@ -76,7 +76,7 @@ def _attempt(move: PlayedMove, election: ShownElection) -> str:
     if not move.end.staging.is_slide:
         return ""
     if isinstance(move.act, acts.Elect) and not election.answers:
-        return "{me} timed out, and asks for <votes>[ in <term> {term}]. "
+        return "{me} timed out and is asking for <votes>[ in <term> {term}]. "
     is_asking = isinstance(move.act, acts.ReachVoters)
     return "{me} has {votes}[ in <term> {term}]. " if is_asking else ""
 
@@ -86,17 +86,17 @@ def _hopeless_template(
 ) -> str:
     """Say why no later term helps a candidate. The ``better`` servers have refused because of its log."""
     if None in rules.count(candidate).missing:
-        return "{me} cannot win: by the changed rule, no number of <votes> is enough."
+        return "{me} can't win. Under the changed rule, no number of <votes> is enough."
     if election.prospect is Prospect.LOG_BEHIND:
-        return "{me} cannot win, because its log is less up-to-date than that of {better}."
+        return "{me} can't win because its log is less up-to-date than the log on {better}."
     if better:
         return (
-            "{me} cannot win now: its log is less up-to-date than that of {better}, and too "
-            "few others can respond."
+            "{me} can't win right now. Its log is less up-to-date than the log on {better}, and too few other "
+            "servers can respond."
         )
     if rules.count(candidate).needs_majority:
-        return "{me} cannot win now, because it cannot reach a <majority>{of_voters}."
-    return "{me} cannot win now, because it cannot get {needed} <votes>."
+        return "{me} can't reach a <majority>{of_voters}, so it can't win right now."
+    return "{me} can't get {needed} <votes>, so it can't win right now."
 
 
 def _lacking_group(moment: Moment, count: QuorumCount) -> Text:

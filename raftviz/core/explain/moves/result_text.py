@@ -41,8 +41,8 @@ from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 
-YOU_PLAY = "You play the network and the <timers>: nothing happens until you move."
-_NO_CLOCK = "The clock is stopped: nothing happens until the next move."
+YOU_PLAY = "You control the network and the <timers>, so nothing happens until you make a move."
+_NO_CLOCK = "The clock is stopped, so nothing happens until the next move."
 
 
 @attrs.frozen
@@ -162,9 +162,13 @@ class _MoveTeller:
         if not count:
             return ""
         if self._moment.staging.hides_moves:
-            return f"The network delays {counted(count, 'message')}."
-        waits = "waits until you deliver it" if count == 1 else "wait until you deliver them"
-        return f"{counted(count, 'message')} in flight {waits}."
+            return f"The network is delaying {counted(count, 'message')}."
+        waits = (
+            "is waiting for you to deliver it"
+            if count == 1
+            else "are waiting for you to deliver them"
+        )
+        return f"{counted(count, 'message')} {waits}."
 
     # Elections
 
@@ -176,11 +180,11 @@ class _MoveTeller:
             if isinstance(host.server.role, Leader)
         }
         for rival, own in leaders.items() if win.servers[0] in leaders else ():
-            template = "{me} does not know that {rival} already leads <term> {own}."
+            template = "{me} doesn't know that {rival} is already the leader of <term> {own}."
             if own < win.term:
                 template = (
-                    "{rival} still acts as the <leader> of <term> {own}, because no message has told it of "
-                    "term {term}."
+                    "{rival} hasn't heard about <term> {term}, so it's still acting as the <leader> of term "
+                    "{own}."
                 )
             if rival not in win.servers:
                 me = self._naming.mentions(win.servers)
@@ -214,7 +218,7 @@ class _MoveTeller:
             new = f"entry {last.index}" if is_retry(change) else "it"
             return say("No other server has {new} yet.", new=new)
         reason = why_uncommitted(self._moment, last.index, last.term)
-        return paragraph(say("{it} is not <committed> yet.", it=it), reason)
+        return paragraph(say("{it} isn't <committed> yet.", it=it), reason)
 
     def _old_term(self) -> Iterator[MoveResult]:
         """Say why an entry is not committed, although the move has brought it to a majority."""
@@ -236,9 +240,9 @@ class _MoveTeller:
                 if entry.term != leader.current_term and count.is_reached:
                     has_own = leader.log.last_term == leader.current_term
                     sentence = say(
-                        "{count} of {voters} {noun} have {entry}, but it is not <committed>: it is from "
-                        "<term> {term}, and {me} counts copies only for its own term {own}"
-                        + ("." if has_own else ", of which it has no entry yet."),
+                        "{count} of {voters} {noun} have {entry}, but it isn't <committed>. It's from <term> "
+                        "{term}, and {me} only counts copies of entries from its own term, {own}"
+                        + ("." if has_own else ". It doesn't have any of those yet."),
                         count=len(count.agreed),
                         voters=len(count.voters),
                         noun="servers" if len(count.voters) == len(self._hosts) else "voters",
@@ -268,8 +272,8 @@ class _MoveTeller:
         losses = [at for at, record in records if isinstance(record.event, Lost)]
         if clients:
             template = "But the result for {clients} "
-            template += "was lost." if reach.mishap is Mishap.LOSE_RESULT else "is held."
-            template += " A <client> without a result can only wait, or ask again."
+            template += "was lost." if reach.mishap is Mishap.LOSE_RESULT else "is being held."
+            template += " Without a result, a <client> can only wait or retry."
             remark = say(template, clients=self._naming.mentions(clients))
             sentence = paragraph(ChangeText(commit, self._moment).sentence, remark)
             yield MoveResult(losses[-1] if losses else commit.number, sentence, "§8")
@@ -292,14 +296,14 @@ class _MoveTeller:
         """Say that a leader has committed a repeated request, but has not executed it again."""
         leader, last = self._hosts[self._moment.branch[commit.number].part], commit.entries[-1]
         if last.command and last.index in skipped_indexes(self._moment, leader):
-            template = "{me} <committed> the repeated request of {client}"
+            template = "{me} <committed> {client}'s duplicate request"
             if commit.entries[1:]:
-                template += ", and with it the entries before it. It skipped the repeat"
+                template += " along with the entries before it. It skipped the duplicate"
             else:
-                template += ", but skipped it"
-            template += ": the serial number shows that {command} was already executed."
+                template += " but skipped it"
+            template += " because the serial number shows that {command} was already executed."
             sentence = say(
-                template + " So the result stays the same.",
+                template + " The result stays the same.",
                 me=self._name(leader.id),
                 client=self._name(last.command.client),
                 command=quoted_command(last.command.text),
@@ -325,12 +329,12 @@ class _MoveTeller:
                 continue
             if held and self._moment.staging.hides_moves:
                 flight = held[0]
-                template = "The network delays the message from {source} to {target}."
+                template = "The network is delaying {source}'s message to {target}."
             elif held:
                 flight = held[0]
-                template = "The message from {source} to {target} waits until you deliver it."
+                template = "{source}'s message to {target} is waiting for you to deliver it."
             elif isinstance(after, Host) and has_held_write(after):
-                template = "{me} has not finished its disk write, so it has not responded yet."
+                template = "{me} is still writing to disk, so it hasn't responded yet."
                 yield MoveResult(number, say(template, me=self._name(after.id)), "Figure 2")
                 continue
             else:
@@ -344,12 +348,12 @@ class _MoveTeller:
         lost = [event.flight for event in events if isinstance(event, Lost)]
         sources = sorted({flight.source for flight in lost if flight.target == first.target})
         targets = sorted({flight.target for flight in lost if flight.source == first.source})
-        template = "The message from {source} was lost, so {target} learns nothing from it."
+        template = "{source}'s message was lost, so {target} never saw it."
         if sources[1:]:
-            template = "The messages from {source} were lost, so {target} learns nothing from them."
+            template = "The messages from {source} were lost, so {target} never saw them."
             targets = [first.target]
         elif targets[1:]:
-            template = "The messages from {source} were lost, so {target} learn nothing from them."
+            template = "{source}'s messages were lost, so {target} never saw them."
         names = self._naming.mentions
         return say(template, source=names(sources), target=names(targets))
 
@@ -376,7 +380,7 @@ class _MoveTeller:
             changes = [change for change in changes if change.kind not in REVEALING]
         texts = (ChangeText(change, moment) for change in changes)
         sentence = say(
-            "The request of the <leader> {leader} reached {servers}.",
+            "{servers} heard from the <leader>, {leader}.",
             leader=self._name(heard[0].source),
             servers=self._naming.mentions({change.record.part for change in heard}),
         )

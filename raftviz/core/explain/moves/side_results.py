@@ -65,4 +65,4 @@ def _unknown_commits(move: PlayedMove) -> Iterator[Text]:
         if leads and lacks_own_entry and is_unaware and is_raft:
             name = moment.naming.mention(number)
             yield unknown_commit_words(name, log.last_index, log.last_term)
-            yield say("{name} must first <commit> an entry of its own <term>.", name=name)
+            yield say("{name} has to <commit> an entry from its own <term> first.", name=name)

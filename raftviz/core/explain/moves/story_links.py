@@ -22,20 +22,20 @@ from raftviz.raft.state_machine import passenger_of
 from raftviz.system.text_rules import for_display
 from raftviz.system.word_lists import listed
 
-ONLY_IF_BROKEN = "only a broken rule lets such entries differ"
+ONLY_IF_BROKEN = "entries like these can only differ if a rule is broken"
 
 _SEEMS_EQUAL = (
-    "{me} {confirms|confirm} {sent} but {keeps|keep} {kept}, "
-    "because both have index {index} and term {term}"
+    "{me} {acknowledges|acknowledge} {sent} but {keeps|keep} {kept} because both have index {index} and term "
+    "{term}"
 )
 _IS_MISTAKEN = (
-    "{me} {mistakes|mistake} {sent} for {kept}, because both have the same place and term"
+    "{me} {mistakes|mistake} {sent} for {kept} because both have the same position and term"
 )
 """``_SEEMS_EQUAL`` for students who do not know how logs are compared."""
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
-    "{me} {skips|skip} {sent} at index {index} without a check, because this request begins inside "
-    "{its} snapshot{s}"
+    "{me} {skips|skip} {sent} at index {index} without checking because the request starts inside {its} "
+    "snapshot{s}"
 )
 
 
@@ -65,7 +65,7 @@ def repeated_bookings(before: Moment, after: Moment) -> dict[str, int]:
 
 def again_words(passengers: Sequence[str]) -> str:
     """Return the predicate for passengers who repeat their requests."""
-    return "send their bookings again" if passengers[1:] else "sends the booking again"
+    return "retry their bookings" if passengers[1:] else "retries the booking"
 
 
 def missing_at_winner(win: Change, before: Moment) -> Iterator[EventClause]:
@@ -80,7 +80,7 @@ def missing_at_winner(win: Change, before: Moment) -> Iterator[EventClause]:
     if missing:
         entries = distinct_entries_words([missing[index] for index in sorted(missing)])
         yield EventClause(
-            (win.server.id,), "{me} {leads|lead} without {entries}", {"entries": entries}
+            (win.server.id,), "{me} {is|are} leading without {entries}", {"entries": entries}
         )
 
 

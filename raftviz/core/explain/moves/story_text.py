@@ -1,4 +1,4 @@
-"""Tell a move of a story in plain words, such as “S2 copies Bob's booking to S3, and commits”."""
+"""Tell a move of a story in plain words, such as “S2 copies Bob's booking to S3 and commits”."""
 
 from collections.abc import Iterator, Sequence
 
@@ -63,8 +63,8 @@ _OF_SERVER: dict[type, str] = {
     acts.Restart: words.WORDINGS[Kind.RESTART].present,
     acts.Compact: words.WORDINGS[Kind.SNAPSHOT].present,
     acts.Timeout: "{me} {times|time} out",
-    acts.Damage: "{me} {gets|get} a damaged disk",
-    acts.FailApply: "{me} will fail once to apply a command",
+    acts.Damage: "{me} {ends|end} up with a damaged disk",
+    acts.FailApply: "{me} will fail to apply a command once",
 }
 
 
@@ -169,7 +169,7 @@ class _StoryTeller:
             yield finished(self._request(act))
         elif isinstance(act, acts.Wake) and (sent := before.state.clients[-act.client].operation):
             passenger = passenger_of(sent.command.text) or "a client"
-            yield finished(f"{passenger} gets no response, and sends the booking again")
+            yield finished(f"{passenger} gets no response and retries the booking")
         elif isinstance(act, acts.Release) or (voice.you and isinstance(act, acts.Drop)):
             yield self._message(act)
         elif type(act) in _OF_SERVER:
@@ -178,7 +178,7 @@ class _StoryTeller:
         elif voice.you and isinstance(act, acts.Partition) and len(act.groups) == 1:
             group = tuple(map(int, act.groups[0]))
             yield self._bad_luck(
-                EventClause(group, "the network separates {me} from all other servers")
+                EventClause(group, "the network cuts {me} off from all the other servers")
             )
         elif isinstance(act, acts.Partition | acts.Duplicate | acts.Delay):
             yield finished(
@@ -195,7 +195,7 @@ class _StoryTeller:
             return move_title(request, before.state, before.naming)
         template = "a client asks {server} how many seats are booked"
         if passenger := passenger_of(request.command):
-            template = "{who} books with {server}" if is_yours else "{who} books at {server}"
+            template = "{who} books with {server}"
         return say(template, who=passenger, server=self._voice.names(*map(int, request.targets)))
 
     def _message(self, act: acts.MessageAction) -> EventClause:
@@ -207,7 +207,7 @@ class _StoryTeller:
         if "commits" in self._after.secrecy.untaught:
             kind = _PLAIN_MESSAGES.get(type(flight.message), kind)
         template = "your {what}" if flight.source == voice.you else "the {what} from {me}"
-        template += " is lost on its way to {target}" if is_lost else " reaches {target}"
+        template += " is lost on the way to {target}" if is_lost else " reaches {target}"
         what = f"delayed {kind}" if isinstance(act, acts.Release) else kind
         clause = _by(flight.source, template, what=what, target=voice.names(flight.target))
         return self._bad_luck(clause) if is_lost else clause
@@ -226,7 +226,7 @@ class _StoryTeller:
         if wins:
             return
         if not self._records[0][1].has(why.START_ELECTION):
-            yield _by(sender, "{me} {starts|start} no election")
+            yield _by(sender, "{me} {doesn't|don't} start an election")
         elif receivers:
             yield _by(sender, asks, voters=voters)
 
@@ -295,7 +295,7 @@ class _StoryTeller:
         if not may_cite(self._after, winner, "add_vote"):  # It can count votes that it did not get.
             voters &= {win.source, *granting_voters(self._after, winner, win.term)}
         yield self._told(
-            win, company=say("with {them}", them=names(*voters)) if voters else "alone"
+            win, company=say("with the help of {them}", them=names(*voters)) if voters else "alone"
         )
         if self._voice.you:
             yield from missing_at_winner(win, self._before)

@@ -62,7 +62,9 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
         if (passenger := passenger_of(move.command)) and client not in naming.clients:
             server = _receiver(move, before, naming)
             return say(
-                "A <client> books for {who} at {server}", who=for_display(passenger), server=server
+                "A <client> books for {who} with {server}",
+                who=for_display(passenger),
+                server=server,
             )
     return move_title(move, before, naming, played)
 
@@ -82,13 +84,13 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
         if passenger := passenger_of(move.command):
             who = naming.clients.get(-(move.client or 0)) or for_display(passenger)
             whose = "" if is_named_after(who, passenger) else f" for {for_display(passenger)}"
-            return say("{who} books{whose} at {server}", who=who, whose=whose, server=server)
+            return say("{who} books{whose} with {server}", who=who, whose=whose, server=server)
         return say(
             "A <client> sends {text} to {server}", text=command_words(move.command), server=server
         )
     if isinstance(move, acts.Wake) and move.target and not move.why_not(before):
         server = naming.mention(resolve(before, move.target))
-        return say("{who} asks again at {server}", who=naming.mention(-move.client), server=server)
+        return say("{who} retries with {server}", who=naming.mention(-move.client), server=server)
     if isinstance(move, acts.ServerAction) and type(move) in _OF_SERVER:
         return say(_OF_SERVER[type(move)], server=naming.mention(resolve(before, move.target)))
     if isinstance(move, _OF_MESSAGE):
@@ -145,18 +147,18 @@ def _exchange(
     if played:  # A candidate asks only the voters that its own log names.
         receivers &= {record.part for _, record in played.records}
     if played and played.end.branch[played.first].has(HAS_NO_VOTE, DOES_NOT_CAMPAIGN):
-        template = "{sender} times out, and starts no <election>"
+        template = "{sender} times out but doesn't start an <election>"
     elif isinstance(move, acts.Elect):
         template = "{sender} times out[ for <term> {term}]"
         verb = "asks" if reach.mishap in _OF_REQUEST else "reaches"
-        template += f", and {verb} {{receivers}}" if receivers else ""
+        template += f" and {verb} {{receivers}}" if receivers else ""
     elif isinstance(move, acts.ReachVoters) and reach.mishap in _OF_REQUEST:
-        template = "{sender} asks {receivers} to <vote>"
+        template = "{sender} asks {receivers} for a <vote>"
     elif isinstance(move, acts.ReachVoters):
-        template = "The <vote> request of {sender} reaches "
-        template += "{receivers}" if receivers else "no voter"
+        template = "{sender}'s <vote> request reaches "
+        template += "{receivers}" if receivers else "no voters"
     else:
-        clauses = joined(", and ", _copy_clauses(reach, before, played, naming))
+        clauses = joined(" and ", _copy_clauses(reach, before, played, naming))
         return say("{sender} {clauses}", sender=naming.mention(server.id), clauses=clauses)
     return say(
         template,

@@ -112,11 +112,11 @@ def _value_answer(past: RunPast, picked: selection.PickedValue, number: int) -> 
     fact = past.index.facts.last(("value", server, picked.key), moment.count)
     if not (fact and fact[0] == number and (entry := past.index.entry_at(*fact))):
         return attrs.evolve(event_answer(past, number), question=question)
-    template = "{server} applied {index:entry}, and no later entry has changed this value."
+    template = "{server} applied {index:entry}, and no later entry has changed the value."
     sentences = [WhySentence(past.say(template, server=server, index=entry.index), (number,))]
     committed = commit_event(moment, entry)
     if committed is not None and committed >= 0:
-        template = "{leader} had <committed> this entry."
+        template = "{leader} had <committed> that entry."
         text = past.say(template, leader=moment.branch[committed].part)
         sentences.append(WhySentence(text, (committed,)))
     compared = frozenset({(server, entry.index)})

@@ -129,7 +129,7 @@ def _title(past: RunPast, request: SentRequest, tickets: dict[SentRequest, Recei
     values: dict[str, object] = {"client": request.client, "command": command_words(text)}
     if request.done < 0:
         goal = "a seat" if passenger_of(text) else "the result of “{command}”"
-        return past.say(f"Why does {{client}} still wait for {goal}?", **values)
+        return past.say(f"Why is {{client}} still waiting for {goal}?", **values)
     if receipt is None:
         return past.say("How did {client} get the result of “{command}”?", **values)
     values["result"] = result_words(text, receipt.result)
@@ -148,7 +148,7 @@ def _changed_rule(course: RequestCourse, server: int, rule: str, event: int) -> 
     names = known_variants(course.past.as_of(event).moment)(server)
     for variant in filter(None, map(VARIANTS.get, names)):
         if variant.rule == rule:
-            return course.say(", <because> of the bug “{title}”", title=variant.title)
+            return course.say(" <because> of the bug “{title}”", title=variant.title)
     return NOTHING_SAID
 
 
@@ -193,7 +193,7 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
     receipt, title = _receipt(past, request), _title(past, request, tickets)
     response = past.record(request.done).event
     if receipt is None or not isinstance(response, Delivered) or response.flight.cause < 0:
-        text = course.say("{client} got a response, but the records do not tell how it came about.")
+        text = course.say("{client} got a response, but the recording doesn't show what led to it.")
         return request_page(course, title, [RequestFinding(text, (request.done,))])
     server, responded = response.flight.source, response.flight.cause
     got = course.say(
@@ -217,9 +217,9 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
             course, RequestCourse(past, rival), tickets[rival], receipt, title, steps
         )
     bug = _changed_rule(course, server, "may_answer", responded)
-    ending = "{server} responded after it was <committed> and executed"
+    ending = "{server} responded once that entry was <committed> and executed"
     if commit is None or commit > responded:
-        ending = "{server} responded before it was <committed>{bug}"
+        ending = "{server} responded before that entry was <committed>{bug}"
         ending = "{server} responded" if past.moment.history.is_recording else ending
     text = course.say(
         f"{{client}}'s {{request}} became {{index:entry}}, and {ending}.", bug=bug, **values
@@ -227,10 +227,12 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
     events = (responded, request.done, *([appended.event] if appended else []))
     findings = [RequestFinding(text, events, rule="answer-committed"), delay]
     if receipt.passenger:
-        findings.append(RequestFinding(course.say("Seats go to <committed> bookings, in order.")))
+        findings.append(
+            RequestFinding(course.say("Seats go to <committed> bookings in log order."))
+        )
     elif receipt.result == SESSION_EXPIRED:
         text = course.say(
-            "The session of {client} had expired, so {index:entry} had no effect.", **values
+            "{client}'s session had expired, so {index:entry} had no effect.", **values
         )
         findings[0] = RequestFinding(text, events, rule=clients.SESSION_LOST.rule)
     return request_page(course, title, findings, steps)
@@ -250,10 +252,11 @@ def _order_answer(
     for booking, receipt in pairs:
         assert receipt.entry is not None
         event = next((it.event for it in booking.entries if it.entry == receipt.entry), -1)
-        noun = "" if places else " {request} became"
-        places.append(booking.say(f"{{client}}'s{noun} {{index:entry}}", index=receipt.entry.index))
+        places.append(
+            booking.say("{client}'s {request} became {index:entry}", index=receipt.entry.index)
+        )
         events += [event] if event >= 0 else []
-    template = "Seats follow the log's order: {first}, and {second}."
+    template = "{first} and {second}, and seats are given out in log order."
     text = past.say(template, first=places[0], second=places[1])
     overtaken = pairs[1][0]
     failed = [
@@ -285,10 +288,12 @@ def _read_result(course: RequestCourse, server: int, responded: int) -> list[Req
     if not record.has(extensions.ANSWER_READS):
         roll_call, rule, template = None, "be-answered", "{server} sent {client} this result."
     elif roll_call:
-        template = "{server} answered from its state machine, after it had confirmed that it was still the <leader>."
+        template = (
+            "{server} made sure it was still the <leader> and then answered from its state machine."
+        )
     else:
         rule = extensions.ASK_READ_INDEX.rule
-        template = "{server} asked the <leader> what was committed, and answered when it had applied these entries."
+        template = "{server} asked the <leader> what was committed and answered once it had applied those entries."
     text = course.say(template, server=server)
     return with_summary(then, RequestFinding(text, events, rule=rule, roll_call=roll_call))
 
@@ -319,12 +324,10 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
     pairs = zip(course.attempts, course.outcomes, strict=True)
     delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)
     values = {"server": repeat.leader, "index": repeat.entry.index}
-    template = (
-        "{client} had no result and asked again, so {server} appended a repeat as {index:entry}."
-    )
+    template = "{client} didn't get a result and retried, so {server} appended a duplicate as {index:entry}."
     if past.record(first.event).cause == past.record(repeat.event).cause or not course.attempts[1:]:
         template, delay = (
-            "The {request} reached {server} twice, so it also became {index:entry}.",
+            "The {request} reached {server} twice, so it was appended again as {index:entry}.",
             None,
         )
     findings = [
@@ -346,16 +349,16 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
     applied, values["server"] = past.applied_at(host.id, repeat.entry.index), host.id
     if repeat.entry.index in skipped_with_compacted(moment, host) and applied >= 0:
         what_follows = course.say(
-            "{server} knew its serial number, and skipped {index:entry}.", **values
+            "{server} recognized the serial number and skipped {index:entry}.", **values
         )
         steps.append(
-            WhyStep(course.say("{server} skipped #{index}, a repeat", **values), (applied,))
+            WhyStep(course.say("{server} skipped the duplicate (#{index})", **values), (applied,))
         )
     elif applied >= 0 and (bug := _changed_rule(course, host.id, "execute", applied)):
         what_follows = course.say("{server} also executed {index:entry}{bug}.", bug=bug, **values)
     elif not (moment.variants or moment.history.is_recording) and moment.secrecy.shows_forecasts:
         what_follows = course.say(
-            "The serial numbers are equal, so the <servers> execute it at most once."
+            "The duplicate has the same serial number, so the <servers> execute the command at most once."
         )
     page = request_page(course, _repeat_title(past, course.request), findings, steps)
     return attrs.evolve(page, what_follows=what_follows)

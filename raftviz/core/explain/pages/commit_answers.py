@@ -3,7 +3,7 @@
 import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
-from raftviz.core.explain.causes.blames import action_of, action_words
+from raftviz.core.explain.causes.blames import action_of, cause_words
 from raftviz.core.explain.causes.fates import FROM_LEADER, Fate, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import roll_calls
@@ -31,7 +31,7 @@ def explain_commit(page: EntryPage) -> bool:
         page.question = page.say("Why did {me} <commit> {entry}?", me=page.picked.who)
         _tell_commit(page, event)
     elif event >= 0 and (held := past.record(event).find(why.HOLD_COMMIT)):
-        page.question = page.say("Why did {me} not <commit> {entry}?", me=page.picked.who)
+        page.question = page.say("Why didn't {me} <commit> {entry}?", me=page.picked.who)
         if held.form == "usual":
             _tell_waiting(page, past.host(page.picked.who))
         else:
@@ -51,7 +51,7 @@ def _tell_commit(page: EntryPage, event: int) -> None:
     page.event, page.rule = event, why.LEADER_COMMITS.rule
     because = past.record(event).find(why.LEADER_COMMITS) if event >= 0 else None
     if because is None:
-        page.add("The recorded events do not show which copies of {entry} were counted.", event)
+        page.add("The recording doesn't show which copies of {entry} were counted.", event)
         return
     then, leader = past.as_of(event), past.record(event).part
     server = then.host(leader).server
@@ -64,30 +64,32 @@ def _tell_commit(page: EntryPage, event: int) -> None:
         for detail in details[-1:] if because.form != "usual" else ():
             page.add("{reason}", event, reason=detail)
         return
-    counted, template = _counted_words(past, count), "{me} <committed> {entry}{when}"
+    template = "{me} <committed> {entry}{when}"
     if entry.term != server.current_term:
         page.rule = why.HOLD_COMMIT.rule
-        waited = "{entry} is from <term> {old}, so it had to wait for an entry of {me}'s own term {term}."
+        waited = "{entry} is from <term> {old}, so it had to wait for an entry from {me}'s own term, {term}."
         created = facts.creation(past, entry.index, entry.term)
         page.add(waited, created, me=leader, old=entry.term, term=server.current_term)
         template = "{me} <committed> both{when}"
-    if count.number != entry.index:
-        counted = say("{counted} for {index:entry}", counted=counted, index=count.number)
-    template += ", <because> {counted}."
-    page.add(template, event, me=leader, when=past.when(event), counted=counted)
+    template += " once it knew {holders} had " + (
+        "it." if count.number == entry.index else "{index:entry}."
+    )
+    holders = _holder_words(past, count)
+    page.add(template, event, me=leader, when=past.when(event), holders=holders, index=count.number)
     page.add_changed_rule(event)
     if len(page.parts) == 1 and count.number != entry.index:
-        page.add("This <committed> all earlier entries, too.")
+        page.add("That <committed> all the earlier entries too.")
     elif len(page.parts) == 1 and (others := {*count.voters} - {*count.agreed}):
-        page.add("It did not need {others}.", others=past.moment.naming.mentions(others))
+        page.add("It didn't have to wait for {others}.", others=past.moment.naming.mentions(others))
 
 
-def _counted_words(past: RunPast, count: QuorumCount) -> Phrase:
-    """Return the words after “because” that say which copies were enough for a commit."""
-    row, names = words_for(why.LEADER_COMMITS), past.moment.naming.mentions
-    template = f"{row.cause} {row.cases['joint']}" if count.members.outgoing else row.cause
+def _holder_words(past: RunPast, count: QuorumCount) -> Phrase:
+    """Return the servers whose copies were enough for a commit, such as “a majority (S1 and S2)”."""
+    names, template = past.moment.naming.mentions, "a <majority> ({old})"
     if not count.needs_majority or hides_rules(past.moment):
-        template = "it counted {servers}"
+        template = "{servers}"
+    elif count.members.outgoing:
+        template = "a <majority> of the old members ({old}) and of the new members ({new})"
     old, new = count.groups[0].agreed, count.groups[-1].agreed
     return say(template, old=names(old), new=names(new), servers=names(count.agreed))
 
@@ -100,20 +102,24 @@ def _tell_uncommitted(page: EntryPage) -> None:
         _tell_waiting(page, leadership[0])
         if leaders[0] is not leadership[0] and not facts.has_entry(leaders[0], entry):
             page.what_follows = NOTHING_SAID
-            page.add("{leader} leads a later <term> without it.", leader=leaders[0].id)
+            page.add(
+                "{leader} is the leader of a later <term> and doesn't have the entry.",
+                leader=leaders[0].id,
+            )
         return
     if facts.committed_rival(past.moment, entry):
         page.add(
-            "{entry} can never be <committed>, <because> a later <leader> has committed other entries instead."
+            "A later <leader> committed other entries instead, so {entry} can never be <committed>."
         )
     elif not any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment)):
-        page.add("No log has {entry} any more.", facts.last_deletion(past, entry))
+        page.add("No server has {entry} in its log anymore.", facts.last_deletion(past, entry))
     elif leaders:
         page.add(
-            "Only a <leader> commits, and {leader} leads without {entry}.", leader=leaders[0].id
+            "Only a <leader> can commit an entry, and {leader}, the current leader, doesn't have {entry}.",
+            leader=leaders[0].id,
         )
     else:
-        page.add("Only a <leader> commits, and there is none.")
+        page.add("Only a <leader> can commit an entry, and there's no leader right now.")
     tell_failed_copies(page)
 
 
@@ -126,14 +132,19 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
     count = page.count
     if count and entry.term != term and None in count.missing:
         page.rule = why.HOLD_COMMIT.rule
-        template = "{entry} is from <term> {old}, so {me} can <commit> it only together with an entry of its own term {term}."
+        template = (
+            "{entry} is from <term> {old}, so {me} can only <commit> it by committing an entry from its own "
+            "term, {term}."
+        )
         page.add(template, page.event, me=leader, old=entry.term, term=term)
         if log.last_term != term:
             page.add(
-                "{me} {has} no such entry yet.", me=leader, has="had" if past.is_over else "has"
+                "{me} {do_not} have an entry from that term yet.",
+                me=leader,
+                do_not="didn't" if past.is_over else "doesn't",
             )
             page.what_follows = page.say(
-                "The next command that {me} appends can <commit> it.", me=leader
+                "{me} can <commit> it along with the next command it appends.", me=leader
             )
             return
         index = log.first_index_of_term_at(log.last_index)
@@ -151,11 +162,11 @@ def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
     got, has = len(count.agreed), "had" if past.is_over else "has"
     template, copies = "{me} {has} counted {copies}", f"{got} {'copy' if got == 1 else 'copies'}"
     if count.is_plain and not count.is_reached:
-        copies = f"{f'only {got}' if got else 'none'} of the {count.needed_text} needed copies"
+        copies = f"{f'only {got}' if got else 'none'} of the {count.needed_text} required copies"
         if count.needed_text == "1":
-            template = "{me} {has} not yet counted any copy"
+            template = "{me} {has}n't counted any copies yet"
         elif count.members.outgoing:
-            template = "{me} {has} too few copies among the old or the new members"
+            template = "{me} {has} too few copies on either the old or the new members"
     template += "." if index == entry.index else " of {index:entry}."
     page.add(template, page.event, me=leader, has=has, copies=copies, index=index)
     if not count.is_reached:
@@ -163,7 +174,9 @@ def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
     if not host.is_up:
         page.add("{me} {be} paused.", past.stopped_at(leader), me=leader)
     elif count.is_changed and past.moment.named_variants:
-        page.add("It counts by {bugs}.", bugs=bug_words(past.moment.named_variants))
+        page.add(
+            "It counts differently because of {bugs}.", bugs=bug_words(past.moment.named_variants)
+        )
     elif leader in count.voters and leader not in count.agreed and host.disk.writes:
         page.add("{me} {be} still saving its own copy.", me=leader)
 
@@ -179,7 +192,9 @@ def tell_failed_copies(page: EntryPage) -> None:
     page.event = page.event if page.event >= 0 else min(end, past.moment.count - 1)
     if entry.term != host.server.current_term:
         page.add(
-            "{me} had {entry}, but <committed> no entry of its own <term>.", page.event, me=host.id
+            "{me} had {entry} but never <committed> an entry from its own <term>.",
+            page.event,
+            me=host.id,
         )
         return
     page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index, past)
@@ -187,10 +202,10 @@ def tell_failed_copies(page: EntryPage) -> None:
         page.keep_stopped_requests(then)
     template = "{summary}."
     if prevents_majority(page.count, page.lines):
-        template = "{me} never <committed> {entry}, <because> {summary}."
+        template = "{me} never <committed> {entry} <because> {summary}."
     elif has_ended:
-        _tell_end(page, end, "had counted enough copies", is_cause=not is_cut_off(then, host.id))
-        template = "By then, {summary}."
+        _tell_end(page, end, "could count enough copies", is_cause=not is_cut_off(then, host.id))
+        template = "At that point, {summary}."
     page.add_summary(template, then, me=host.id)
 
 
@@ -202,11 +217,10 @@ def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **valu
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
     template = "{me} crashed{when} " if has_crashed else "{me} stepped down{when} "
-    leader = "it"
+    when = page.past.when(end)
+    page.add(f"{template}before it {rest}.", end, me=record.part, when=when, **values)
     if has_crashed and is_cause and action_of(record):
-        template, leader = "{action} came ", "{me}"
-    template += f"before {leader} {rest}."
-    page.add(template, end, me=record.part, when=page.past.when(end), **values)
+        page.parts[-1] = attrs.evolve(page.parts[-1], blamed=(end,))
 
 
 def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
@@ -216,8 +230,8 @@ def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
         return None
     servers = past.moment.naming.mentions(roll_call.count.agreed)
     cause = say(words_for(ANSWER_READS).cause, servers=servers)
-    fact = past.say("{me} answered, <because> {cause}.", me=picked.who, cause=cause)
-    fresh = "These confirmations belong to <heartbeats> that were sent after the read had arrived."
+    fact = past.say("{me} answered <because> {cause}.", me=picked.who, cause=cause)
+    fresh = "They were responding to <heartbeats> sent after the read arrived."
     sentences = WhySentence(fact, (picked.event,)), WhySentence(say(fresh))
     question = past.say("Why did {me} answer the read?", me=picked.who)
     return WhyAnswer(question, sentences, picked.event, CONFIRM_LEADER.rule, roll_call=roll_call)
@@ -263,21 +277,23 @@ def explain_unknown_commit(page: EntryPage) -> bool:
     if teller and waiting and forgotten:
         _tell_forgetting(page, forgotten, is_short=True)
     if not (informed or heir):
-        page.add("No <leader> can tell {them} now.", them="them" if unaware[1:] else "it")
+        page.add(
+            "There's no <leader> to tell {them} right now.", them="them" if unaware[1:] else "it"
+        )
     if not page.parts:
-        page.add("The recorded events do not show who has <committed> {entry}.")
+        page.add("The recording doesn't show who <committed> {entry}.")
     return True
 
 
 def _tell_own_commit(page: EntryPage, leader: Host) -> None:
     """Say that a new leader must commit an entry of its own term before it knows which older entries are committed."""
-    log, own = leader.server.log, "an entry of its own <term>"
+    log, own = leader.server.log, "an entry from its own <term>"
     first = log.first_index_of_term_at(log.last_index)
     if any(
         it.term == leader.server.current_term and not it.content for it in log.slice(first, first)
     ):
         own = "its own no-op"
-    page.add(f"The <leader> {{leader}} must first <commit> {own}.", leader=leader.id)
+    page.add(f"The <leader>, {{leader}}, has to <commit> {own} first.", leader=leader.id)
 
 
 def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spare: int) -> None:
@@ -288,26 +304,28 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
     is_sent = any(line.exchanges[0].request for line in page.lines)
     is_own = since == page.event
     known = page.say(
-        "{me} <committed> it{when}" if is_own else "{me} knows it", me=leader, when=past.when(since)
+        "{me} <committed> it{when}" if is_own else "{me} knows", me=leader, when=past.when(since)
     )
     if end >= 0 and not is_sent:
-        rest = "had told {names} of its <commit>{then}"
+        rest = "could tell {names} about the <commit>"
         is_cause = any(end in line.blamed for line in page.lines)
-        _tell_end(page, end, rest, is_cause=is_cause, names=names, then=past.when(since))
+        _tell_end(page, end, rest, is_cause=is_cause, names=names)
         page.parts[-1] = attrs.evolve(page.parts[-1], events=(end, since))
         return
-    template = "{known}, but <followers> learn this only from its next copy or <heartbeat>."
+    template = "{known}, but <followers> only find out from its next <heartbeat> or log update."
     page.add(template, since, known=known)
     if is_sent:
         page.add_summary("{summary}.", past, spare)
     elif not any(any(exchanges_between(past, leader, it, since, FROM_LEADER)) for it in servers):
-        page.add("It has sent none since then.")
+        page.add("It hasn't sent one since.")
     if any(line.fate is Fate.ARRIVED for line in page.lines):
-        template = "That message did not yet show that the logs match up to {index:entry}."
+        template = "That message didn't prove that the logs match up to {index:entry}."
         page.add(template, index=entry.index)
     host, fates = past.host(leader), {line.fate for line in page.lines}
     if fates == {Fate.NEVER_SENT} and (when := next_heartbeat(past, host)):
-        page.what_follows = page.say("{me} sends its next <heartbeat>{when}.", me=leader, when=when)
+        page.what_follows = page.say(
+            "{me} will send its next <heartbeat>{when}.", me=leader, when=when
+        )
 
 
 def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool = False) -> None:
@@ -315,16 +333,18 @@ def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool
     names = past.moment.naming.mentions(crashes)
     actions = tuple(event for event in events if action_of(past.record(event)))
     if any(past.as_of(event).host(server).is_up for server, event in crashes.items()):
-        page.add("{names} knew it, but the <commit> index went back.", *events, names=names)
+        page.add(
+            "{names} used to know, but the <commit> index moved backward.", *events, names=names
+        )
         page.add_changed_rule(events[0])
     elif is_short or len(actions) < len(events):
-        template = "{names} forgot the <commit>, because a crash erases the commit index."
+        template = "A crash erases the <commit> index, so {names} forgot about the commit."
         page.add(template, *events, names=names)
     else:
-        crashed = action_words(past, *actions)
-        text = say("{names} knew it, but forgot it in {actions}.", names=names, actions=crashed)
+        cause = cause_words(past, *actions, link="when")
+        text = say("{names} used to know but forgot {cause}.", names=names, cause=cause)
         page.parts.append(WhyFragment(text, actions, actions))
-        page.add("A server does not save its <commit> index on the disk.")
+        page.add("Servers don't save their <commit> index to disk.")
 
 
 def _tell_learning(page: EntryPage, committed: int | None) -> bool:
@@ -334,10 +354,10 @@ def _tell_learning(page: EntryPage, committed: int | None) -> bool:
         return False
     leader = record.event.flight.source
     page.question = page.say("Why did {me} mark {entry} as <committed>?", me=me)
-    template = "A message from {leader} told {me} that {entry} is <committed>."
+    template = "{leader} told {me} that {entry} is <committed>."
     page.add(template, event, record.cause, me=me, leader=leader)
     if committed >= 0:
-        template = "{other} had <committed> it{when}, but <followers> learn this only from its next message."
+        template = "{other} <committed> it{when}, but <followers> only find out from the leader's next message."
         page.add(template, committed, other=past.record(committed).part, when=past.when(committed))
     page.add_changed_rule(event)
     return True

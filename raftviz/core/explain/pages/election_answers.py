@@ -80,15 +80,15 @@ def _of_event(past: RunPast, number: int) -> _Offer | None:
         kind, title = Kind.RETURNED, "Why did {me} come back as a <follower>?"
         answer = partial(leader_answers.returned, past, number)
     elif is_new and isinstance(new, Leader) and not isinstance(old, Leader):
-        kind, title = Kind.LEADS, "Why did {me} become the <leader>[ of <term> {term}]?"
+        kind, title = Kind.LEADS, "Why did {me} become the <leader>[ in <term> {term}]?"
         if record.has(why.WIN_ELECTION):
-            title = "Why did {me} win the <election>[ of <term> {term}]?"
+            title = "Why did {me} win the[ <term> {term}] <election>?"
         answer = partial(vote_answers.won, past, number)
     elif before.is_up and isinstance(old, Leader) and isinstance(new, Follower):
         kind, title = Kind.STEPPED_DOWN, "Why did {me} step down?"
         answer = partial(leader_answers.stepped_down, past, number)
     elif (is_new and isinstance(new, Candidate)) or record.has(extensions.ASK_PRE_VOTES):
-        kind, title = Kind.TIMED_OUT, "Why did {me} start an <election>[ in <term> {term}]?"
+        kind, title = Kind.TIMED_OUT, "Why did {me} start an <election>[ for <term> {term}]?"
         if isinstance(new, PreCandidate):
             title = "Why did {me} time out and ask for pre-<votes>?"
         answer = partial(timeout_answers.timed_out, past, number)
@@ -114,7 +114,7 @@ def _offers(past: RunPast) -> Iterator[_Offer]:
         )
     if leaders[1:]:
         number = "several" if leaders[2:] else "two"
-        title = f"Why do {number} <servers> think that they are the <leader>?"
+        title = f"Why do {number} <servers> think they're the <leader>?"
         answer = partial(leader_answers.two_leaders, past, *leaders[-2:])
         yield _Offer(PickedQuestion(Kind.TWO_LEADERS), title, answer, Group.ODD, tuple(leaders))
     for server in servers:
@@ -135,7 +135,7 @@ def _offers(past: RunPast) -> Iterator[_Offer]:
 
 
 def _of_lost_election(past: RunPast, me: int, term: int, group: Group = Group.ROLE) -> _Offer:
-    title = "Why did {me} not win the <election>[ of <term> {term}]?"
+    title = "Why didn't {me} win the[ <term> {term}] <election>?"
     answer = partial(vote_answers.not_won, past, me, term)
     return _Offer(PickedQuestion(Kind.NOT_WON, me, term=term), title, answer, group)
 
@@ -185,7 +185,7 @@ def _of_follower(past: RunPast, me: int) -> Iterator[_Offer]:
         PickedQuestion(Kind.NO_TIMEOUT, me),
         partial(timeout_answers.no_timeout, past, me),
     )
-    yield _Offer(subject, "Why does {me} start no <election>?", answer, group)
+    yield _Offer(subject, "Why doesn't {me} start an <election>?", answer, group)
     since = max(past.last_change(fact, me) for fact in ("role", "status", "follows"))
     if (loss := _last_cut(past, leader, me, since)) >= 0:
         heard = timeout_answers.end_of_gap(past, leader, me, loss)
@@ -195,15 +195,15 @@ def _of_follower(past: RunPast, me: int) -> Iterator[_Offer]:
             and past.before(heard).host(me).timer_cause < loss
             and past.as_of(heard).host(me).server.leader_id
         ):
-            title = "Why did {me} not time out when it missed <heartbeats>?"
+            title = "Why didn't {me} time out when it missed <heartbeats>?"
             answer = partial(timeout_answers.survived_gap, past, me, heard)
             yield _Offer(attrs.evolve(subject, event=heard), title, answer)
 
 
 def _of_candidate(past: RunPast, me: int) -> Iterator[_Offer]:
-    title = "Why has {me} not won the <election>?"
+    title = "Why hasn't {me} won the <election>?"
     if isinstance(past.host(me).server.role, PreCandidate):
-        title = "Why has {me} not won the pre-<vote>?"
+        title = "Why hasn't {me} won the pre-<vote>?"
     answer = partial(vote_answers.not_won, past, me, 0)
     yield _Offer(PickedQuestion(Kind.NOT_WON, me), title, answer, Group.ODD)
     began = past.last_change("role", me)
@@ -237,7 +237,7 @@ def _of_earlier_roles(past: RunPast, me: int) -> Iterator[_Offer]:
     is_cast = vote >= 0 and (vote in attempts or past.record(vote).has(why.GRANT_VOTE))
     if is_cast and leader and state.voted_for not in (0, leader):
         whom = "itself" if state.voted_for == me else "another server"
-        title = f"Why has {{me}} <voted> for {whom}, and not for the <leader>?"
+        title = f"Why did {{me}} <vote> for {whom} instead of the <leader>?"
         yield _Offer(
             PickedQuestion(Kind.OTHER_VOTE, me),
             title,

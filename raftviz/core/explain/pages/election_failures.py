@@ -47,12 +47,12 @@ def refusal_cause(past: RunPast, me: int, term: int, roll_call: RollCall | None)
     """Say in a few words why a candidate was refused in a term without a winner."""
     runners, mentions = candidates_of(past, term), past.moment.naming.mentions
     if behind := refusals_for(roll_call, why.REFUSE_VOTE_LOG_BEHIND):
-        template, voters = "{voters} found {me}'s log behind", (it.receiver for it in behind)
+        template, voters = "{voters} saw that {me}'s log was behind", (it.receiver for it in behind)
         return tell(past, template, behind[0].arrived, voters=mentions(voters), me=me)
     taken = refusals_for(roll_call, why.REFUSE_VOTE_ALREADY_VOTED)
     counts = (call.count for it in runners if (call := election_roll_call(past, it, term)))
     if taken and len(runners) > 1 and all({*runners} <= {*it.voters} for it in counts if it):
-        return tell(past, "{all} split the <votes>", taken[0].arrived, all=mentions(runners))
+        return tell(past, "{all} split the <vote>", taken[0].arrived, all=mentions(runners))
     return UNSAID
 
 
@@ -72,11 +72,11 @@ def failed_before(past: RunPast, term: int) -> WhyFragment:
     cause = refusal_cause(past, me, term - 1, roll_call)
     if roll_call and not cause:
         cause = sum_up(past.before(end) if end >= 0 else past, roll_call, 16)
-    template = "<term> {last} had no winner"
+    template = "nobody won <term> {last}"
     if first < term - 1:
-        template = "<term> {last}, like the one before, had no winner"
+        template = "nobody won <term> {last} or the term before it"
     failed = tell(past, template, began, last=term - 1)
-    return tell(past, "{failed}, <because> {cause}", failed=failed, cause=cause) or failed
+    return tell(past, "{failed} <because> {cause}", failed=failed, cause=cause) or failed
 
 
 def timing_cause(past: RunPast) -> WhyFragment:
@@ -98,9 +98,14 @@ def timing_cause(past: RunPast) -> WhyFragment:
     is_split = has_failed and len(starts) > 1 and starts[0] - starts[1] < trip_us[1]
     end = past.leader_until(max(past.moment.servers, key=past.leader_since))
     if has_failed and trip_us[0] > sum(timeout_us) / 2:
-        template = "the network takes {trip} to return a <vote>, but a <candidate> starts again after {timeout}"
+        template = (
+            "a <vote> takes {trip} to come back, but a <candidate> starts over after {timeout}"
+        )
     elif is_split and timeout_us[0] == timeout_us[1]:
-        template = "all election timeouts are {timeout}, so servers that start an <election> together also time out together"
+        template = (
+            "every election timeout is {timeout}, so servers that start an <election> together also time out "
+            "together"
+        )
     elif heartbeat_us >= timeout_us[0] and end >= 0 and past.record(end).has(why.STEP_DOWN):
         template = (
             "a <leader> sends a <heartbeat> every {beat}, but <followers> time out after {timeout}"

@@ -65,9 +65,7 @@ def _lacking(page: EntryPage) -> bool:
     leadership = facts.last_leadership(past, entry)
     if event >= 0 and (rejected := past.record(event).find(why.REJECT_MISSING)):
         leader = past.record(past.record(event).cause).part
-        page.question = page.say(
-            "Why did {me} reject the request of {leader}?", me=me, leader=leader
-        )
+        page.question = page.say("Why did {me} reject {leader}'s request?", me=me, leader=leader)
         page.rule = rejected.reason.rule
         page.add("{reason}", event, reason=reason_title(rejected))
         # Only earlier requests could have brought the entry. They can be those of an earlier leader.
@@ -75,9 +73,9 @@ def _lacking(page: EntryPage) -> bool:
     if (deleted := facts.last_deletion(past, entry, me)) >= 0:
         page.event = deleted
         template = (
-            "{me} had {entry}, but lost it in {action}."
+            "{me} had {entry} but lost it {cause}."
             if action_of(past.record(deleted))
-            else "{me} had {entry}, but deleted it{when}."
+            else "{me} had {entry} but deleted it{when}."
         )
         page.add(template, deleted, me=me, when=past.when(deleted))
         last = event if event >= 0 else past.last_change("status", me)
@@ -94,9 +92,7 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     """Write why the requests of ``leader``, which leads until the event ``end``, have not brought the entry."""
     past, entry, me = page.past, page.entry, page.picked.who
     if me not in known_cluster(past.moment, leader.id).configuration_of(leader.server).members:
-        template = (
-            "{me} is not among the members of {leader}, which sends entries only to its members."
-        )
+        template = "{leader} only sends entries to members, and {me} isn't on its member list."
         page.add(template, me=me, leader=leader.id)
         return
     # After a leadership has ended, its requests can still arrive or be lost.
@@ -111,14 +107,14 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     is_carried = main.request is not None and entry in entries_of(main.request.message)
     if is_rejection and main.fate in (Fate.NEVER_SENT, Fate.BEING_SAVED) and not main.blamed:
         page.roll_call = None
-        page.add("No earlier message had brought {entry} to {me}.", me=me)
+        page.add("{me} hadn't received {entry} in any earlier message.", me=me)
     elif (
         main.concerns_response and main.fate is not Fate.REFUSED and (main.reason or not is_carried)
     ):
         if main.reason:
             page.add("{reason}", main.arrived, reason=reason_title(main.reason))
         else:
-            page.add("The last message from {leader} did not contain {entry}.", leader=leader.id)
+            page.add("{leader}'s last message didn't include {entry}.", leader=leader.id)
         page.add_summary("{summary}.", then)
     elif is_carried and main.arrived < 0:
         page.add_summary("{leader} sent {entry}, but {summary}.", then, 12, leader=leader.id)
@@ -128,7 +124,9 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
         return
     if end < past.moment.count:
         page.add(
-            "{leader} no longer leads, and only a <leader> sends entries.", end, leader=leader.id
+            "Only a <leader> sends entries, and {leader} isn't the leader anymore.",
+            end,
+            leader=leader.id,
         )
     else:
         _tell_next_attempt(page, leader, main.fate)
@@ -142,26 +140,28 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
         return
     is_lost = fate in (Fate.LOST, Fate.CRASHED)
     if is_lost and (moment.network.is_cut(leader.id, me) or not past.host(me).is_up):
-        page.add("{leader} keeps trying as long as it is the <leader>.", leader=leader.id)
+        page.add("{leader} will keep trying as long as it's the <leader>.", leader=leader.id)
     elif fate is Fate.NEVER_SENT and window.in_flight:
-        template = "{leader} first waits for the response to an earlier message."
+        template = "{leader} is still waiting for the response to an earlier message."
         if page.lines[0].exchanges[-1].fate in (Fate.LOST, Fate.CRASHED):
             template = (
-                "An earlier message was lost, and {leader} tries again at a later <heartbeat>."
+                "An earlier message was lost, so {leader} will retry with a later <heartbeat>."
             )
         page.add(template, leader=leader.id)
     elif fate is Fate.REFUSED:
-        page.add("{leader} goes back until the logs match.", leader=leader.id)
+        page.add(
+            "{leader} will try earlier and earlier entries until the logs match.", leader=leader.id
+        )
     elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):
         page.add(
-            "{leader} sends an entry again only at the second <heartbeat> without a confirmation.",
+            "{leader} waits until the second <heartbeat> before it resends an unacknowledged entry.",
             leader=leader.id,
         )
         is_next = window.overdue == window.in_flight[0]
         template = (
-            "{leader} repeats the copy with its <heartbeat>{when}."
+            "{leader} will resend the entry with its <heartbeat>{when}."
             if is_next
-            else "{leader} repeats the copy with the <heartbeat> after its next one, or earlier."
+            else "{leader} will resend the entry within the next two <heartbeats>."
         )
         page.what_follows = page.say(template, leader=leader.id, when=when)
 
@@ -171,9 +171,9 @@ def _tell_repetition(page: EntryPage) -> bool:
     then, leader = past.before(event), past.record(event).part
     page.question = page.say("Why did {leader} send {entry} to {me} again?", me=me, leader=leader)
     page.roll_call = roll_calls.missing_copy_roll_call(then, leader, page.entry.index, me)
-    template = "{leader} had no confirmation from {me}, <because> {summary}."
+    template = "{leader} had no acknowledgment from {me} <because> {summary}."
     page.add_summary(template, then, 11, me=me, leader=leader)
-    page.add("A <leader> keeps sending entries until the follower confirms them.", event)
+    page.add("A <leader> keeps sending entries until the follower acknowledges them.", event)
     return True
 
 
@@ -184,16 +184,16 @@ def _deletion(page: EntryPage) -> bool:
     is_kept = any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment))
     if not page.picked.who and is_kept and (rival := facts.committed_rival(past.moment, entry)):
         page.event = facts.commit_event(past.moment, rival) or -1
-        template = "A later <leader> has <committed> {rival}[ of <term> {term}] as {index:entry}"
+        template = "A later <leader> <committed> {rival}[ from <term> {term}] as {index:entry}"
         retry = _retry(page)
-        template += " instead." if retry else ", and a log that differs must follow the leader's."
+        template += " instead." if retry else ", and every log has to match the leader's."
         page.add(
             template, page.event, rival=entries_words([rival]), term=rival.term, index=rival.index
         )
         page.parts += retry
         tell_failed_copies(page)
         page.what_follows = page.say(
-            "A server deletes {entry} when the <leader>'s entries reach it."
+            "Each server that has {entry} will delete it when the <leader>'s entries arrive."
         )
         return True
     page.event = event = facts.last_deletion(past, entry, page.picked.who)
@@ -213,7 +213,10 @@ def _deletion(page: EntryPage) -> bool:
     because, first = record.find(*deletions), facts.deleted_in(past, event)[0]
     rival, sender = past.index.entry_at(event, first.index), record.event.flight.source
     if because and because.reason is why.REPLACE_ENTRIES and because.form == "usual" and rival:
-        template = "The <leader> {leader} had {rival}[ of <term> {term}] as {index:entry}, so {me} replaced its own entries from there on."
+        template = (
+            "The <leader>, {leader}, had {rival}[ (<term> {term})] as {index:entry}, so {me} replaced its own "
+            "entries from that point on."
+        )
         values = {"rival": entries_words([rival]), "term": rival.term, "index": rival.index}
         page.add(template, event, record.cause, me=record.part, leader=sender, **values)
     elif because:
@@ -227,9 +230,9 @@ def _deletion(page: EntryPage) -> bool:
         page.parts += _retry(page)
     elif not hides_rules(past.moment):
         page.add(
-            "{entry} stays <committed> without this copy."
+            "{entry} is still <committed>, even without this copy."
             if guarantees_hold(past.moment)
-            else "But {entry} was <committed>.",
+            else "But {entry} was already <committed>.",
             committed,
         )
     page.add_changed_rule(event)
@@ -244,7 +247,7 @@ def _retry(page: EntryPage) -> list[WhyFragment]:
     for host in facts.leaders(past.moment)[:1] if command and command.client else ():
         for other in host.server.log.slice(entry.index, entry.index + _MOST_LATER):
             if command and other.command == command and other.term > entry.term:
-                template = "{client} asked again, and has another entry, #{index}."
+                template = "{client} retried, and the request is now in entry {index}."
                 text = page.say(template, client=command.client, index=other.index)
                 created = facts.creation(past, other.index, other.term)
                 return [WhyFragment(text, (created,) if created >= 0 else ())]
@@ -255,13 +258,13 @@ def _tell_loss(page: EntryPage, event: int) -> None:
     """Say why a server lost an entry that no message deleted, for example in a crash."""
     record = page.past.record(event)
     page.rule = why.ALREADY_DURABLE.rule
-    template = "{me} lost {entry} in {action}." if action_of(record) else "{me} lost {entry}{when}."
+    template = "{me} lost {entry} {cause}." if action_of(record) else "{me} lost {entry}{when}."
     page.add(template, event, me=record.part, when=page.past.when(event))
     before = record.before
     if isinstance(before, Host) and "durable" not in before.unknown:
         has_crashed = page.past.host(record.part).status is CRASHED
         if has_crashed and before.disk.durable.log.term_at(page.entry.index) != page.entry.term:
-            page.add("The entry was only in its memory, and not yet on its disk.")
+            page.add("The entry was only in memory and hadn't been written to disk yet.")
         elif has_crashed and not hides_rules(page.past.moment):
             page.add("{bugs}", bugs=bug_sentence(page.past.moment))
 

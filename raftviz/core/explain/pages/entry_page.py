@@ -3,7 +3,7 @@
 import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
-from raftviz.core.explain.causes.blames import action_words, blamed_by
+from raftviz.core.explain.causes.blames import blamed_by, cause_words
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
@@ -22,7 +22,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, capitalized, paragraph
 from raftviz.raft.state_machine import passenger_of
 
-UNTOLD = "The recorded events do not show what became of the copies of {entry}."
+UNTOLD = "The recording doesn't show what happened to the copies of {entry}."
 
 _RULES = frozenset((
     "leader_commit_index", "replicated_index", "match_index_after_success", "commit_index_from",
@@ -69,9 +69,9 @@ class EntryPage:
         return past.say(template, entry=entry_name(past, self.entry), be=was, **values)
 
     def add(self, template: str, /, *events: int, **values: object) -> None:
-        """Add a sentence about ``events``. In the template, ``{action}`` names the action of the first event."""
-        blamed = events[:1] if "{action}" in template else ()
-        text = self.say(template, action=action_words(self.past, *blamed), **values)
+        """Add a sentence about ``events``. In the template, ``{cause}`` blames the action of the first event."""
+        blamed = events[:1] if "{cause}" in template else ()
+        text = self.say(template, cause=cause_words(self.past, *blamed, link="when"), **values)
         self.parts.append(WhyFragment(text, tuple(it for it in events if it >= 0), blamed))
 
     def add_summary(self, template: str, then: RunPast, spare: int = 0, **values: object) -> bool:
@@ -102,7 +102,7 @@ class EntryPage:
         """Name the changed rule about logs or commits that has decided an event, unless it is secret."""
         changed = () if hides_rules(self.past.moment) else effective_bugs(self.past.index, event)
         if bugs := tuple(bug for bug in changed if not _RULES.isdisjoint(replaced_rules((bug,)))):
-            self.add("The cause is {bugs}.", event, bugs=bug_words(bugs))
+            self.add("This happened because of {bugs}.", event, bugs=bug_words(bugs))
 
     def finished(self) -> WhyAnswer:
         """Return the finished answer. Sentences are dropped from its end until it fits the length limit."""

@@ -122,7 +122,7 @@ def title(past: RunPast, picked: PickedQuestion, entry: Entry) -> Phrase:
     moment, servers = past.moment, [picked.who]
     match picked.kind:
         case QuestionKind.COMMIT if facts.commit_event(moment, entry) is None:
-            template = "Why is {entry} not <committed>?"
+            template = "Why isn't {entry} <committed>?"
         case QuestionKind.COMMIT:
             template = "Why is {entry} <committed>?"
         case QuestionKind.UNKNOWN_COMMIT if (
@@ -134,10 +134,10 @@ def title(past: RunPast, picked: PickedQuestion, entry: Entry) -> Phrase:
         case QuestionKind.UNKNOWN_COMMIT:
             servers = [host.id for host in facts.unaware_hosts(moment, entry)]
             servers = [picked.who] if picked.who else servers
-            template = "Why do {servers}" if servers[1:] else "Why does {servers}"
-            template += " not know that {entry} is <committed>?"
+            template = "Why don't {servers}" if servers[1:] else "Why doesn't {servers}"
+            template += " know that {entry} is <committed>?"
         case QuestionKind.LACKS_ENTRY:
-            template = "Why does {servers} lack {entry}?"
+            template = "Why is {servers} missing {entry}?"
         case QuestionKind.DELETION:
             template = "Why will {entry} be deleted?"
             if picked.who:

@@ -32,24 +32,24 @@ from raftviz.raft.extensions.reasons import ANSWER_READS, REFUSE_PRE_VOTE_LOG
 from raftviz.raft.messages import VOTE_REQUESTS, RequestVoteRequest
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, paragraph, say, split_reason
 
-BY_ACTION = "You or a scenario performed this action."
+BY_ACTION = "Either you or a scenario made this happen."
 
 _QUESTIONS = {
     Kind.CRASH: "crash",
     Kind.RESTART: "restart",
-    Kind.WIN: "win the <election>[ of <term> {term}]",
+    Kind.WIN: "win the[ <term> {term}] <election>",
     Kind.STEP_DOWN: "step down",
     Kind.DELETION: "delete {entries}",
     Kind.COMMIT: "<commit> {entries}",
-    Kind.ELECTION: "start an <election>[ in <term> {term}]",
+    Kind.ELECTION: "start an <election>[ for <term> {term}]",
     Kind.PRE_ELECTION: "ask for pre-<votes>",
     Kind.INSTALL: "install a snapshot",
     Kind.REFUSAL: "refuse to <vote> for {other}",
-    Kind.PRE_REFUSAL: "refuse {other} a pre-<vote>",
-    Kind.REJECTION: "reject the request of {other}",
+    Kind.PRE_REFUSAL: "refuse to give {other} a pre-<vote>",
+    Kind.REJECTION: "reject {other}'s request",
     Kind.REDIRECT: "reject {command}",
     Kind.VOTE: "<vote> for {candidate}",
-    Kind.PRE_VOTE: "grant {other} a pre-<vote>",
+    Kind.PRE_VOTE: "give {other} a pre-<vote>",
     Kind.APPEND: "append {entries}",
     Kind.COPY: "append {entries}",
     Kind.GIVE_UP: "give up {its} <election>{s}",
@@ -161,7 +161,7 @@ def _reason(after: Moment, change: Change) -> Phrase:  # noqa: PLR0911 - one ret
     if isinstance(record.event, Lost) or not record.because:
         return event_sentence(record, after.naming)
     if change.kind is Kind.RESEND:
-        return say("A <leader> keeps sending entries until the follower confirms them.")
+        return say("A <leader> keeps sending entries until the follower acknowledges them.")
     if record.has(PARTITION) or _counts_vote(change):
         return event_headline(after).phrase
     if change.kind in INTERRUPTIONS:

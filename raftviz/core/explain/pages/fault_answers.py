@@ -63,7 +63,7 @@ _NOUNS: dict[type, _MessageNoun] = {
 }
 """The noun for each type of message. All other types are called “response”."""
 
-_COPY = _MessageNoun("copy")
+_COPY = _MessageNoun("log update")
 
 
 def questions(past: RunPast) -> Iterable[WhyQuestion]:
@@ -89,7 +89,7 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     fault = PastFault.of(past, picked.event)
     kinds = _by_kind(fault)
     sentences = [WhySentence(_summary(fault, kinds), (*events_of(fault.messages), fault.number))]
-    template = "{messages}: stopped" if fault.is_complete else "At least {messages}: stopped"
+    template = "Blocked {messages}" if fault.is_complete else "Blocked at least {messages}"
     steps = [
         WhyStep(past.say(template, messages=_named(past, *kind)), events_of(kind[1]))
         for kind in islice(kinds.items(), _MOST_STEPS)
@@ -201,7 +201,7 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
         parts.append(past.say("{verb} {me}'s " + work, verb=verb, me=leader.id))
     cuts = _new_cuts(past, fault.number)
     if len(cuts) == 1 and not past.network_after(fault.number).is_cut(*reversed(cuts[0])):
-        parts.append(past.say("blocked only one direction"))
+        parts.append(past.say("affected only one direction"))
     if messages:
         amounts, news = enumerated(_amount(*kind) for kind in kinds.items()), NOTHING_SAID
         if not fault.is_complete:
@@ -209,17 +209,21 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
         elif len(kinds) > _MOST_KINDS:
             amounts = _amount(_MessageNoun("message"), messages)
         elif fault.is_single and (index := news_of(past, messages[0])):
-            does = "carried" if _COPY in kinds else "confirmed"
+            does = "carried" if _COPY in kinds else "acknowledged"
             news = past.say(", which {does} {index:entry}", does=does, index=index)
-        verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "stopped"
+        verb = "held back" if isinstance(act, acts.Hold | acts.Pause) else "blocked"
         parts.append(Phrase((f"{verb} ", amounts, _route(past, messages, 2), news)))
     elif not leader:
         if not fault.is_complete:
-            return past.say("Too many messages were lost to tell which of them it stopped.")
+            return past.say(
+                "So many messages were lost that raftviz can't tell which ones this blocked."
+            )
         if past.moment.history.is_recording:
-            return past.say("The recording does not show which messages it stopped.")
+            return past.say("The recording doesn't show which messages it blocked.")
         parts.append(
-            past.say("has stopped no message yet" if fault.end < 0 else "stopped no message")
+            past.say(
+                "hasn't blocked any messages yet" if fault.end < 0 else "didn't block any messages"
+            )
         )
     return past.say("It {did}.", did=enumerated(parts))
 
@@ -241,7 +245,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
             and states_rules(past)
             and host.server.commit_index > host.server.log.snapshot_index
         ):
-            template = "{me} kept its log and forgot which entries are <committed>, but they stay committed."
+            template = "{me} kept its log and forgot which entries are <committed>, but that doesn't undo any commits."
             rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
         yield FaultEffect(rank, text, (fault.number,))
     if fault.stopped_host or not (fault.messages and fault.is_complete):
@@ -255,7 +259,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
         if restart >= 0 and past.record(restart).time_us <= stopped.flight.arrives_us:
             return
         crashes[target] = past.as_of(stopped.event).stopped_at(target)
-    template = "That changed nothing, <because> {all} had crashed anyway."
+    template = "That made no difference <because> {all} had already crashed."
     text = past.say(template, all=past.moment.naming.mentions(crashes))
     yield FaultEffect(EffectRank.NEEDLESS, text, tuple(crashes.values()))
 
@@ -269,14 +273,15 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
     if fault.is_single and fault.messages:
         flight = past.before(fault.number).moment.state.flights.get(fault.messages[0].flight.id)
         if flight and flight.lost_why == "cut":
-            text = past.say("The link was blocked anyway.")
+            text = past.say("The link was already blocked.")
             yield FaultEffect(EffectRank.NEEDLESS, text, (fault.number,))
     if fault.is_single and (responses := fault.of_type(raft.AppendEntriesResponse)):
         yield from _response_effects(past, responses[0])
     votes = fault.of_type(raft.RequestVoteResponse, raft.PreVoteResponse)
     if fault.is_single and votes and raft.agreement_of(votes[0].flight.message) is False:
         text = past.say(
-            "A refusal would have given {me} no <vote> either.", me=votes[0].flight.target
+            "The <vote> was a no, so it wouldn't have helped {me} anyway.",
+            me=votes[0].flight.target,
         )
         yield FaultEffect(EffectRank.REPLACED, text, (votes[0].event,), why.COUNT_VOTE)
 
@@ -293,21 +298,17 @@ def _why_unused(fault: PastFault) -> Phrase:
     followers = {host.id for host in steady if isinstance(host.server.role, Follower)}
     down = {host.id for host in steady if host.status is Status.CRASHED}
     if not links:
-        template = "These links were blocked already."
+        template = "These links were already blocked."
     elif past.network_after(fault.number).is_whiteboard:
-        template = (
-            "On the whiteboard, only moves send messages, and a move cannot cross a blocked link."
-        )
+        template = "On the whiteboard, messages are only sent in moves, and a move can't use a blocked link."
     elif all(down.intersection(link) for link in links):
-        template = "{down} had crashed anyway."
+        template = "{down} had already crashed."
     elif all(followers.issuperset(link) for link in links):
-        template = (
-            "It separated only <followers>, which send each other messages only in an <election>."
-        )
+        template = "It only separated <followers>, and they don't talk to each other unless there's an <election>."
     elif any(then.first_after(("lost", *link), fault.number) >= 0 for link in links):
         template = "Messages on these links were lost for another reason."
     else:
-        template = "A blocked link stops only messages that have not yet passed its middle."
+        template = "A blocked link only stops messages that haven't passed the halfway point."
     return past.say(template, down=past.moment.naming.mentions(down))
 
 
@@ -320,16 +321,19 @@ def _response_effects(past: RunPast, stopped: StoppedMessage) -> Iterator[FaultE
         if again > stopped.event and leads(
             past.as_of(again).host(leader), raft.term_of(flight.message)
         ):
-            template = "Another response from {me} confirmed it{when}."
+            template = "{me} acknowledged it in another response{when}."
             text = past.say(template, me=me, when=past.when(again))
             yield FaultEffect(EffectRank.IN_TIME, text, (again,), why.RESEND_ENTRIES)
         return
     if request is None:
         return
     if raft.agreement_of(flight.message) and not raft.round_of(flight.message):
-        template = "This response would have told {leader} nothing new about the log."
+        template = "This response wouldn't have told {leader} anything new about the log."
         if not raft.entries_of(request.message):
-            template = "This response only answered a <heartbeat>, and would have told {leader} nothing new about the log."
+            template = (
+                "This was only a response to a <heartbeat>, so it wouldn't have told {leader} anything new "
+                "about the log."
+            )
         text = past.say(template, leader=leader)
         yield FaultEffect(EffectRank.REPLACED, text, (stopped.event,), why.NOTHING_NEW)
     sent = past.index.facts.forwards(

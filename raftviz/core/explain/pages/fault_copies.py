@@ -57,7 +57,7 @@ def copy_effects(fault: PastFault) -> Iterator[FaultEffect]:
         index = max(entries)
         commit = past.committed_at(leader, index)
         if fault.is_single and 0 <= commit < fault.number and (names := _holders(past, commit)):
-            template = "{leader} had already <committed> {index:entry}, with the copies on {names}."
+            template = "{leader} had already <committed> {index:entry} using the copies on {names}."
             text = past.say(
                 template, leader=leader, index=index, names=past.moment.naming.mentions(names)
             )
@@ -95,7 +95,7 @@ def _commit_news(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
         arrival.flight.message
     )
     template = "The next <heartbeat>" if is_next else "Another message"
-    template += " brought {me} the same news: {index:entry} is <committed>."
+    template += " told {me} the same thing: {index:entry} is <committed>."
     return FaultEffect(EffectRank.COPY, past.say(template, me=me, index=index), (learned,))
 
 
@@ -123,23 +123,25 @@ def _commit(
         ends = {end for flight in flights for end in (flight.source, flight.target)} - {leader}
         if not (holders := _holders(past, commit)):
             return None
-        template = "{leader} <committed> {index:entry} only later{when}."
+        template = "{leader} had to wait and <committed> {index:entry} later{when}."
         # A delay is certain only if the commit had to wait for a server whose message was stopped.
         last = past.record(commit).event
         if not (isinstance(last, Delivered) and last.flight.source in ends):
-            template = "{leader} <committed> {index:entry} anyway, with the copies on {names}."
+            template = "{leader} still <committed> {index:entry} using the copies on {names}."
             rank, names = EffectRank.REPLACED, past.moment.naming.mentions(holders)
     elif until < 0:
-        template = "{leader} has not <committed> {index:entry} yet."
+        template = "{leader} hasn't <committed> {index:entry} yet."
         rank = EffectRank.REPLACED
         if not reached_servers(past, leader)[1]:
-            template = "{index:Entry} still waits for its <commit>, <because> {leader} gets too few responses."
+            template = (
+                "{leader} isn't getting enough responses, so {index:entry} still isn't <committed>."
+            )
             rank = EffectRank.WAITING
     elif is_blocked:
-        template = "{leader} could not <commit> {index:entry}."
+        template = "{leader} couldn't <commit> {index:entry}."
         log = past.host(leader).server.log
         if index > log.snapshot_index and log.term_at(index) != host.server.log.term_at(index):
-            template = "{leader} could not <commit> {index:entry}, and has lost it since."
+            template = "{leader} couldn't <commit> {index:entry} and no longer has it."
     else:
         return None
     when = past.when(commit) and f",{past.when(commit)}"
@@ -158,15 +160,15 @@ def _copy(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
         return None
     elif (due_us := _repeats_at(past, stopped, entry)) < NEVER:
         template = (
-            "{me} still lacks {lacked}, <because> {leader} repeats a copy only with the second <heartbeat> "
-            "after it{when}."
+            "{me} is still missing {lacked} <because> {leader} waits for the second <heartbeat> before "
+            "resending{when}."
         )
         when = (due_us and f",{past.moment.history.times.when('at', due_us, 0)}") or ""
     else:
-        template = "{me} still lacks {lacked}."
+        template = "{me} is still missing {lacked}."
     own, log = past.host(me).server.log, past.host(leader).server.log
     first = min(own.last_common_index(log) + 1, index)
-    span = "entries {first} to {index}" if first < log.last_index else "{index:entry}"
+    span = "entries {first}–{index}" if first < log.last_index else "{index:entry}"
     lacked = past.say(span, first=first, index=log.last_index)
     text = past.say(template, me=me, leader=leader, index=index, lacked=lacked, when=when)
     return FaultEffect(EffectRank.COPY, text, (max(stored, stopped.event),), why.RESEND_ENTRIES)
@@ -216,11 +218,11 @@ def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
         if done >= 0 and not 0 <= again < done:
             continue
         if again >= 0 and (event != fault.number or past.record(again).has(RETRY)):
-            rank, template = EffectRank.DELAY, "{client} had to ask again{when}."
+            rank, template = EffectRank.DELAY, "{client} had to retry{when}."
         elif again < 0 and client.operation:
-            rank, template = EffectRank.WAITING, "{client} still waits for a response."
+            rank, template = EffectRank.WAITING, "{client} is still waiting for a response."
             if not client.retries:
-                template = "{client} still waits, and does not ask again unless you say so."
+                template = "{client} is still waiting and won't retry unless you say so."
         else:
             continue
         text = past.say(template, client=address, when=past.when(again))

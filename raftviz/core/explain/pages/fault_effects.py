@@ -99,7 +99,7 @@ def with_other_actions(fault: PastFault, blames: list[Blame]) -> tuple[Text, Bla
     # Without their times, two partitions or two drops would have the same words.
     is_ambiguous = kinds.count(acts.Partition) > 1 or kinds.count(acts.Drop) > 1
     words = action_words(fault.past, *others, has_times=is_ambiguous)
-    return Phrase((" (also through ", words, ")")) if others else "", others
+    return Phrase((" (partly because of ", words, ")")) if others else "", others
 
 
 def leader_heard(past: RunPast, event: int) -> int:
@@ -138,7 +138,7 @@ def _one_way(fault: PastFault, then: RunPast, leader: int) -> Iterator[FaultEffe
             if is_calm and leader_heard(then, reset) == leader:
                 heard[server] = reset
     if any(stopped.flight.source in heard for stopped in fault.messages):
-        template = "{leader}'s <heartbeats> still reached {all}, which did not time out."
+        template = "{leader}'s <heartbeats> still reached {all}, which didn't time out."
         text = then.say(template, leader=leader, all=then.moment.naming.mentions(heard))
         yield FaultEffect(EffectRank.ONE_WAY, text, tuple(heard.values()), why.HEAR_HEARTBEAT)
 
@@ -150,7 +150,7 @@ def _majority(fault: PastFault, event: int, leader: int) -> Iterator[FaultEffect
     down = past.first_after(("role", leader), event)
     if is_enough:
         if reached and (down < 0 or 0 <= fault.end < down):
-            template = "{leader} could still reach {all}, enough for a <majority>."
+            template = "{leader} could still reach {all}, which was enough for a <majority>."
             if not states_rules(past):
                 template = "{leader} could still reach {all}."
             text = past.say(template, leader=leader, all=past.moment.naming.mentions(reached))
@@ -159,17 +159,17 @@ def _majority(fault: PastFault, event: int, leader: int) -> Iterator[FaultEffect
     losses = _last_losses(then, leader, reached)
     also, others = with_other_actions(fault, [*losses])
     if down >= 0 and past.record(down).has(LOSE_QUORUM):
-        template = "{leader} heard no <majority>{also}, so CheckQuorum made it step down{when}."
+        template = (
+            "{leader} didn't hear from a <majority>{also}, so CheckQuorum made it step down{when}."
+        )
         text = past.say(template, leader=leader, also=also, when=past.when(down))
         yield FaultEffect(EffectRank.ELECTION, text, (down, *losses.values()), LOSE_QUORUM, others)
     elif (down < 0 or 0 <= fault.end < down) and states_rules(past):
         options = then.moment.network.current_options(past.moment.history.cluster.options, leader)
-        template = (
-            "{leader} could hear no <majority>{also}, but <leaders> do not step down for that."
-        )
+        template = "{leader} couldn't hear from a <majority>{also}, but that alone doesn't make a <leader> step down."
         if options.check_quorum:
             template = (
-                "{leader} could hear no <majority>{also}, but CheckQuorum has not noticed that."
+                "{leader} couldn't hear from a <majority>{also}, but CheckQuorum hasn't noticed."
             )
         text = past.say(template, leader=leader, also=also)
         events = event, *losses.values()

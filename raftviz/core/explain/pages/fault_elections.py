@@ -61,21 +61,20 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
     elif silences and any(
         past.network_after(at).is_whiteboard for at in (fault.number, past.moment.count - 1)
     ):
-        text = past.say("On the whiteboard, no <timer> runs, so no server times out by itself.")
+        text = past.say(
+            "On the whiteboard, <timers> don't run, so servers never time out on their own."
+        )
         yield FaultEffect(EffectRank.DETAIL, text, (fault.number,), why.START_ELECTION)
     elif running := [each for each in silences if each.end < 0]:
         yield _running_timer(past, min(running, key=lambda each: each.host.timer_us))
     elif heard := [each for each in silences if leader_heard(past, each.end) == each.leader]:
         first = heard[0]
-        template = "{me} heard {leader} again{when}."
+        template = "{me} heard from {leader} again{when}."
         # The timer of a crashed or paused follower has not run during the silence.
         is_stopped = fault.stopped_host is not None and not fault.stopped_leader
         has_run = not is_stopped and first.host.timer_us < NEVER
         if has_run and past.when(first.end) and past.when(first.missed):
-            template = (
-                "{me} heard {leader} again{when}, after {gap} ms of silence, so its <election> <timeout> of "
-                "{timeout} ms did not expire."
-            )
+            template = "{me} heard from {leader} again{when}, only {gap} ms into its {timeout} ms <election> <timeout>."
         end_us = past.record(first.end).time_us
         text = _say_timer(past, first, template, end_us, past.when(first.end))
         events = first.end, first.host.timer_cause
@@ -155,11 +154,11 @@ def _say_timer(past: RunPast, silence: _Silence, template: str, now_us: int, whe
 
 def _running_timer(past: RunPast, silence: _Silence) -> FaultEffect:
     host, what_follows = past.host(silence.host.id), NOTHING_SAID
-    template = "{me} has not timed out yet: only {gap} ms of its <election> <timeout> of {timeout} ms have passed."
+    template = "{me} hasn't timed out yet because it's only {gap} ms into its {timeout} ms <election> <timeout>."
     text = _say_timer(past, attrs.evolve(silence, host=host), template, past.moment.time_us, "")
     if concludes(past.moment):
         when = past.moment.history.times.when("at", host.timer_us, 0)
-        template = "Unless a message resets its <timer>, {me} times out{when}."
+        template = "{me} will time out{when} unless a message resets its <timer>."
         what_follows = past.say(template, me=host.id, when=when)
     events = host.timer_cause, silence.missed
     return FaultEffect(EffectRank.RUNNING_TIMER, text, events, why.START_ELECTION, (), what_follows)
@@ -179,15 +178,18 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
     also, others = with_other_actions(fault, [*losses, stop])
     won, down = _next_win(fault, silence), past.first_after(("role", leader), silence.missed)
     winner = past.record(won).part if won >= 0 else 0
-    template, events = "Without <heartbeats>{also}, {me} timed out{when}", [end, silence.missed]
+    template, events = (
+        "The <heartbeats> stopped{also}, so {me} timed out{when}",
+        [end, silence.missed],
+    )
     because = past.record(down).find(why.STEP_DOWN) if down > end and winner != me else None
     series = attempts(past.as_of(down), me) if because and because.values.get("other") == me else []
     term = past.as_of(down).host(leader).server.current_term
     if end in series and past.as_of(series[0]).host(me).server.current_term == term:
         if term == silence.host.server.current_term + 1:
-            template += ", and its higher <term> deposed {leader}"
+            template += ", and its higher <term> forced {leader} to step down"
         else:
-            template += ", and its later <election> in <term> {term} deposed {leader}"
+            template += ", and its later <election> for <term> {term} forced {leader} to step down"
         events.append(down)
     text = past.say(template + ".", me=me, leader=leader, also=also, when=past.when(end), term=term)
     yield FaultEffect(
@@ -224,7 +226,7 @@ def _election(
 ) -> FaultEffect:
     me, since = past.record(won).part, past.as_of(won).leader_since(old_leader)
     if refusals and (loser := refusals[0].sender) != me:
-        template = "{all} refused to <vote> for {other}, <because> its log was behind, and {me} won <term> {term}."
+        template = "{other}'s log was behind, so {all} refused to <vote> for it, and {me} won <term> {term}."
         voters = past.moment.naming.mentions(it.receiver for it in refusals)
         text = past.say(template, all=voters, other=loser, me=me, term=term)
         return FaultEffect(EffectRank.ELECTION, text, (won, refusals[0].arrived), why.WIN_ELECTION)
@@ -232,10 +234,10 @@ def _election(
     template, events = "{me} then won <term> {term}{votes}", [won]
     is_deposed = down >= 0 and past.record(down).has(why.STEP_DOWN)
     if is_deposed and past.as_of(down).host(old_leader).server.current_term == term:
-        template += ", and {leader} stepped down for a higher term"
+        template += ", and {leader} stepped down when it saw the higher term"
         events.append(down)
     elif down < 0 and me != old_leader and past.host(old_leader).is_up:
-        template += ", but {leader} still acts as a <leader>"
+        template += ", but {leader} still thinks it's the <leader>"
     text = past.say(template + ".", me=me, term=term, leader=old_leader, votes=_votes(past, won))
     return FaultEffect(EffectRank.ELECTION, text, tuple(events), why.WIN_ELECTION)
 
@@ -244,7 +246,7 @@ def _votes(past: RunPast, won: int) -> Text:
     count = event_counts(past.as_of(won).moment, past.record(won)).get(Counted.VOTES)
     if count is None or len(count.agreed) < 2:
         return ""
-    return past.say(" with the <votes> of {all}", all=past.moment.naming.mentions(count.agreed))
+    return past.say(" with <votes> from {all}", all=past.moment.naming.mentions(count.agreed))
 
 
 # Missing votes
@@ -276,7 +278,7 @@ def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | N
         roll_call = election_roll_call(past, me, term)
     won = then.index.facts.last(("Leader", term), then.moment.count)
     if won and won[1] == me:
-        template = "{me} won <term> {term} anyway{votes}."
+        template = "{me} still won <term> {term}{votes}."
         text = past.say(template, me=me, term=term, votes=_votes(past, won[0]))
         return FaultEffect(EffectRank.REPLACED, text, (won[0],), why.WIN_ELECTION)
     count = roll_call.count if roll_call else None
@@ -287,9 +289,9 @@ def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | N
     is_open = then is past and past.last_change("role", me) < stopped.event
     is_open = is_open and not past.host(me).server.leader_id and past.host(me).is_up
     text = past.say(
-        "{me} has {got} for <term> {term} so far, and needs {needed}."
+        "So far, {me} has {got} in <term> {term} and needs {needed}."
         if is_open
-        else "{me} got only {got} for <term> {term}, but needed {needed}.",
+        else "{me} got only {got} in <term> {term} but needed {needed}.",
         me=me,
         term=term,
         got=counted(len(count.agreed), count.what.value),

@@ -67,11 +67,14 @@ def two_leaders(past: RunPast, old: int, new: int) -> WhyAnswer:
     if state.current_term == term:
         return _same_term(past, old, new, term)
     win, roll_call = past.leader_since(new), heartbeat_roll_call(past, new, old)
-    template = "{old} stays the <leader> until it learns of a higher <term>, and has not heard that {me} won term {term}"
+    template = (
+        "{old} hasn't heard that {me} won <term> {term}, and a <leader> keeps leading until it sees a higher "
+        "term"
+    )
     bug, began = UNSAID, attempts(past, new)
     if roll_call.lines[0].fate in (Fate.IGNORED, Fate.ARRIVED, Fate.REFUSED):
         template, bug = (
-            "{old} has not accepted that {me} won <term> {term}",
+            "{old} hasn't accepted that {me} won <term> {term}",
             changed_rule(past, old),
         )
     elif (
@@ -79,7 +82,7 @@ def two_leaders(past: RunPast, old: int, new: int) -> WhyAnswer:
         and past.before(began[-1]).host(new).server.leader_id == old
         and not past.moment.network.is_whiteboard
     ):
-        template = "{me} replaced {old} in <term> {term}, but {old} leads until it learns of this higher term"
+        template = "{me} replaced {old} in <term> {term}, but {old} keeps leading until it sees that higher term"
     name = past.moment.naming.mention(old)
     behind = [
         at for at in past.moment.servers if past.host(at).server.current_term <= state.current_term
@@ -91,13 +94,13 @@ def two_leaders(past: RunPast, old: int, new: int) -> WhyAnswer:
         tell(past, template, win, old=name, me=new, term=term),
         bug,
         sum_up(past, roll_call, 18),
-        tell(past, "{me} cannot <commit> new entries", me=old) if is_powerless else UNSAID,
+        tell(past, "{me} can't <commit> new entries", me=old) if is_powerless else UNSAID,
         rule=why.STEP_DOWN,
         roll_call=roll_call,
         what_follows=NOTHING_SAID
         if past.moment.variants
         else past.say(
-            "{me} steps down when a <heartbeat> of {leader} reaches it.", me=old, leader=new
+            "{me} will step down when it gets a <heartbeat> from {leader}.", me=old, leader=new
         ),
     )
 
@@ -107,12 +110,14 @@ def _same_term(past: RunPast, old: int, new: int, term: int) -> WhyAnswer:
     votes = [{*each.count.agreed} if each and each.count else set() for each in (first, second)]
     naming, shared = past.moment.naming, votes[0] & votes[1]
     wins = past.leader_since(new), past.leader_since(old)
-    template = "{both} both lead <term> {term}, which Raft does not allow"
+    template = "{both} are both leaders in <term> {term}, which Raft doesn't allow"
     cause = UNSAID
     if shared:
-        cause = tell(past, "both counted a <vote> of {voters}", voters=naming.mentions(shared))
+        cause = tell(
+            past, "{voters} counted as a <vote> for both of them", voters=naming.mentions(shared)
+        )
     elif all(votes):
-        cause = tell(past, "they won without a common voter")
+        cause = tell(past, "they won without a single voter in common")
     return page(
         tell(past, template, *wins, both=naming.mentions((old, new)), term=term),
         cause,
@@ -130,7 +135,10 @@ def stays_leader(past: RunPast, me: int) -> WhyAnswer:
         asked, term = election_roll_call(past, rival), past.host(rival).server.current_term
         lines = (line for line in (asked.lines if asked else ()) if line.server == me)
         own = RollCall(tuple(attrs.evolve(line, decides=True) for line in lines))
-        template = "{me} stays the <leader> until it learns of a higher <term>, and has not learned of {other}'s term {term}"
+        template = (
+            "{me} hasn't seen {other}'s <term> ({term}), and a <leader> keeps leading until it sees a higher "
+            "term"
+        )
         fact = tell(past, template, past.last_change("role", rival), me=me, other=rival, term=term)
         causes = sum_up(past, own, 24), changed_rule(past, me)
         return page(fact, *causes, rule=why.STEP_DOWN, roll_call=own if own.lines else None)
@@ -144,18 +152,16 @@ def stays_leader(past: RunPast, me: int) -> WhyAnswer:
         and past.host(line.server).is_up
         and not network.is_cut(me, line.server)
     ]
-    template = "{me} {has} not learned of a higher <term>"
+    template = "{me} {has}n't seen a higher <term>"
     if reached and len(reached) == len(sent.lines):
-        template = (
-            "{me}'s <heartbeats> still {reach} {servers}, and {reset} their election <timers>"
-        )
+        template = "{me}'s <heartbeats> still {reach} {servers} and reset their election <timers>"
     has, reach = ("had", "reached") if past.is_over else ("has", "reach")
     servers = past.moment.naming.mentions(reached)
-    fact = tell(past, template, me=me, has=has, reach=reach, reset="reset", servers=servers)
-    rule, lesson = why.STEP_DOWN, "missing responses do not make a <leader> step down"
+    fact = tell(past, template, me=me, has=has, reach=reach, servers=servers)
+    rule, lesson = why.STEP_DOWN, "a <leader> doesn't step down just because it gets no responses"
     if cluster_at(past.moment, me).options.check_quorum:
         rule = extensions.LOSE_QUORUM
-        lesson = "CheckQuorum acts only after a whole <timeout> without a <majority>"
+        lesson = "CheckQuorum only acts after a full <timeout> without responses from a <majority>"
     is_missed = any(line.fate is not Fate.COUNTED for line in roll_call.lines)
     missed = sum_up(past, roll_call, 25) if is_missed else UNSAID
     return page(fact, missed, tell(past, lesson), rule=rule, roll_call=roll_call)
@@ -167,9 +173,7 @@ def stepped_down(past: RunPast, event: int) -> WhyAnswer:
     me, term = record.part, then.host(record.part).server.current_term
     if because := record.find(extensions.LOSE_QUORUM):
         roll_call = contacts_roll_call(then, me)
-        template = (
-            "with CheckQuorum, {me} gave up after an election <timeout> with too few responses"
-        )
+        template = "{me} got too few responses for a full election <timeout>, so CheckQuorum made it step down"
         missed = sum_up(past.before(event), roll_call) if roll_call else UNSAID
         return page(
             tell(past, template, event, me=me), missed, rule=because.reason, roll_call=roll_call
@@ -181,14 +185,14 @@ def stepped_down(past: RunPast, event: int) -> WhyAnswer:
         not isinstance(record.event, Delivered)
         or term <= past.before(event).host(me).server.current_term
     ):
-        template = "the recording does not tell why {me} stepped down"
+        template = "the recording doesn't show why {me} stepped down"
         return page(tell(past, template, event, me=me), rule=why.STEP_DOWN)
     flight = record.event.flight
     kind = "<vote> request" if isinstance(flight.message, RequestVoteRequest) else "message"
     template = (
-        "a "
+        "{other}'s "
         + kind
-        + " from {other} had the higher <term> {term}, which makes any <leader> a follower"
+        + " had a higher <term> ({term}), and any <leader> that sees one steps down"
     )
     starts = {who: at for at, who in past.index.facts.backwards(("Candidate", term), event)}
     origin = UNSAID
@@ -205,16 +209,18 @@ def returned(past: RunPast, event: int) -> WhyAnswer:
     """Say why a restarted server is a follower, and what it has kept."""
     me = past.record(event).part
     host, naming = past.as_of(event).host(me), past.moment.naming
-    template = "every server restarts as a <follower>, <because> its role is not stored on its disk"
+    template = "a server's role isn't saved to disk, so every server restarts as a <follower>"
     fact = tell(past, template, event)
-    template = "{me} read its log[, <term> {term}] and its <vote> for {whom} from there"
+    template = "{me} reloaded its log[, its <term> ({term})] and its <vote> for {whom} from disk"
     if not (vote := host.server.voted_for):
-        template = "{me} read its log[ and <term> {term}] from there, but no <vote>"
+        template = (
+            "{me} reloaded its log[ and its <term> ({term})] from disk, but it had no <vote> saved"
+        )
     whom = "itself" if vote == me else naming.mention(vote)
     kept = tell(past, template, me=me, term=host.server.current_term, whom=whom)
     heard, later = past.first_after(("follows", me), event), UNSAID
     if heard >= 0:
         leader = past.as_of(heard).host(me).server.leader_id
-        template = "it heard from the <leader> {leader}{when}"
+        template = "it then heard from the <leader> ({leader}){when}"
         later = tell(past, template, heard, leader=leader, when=past.when(heard))
     return page(fact, UNSAID if host.unknown else kept, later, rule=RESTART)

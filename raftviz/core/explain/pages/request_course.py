@@ -6,7 +6,7 @@ from itertools import groupby
 
 import attrs
 
-from raftviz.core.explain.causes.blames import Blame, action_words, blamed_by
+from raftviz.core.explain.causes.blames import Blame, blamed_by, cause_words
 from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
@@ -94,15 +94,15 @@ class RequestCourse:
                 if unanswered.blamed or attempt.fate is not Fate.CRASHED:
                     return unanswered
         setback = Setback.LOST if attempt.is_stopped else Setback.NONE
-        subject, label = "{client}'s {request} to {server}", "{state}"
+        subject, label = "{client}'s {request} to {server}", "the {request} {verb}{state}"
         if attempt.concerns_response:
             subject = "{server}'s rejection" if attempt.agrees is False else "{server}'s response"
-            label = "its response {state}"
+            label = "the response {verb}{state}"
         if appended := self.entry_of(attempt):
             subject = "{server} appended {client}'s {request} as {index:entry}, but its response"
             if attempt.fate is Fate.ON_ITS_WAY:
                 subject = "{server} has responded to {client}'s {request}, and the result"
-            label = "appended as #{index}" + ", response {state}" * (
+            label = "appended as #{index}" + ", and the response {verb}{state}" * (
                 attempt.fate is not Fate.COUNTED
             )
             setback = Setback.UNANSWERED if attempt.is_stopped else setback
@@ -113,14 +113,14 @@ class RequestCourse:
         ending = ", but {server} is down" if is_futile else ""
         text = self.say(f"{subject} {verb}{{state}}{ending}.", state=state, **values)
         events = (attempt.ended, *attempt.events) if attempt.ended >= 0 else attempt.events
-        short = self.say(label, state=state, **values)
+        short = self.say(label, verb=verb, state=state, **values)
         return RequestFinding(text, events, attempt.blamed, "ask-again", short, setback)
 
     def _state(self, attempt: Exchange) -> tuple[str, Phrase]:
         """Return what became of an attempt's request or response, in two parts, such as “was ” and “lost at random”."""
         past, cause = self.past, ""
         if attempt.blamed:
-            cause = " because of {blame}"
+            cause = " {blame}"
         elif attempt.fate is Fate.CRASHED:
             cause = " because {server} had crashed"
         elif attempt.fate is Fate.LOST and not past.moment.history.is_recording:
@@ -129,14 +129,14 @@ class RequestCourse:
         if attempt.fate in (Fate.LOST, Fate.CRASHED):
             verb, state = "was ", "lost" if attempt.flight else "never sent"
         elif attempt.fate is Fate.ON_ITS_WAY:
-            verb, state = "is ", "held up" if attempt.blamed or attempt.waits else "on its way"
+            verb, state = "is ", "delayed" if attempt.blamed or attempt.waits else "on its way"
         elif attempt.fate is Fate.BEING_SAVED:
             verb, state = "is ", "waiting for the disk"
         elif attempt.fate is Fate.UNKNOWN:
-            verb, state = "is ", "not followed by the recording"
+            verb, state = "is ", "missing from the recording"
         else:
             verb, state = "has ", "arrived"
-        blame = action_words(past, *attempt.blamed)
+        blame = cause_words(past, *attempt.blamed)
         return verb, self.say(state + cause, blame=blame, server=attempt.receiver)
 
     def _rejection(self, attempt: Exchange) -> RequestFinding:
@@ -144,18 +144,20 @@ class RequestCourse:
         state = then.host(server).server
         start = then.last_change("status", server)
         has_restarted = start >= 0 and then.before(start).host(server).status is CRASHED
-        leader, label = state.leader_id, "rejected, no <leader> known"
+        leader, label = state.leader_id, "rejected, no known <leader>"
         if leader:
             named, label = then.host(leader), "redirected to {leader}"
-            template = "{client} asked the <follower> {server}, which named {leader} as the leader."
+            template = "{client} asked {server}, a <follower>, and was redirected to {leader}."
             if named.status is CRASHED or not isinstance(named.server.role, Leader):
-                template = "{server} still took {leader} for the <leader>, and sent {client} there."
+                template = (
+                    "{server} still thought {leader} was the <leader>, so it sent {client} there."
+                )
         elif isinstance(state.role, Candidate):
-            template = "{server} was a <candidate>, and rejected {client} without naming a leader."
+            template = "{server} was a <candidate>, so it rejected {client}'s {request} without naming a leader."
         elif has_restarted and then.last_change("role", server) <= start:
-            template = "{server} had restarted, knew no <leader> yet, and rejected {client}."
+            template = "{server} had restarted and didn't know of a <leader> yet, so it rejected {client}'s {request}."
         else:
-            template = "{server} knew no <leader>, and rejected {client}."
+            template = "{server} didn't know of a <leader>, so it rejected {client}'s {request}."
         return RequestFinding(
             self.say(template, server=server, leader=leader),
             (attempt.arrived, *attempt.events),
@@ -169,7 +171,7 @@ class RequestCourse:
         server, appended = attempt.receiver, self.entry_of(attempt)
         then = self.past.before(given_up) if given_up > attempt.arrived else self.past
         change = then.first_after(("role", server), attempt.arrived)
-        ending = "did not respond in time" if then.is_over else "has not responded yet"
+        ending = "didn't respond in time" if then.is_over else "hasn't responded yet"
         events, blamed, stopped = attempt.events, Blame(), NOTHING_SAID
         if change >= 0:
             was_leader = isinstance(then.before(change).host(server).server.role, Leader)
@@ -185,14 +187,14 @@ class RequestCourse:
                 stopped = summary.text
                 events, blamed = (*events, *summary.events), summary.blamed
         values = {"server": server, "index": index, "stopped": stopped}
-        template = f"{{server}} {has}, but {ending}"
+        template = f"{{server}} {has} but {ending}"
         if blamed:
-            template = "{server} could not <commit> {client}'s {request} as {index:entry} because of {blame}"
+            template = "{server} couldn't <commit> {client}'s {request} as {index:entry} {blame}"
         if appended and (deletion := deletion_of(self.past, appended)) >= 0:
-            template, events = f"{template}, and later deleted it", (*events, deletion)
+            template, events = f"{template}, and it later deleted the entry", (*events, deletion)
         elif attempt.fate is Fate.CRASHED:
-            template += ", and later crashed"
-        text = self.say(f"{template}.", blame=action_words(self.past, *blamed), **values)
+            template += ", and it later crashed"
+        text = self.say(f"{template}.", blame=cause_words(self.past, *blamed), **values)
         short = self.say(label + ", but {stopped}" * bool(stopped), **values)
         events, rule = (attempt.arrived, *events), "answer-committed" if appended else ""
         return RequestFinding(text, events, blamed, rule, short, Setback.UNANSWERED)
@@ -203,7 +205,7 @@ class RequestCourse:
         for (server, _), group in groupby(pairs, lambda it: (it[0].receiver, str(it[1].label))):
             attempts, found = zip(*group, strict=True)
             times = {1: "", 2: " twice"}.get(len(found), f" {len(found)} times")
-            template = "{client} asked {server}{times}: {label}"
+            template = "{client} tried {server}{times}: {label}"
             text = self.say(template, server=server, times=times, label=found[-1].label)
             events = attempts[0].sent, *(event for outcome in found for event in outcome.events)
             decides = any(outcome.events == told.events for outcome in found for told in deciding)
@@ -211,8 +213,8 @@ class RequestCourse:
         sender = self.past.record(self.attempts[-1].sent).after
         sent = sender.operation.attempts if isinstance(sender, Client) and sender.operation else 0
         if (omitted := sent - len(self.attempts)) > 0:
-            times = "once more" if omitted == 1 else f"{omitted:,} more times"
-            text = self.say("{client} asked {times}", times=times)
+            times = "one more time" if omitted == 1 else f"{omitted:,} more times"
+            text = self.say("{client} tried {times}", times=times)
             steps.append(WhyStep(text, (self.attempts[:2][-1].sent,)))
         for appended in self.entries:
             if (deletion := deletion_of(self.past, appended)) >= 0:

@@ -5,7 +5,13 @@ from itertools import chain, pairwise
 
 import attrs
 
-from raftviz.core.explain.causes.blames import Blame, action_words, blame_for_link, blamed_by
+from raftviz.core.explain.causes.blames import (
+    Blame,
+    action_words,
+    blame_for_link,
+    blamed_by,
+    cause_words,
+)
 from raftviz.core.explain.causes.fates import Exchange, Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, RollLine
@@ -36,7 +42,7 @@ class RollWording:
 
 
 VOTES = RollWording(
-    "<votes>", "<vote> request", "<voted> for {leader}", "<voted> for itself", "<vote>"
+    "<votes>", "<vote> request", "<voted> for {leader}", "<voted> for itself", "<vote>", "voted no"
 )
 PRE_VOTES = RollWording(
     "pre-<votes>", "pre-<vote> request", "would <vote> for {leader}", "would <vote> for itself"
@@ -49,7 +55,7 @@ HEARTBEATS = RollWording("", "<heartbeat>", "responded", refused="rejected the <
 def copies(index: int) -> RollWording:
     """Return the templates for a roll call of the copies of an entry."""
     stored = "stored {index:entry}"
-    return RollWording("", "copy", stored, stored, refused="rejected the message", index=index)
+    return RollWording("", "message", stored, stored, refused="rejected the message", index=index)
 
 
 @attrs.frozen
@@ -74,36 +80,43 @@ class WhyFragment:
 
 _WORDS = {
     "counted": ("{server} {agreed}", "{servers} {agreed}"),
-    "miscounted": ("{server} was counted wrongly", "{servers} {was} counted wrongly"),
+    "miscounted": ("{server} was wrongly counted", "{servers} {was} wrongly counted"),
     "counted somehow": ("{server} was counted", "{servers} {was} counted"),
-    "old vote": ("{server}'s <vote> of an earlier <term> was counted", "{leader} counted {messages} in the wrong <term>"),
-    "uncounted": ("{server} responded, but was not counted", "{servers} responded, but {was} not counted"),
+    "old vote": (
+        "{server}'s <vote> from an earlier <term> was counted",
+        "{leader} counted {messages} in the wrong <term>",
+    ),
+    "uncounted": ("{server} responded but wasn't counted", "{servers} responded but {was}n't counted"),
     "arrived": ("{server} received the {request}{when}", "{servers} received the {requests}"),
-    "refused": ("{server} {refused}", "{servers}{each} {refused}{because}"),
+    "refused": ("{server} {refused}", "{servers} {refused}{because}"),
     "lost": ("{about} was lost", "the network lost {messages}"),
     "down": ("{server} was down", "{servers} {was} down"),
     "sender down": ("{about} was lost", "{leader} was down"),
-    "unsent by crash": ("{about} was never sent", "a crash kept {messages} from being sent"),
-    "stopped sender": ("{leader} sent no more {request}s to {server}", "{leader} had stopped"),
+    "unsent by crash": ("{about} was never sent", "{messages} never went out because of a crash"),
+    "stopped sender": ("{leader} stopped sending {request}s to {server}", "{leader} had stopped"),
     "on its way": ("{about} {be} still on its way", "{messages} {are} still on {their} way"),
-    "doomed": ("{about} is on its way, but cannot arrive", "{messages} cannot arrive"),
-    "held": ("{about} {be} held up", "{messages} {are} held up"),
-    "saving": ("{about} {be} waiting for the disk", "{messages} {are} waiting for a disk"),
-    "ignored": ("{server} ignored the {request}", "{servers}{each} ignored the {request}{because}"),
+    "doomed": ("{about} is on its way but can't arrive", "{messages} can't arrive"),
+    "held": ("{about} {be} delayed", "{messages} {are} delayed"),
+    "saving": ("{about} {be} waiting for the disk", "{messages} {are} waiting for a disk write"),
+    "ignored": ("{server} ignored the {request}", "{servers} ignored the {request}{because}"),
     "ignored response": ("{about} was ignored", "{leader} ignored {messages}{because}"),
-    "unsent": ("{server}: no {request} was sent", "{leader} sent no {request} to {servers}"),
-    "unsent entry": ("{server}: {index:entry} was not sent", "{leader} {has} not sent {index:entry} to {servers}"),
-    "no more": ("{leader} sent no more {request}s to {server}", "{leader} no longer led, and sent no {request}s"),
-    "no move": ("{server}: no move delivered the {request}", "no move {has} delivered {messages}"),
-    "unknown": ("{server}: the recording does not tell", "the recording does not tell what became of {messages}"),
+    "unsent": ("No {request} was sent to {server}", "{leader} didn't send a {request} to {servers}"),
+    "unsent entry": ("{index:Entry} wasn't sent to {server}", "{leader} {has}n't sent {index:entry} to {servers}"),
+    "no more": (
+        "{leader} stopped sending {request}s to {server}",
+        "{leader} was no longer the leader, so it sent no {request}s",
+    ),
+    "no move": ("No move delivered the {request} to {server}", "no move {has} delivered {messages}"),
+    "unknown": ("{server}: not in the recording", "the recording doesn't show what happened to {messages}"),
 }  # fmt: skip
 """For each result of ``_situation``, the template of one server's line and that of a summary fragment."""
 
 _BLAMING = {
-    "doomed": "{blame} will stop {messages}",
+    "doomed": "{blame} will block {messages}",
+    "down": "{messages} never arrived {cause}",
     "unsent entry": "{blame} kept {leader} from sending {index:entry} to {servers}",
-    "unsent by crash": "{blame} kept {messages} from being sent",
-    "stopped sender": "{blame} stopped {leader}'s {request}s",
+    "unsent by crash": "{messages} never went out {cause}",
+    "stopped sender": "the {request}s stopped {after}",
     "on its way": "{messages} {are} on {their} way again after {blame}",
     "saving": "{messages} {are} waiting for a disk after {blame}",
 }
@@ -137,13 +150,14 @@ def line_of(
     text = _filled(past, _WORDS[_situation(past, line)][0], [line])
     cause = _reason(past, main) if main.fate in (Fate.REFUSED, Fate.IGNORED) else NOTHING_SAID
     if blamed:
-        template = "because of {blame}" if main.is_stopped else "sent again after {blame}"
+        template = "{because}" if main.is_stopped else "resent after {blame}"
         if not main.is_stopped and main.fate is Fate.NEVER_SENT:
-            template = "because {blame} left {leader} waiting for a response"
+            template = "because {leader} was still waiting for a response after {blame}"
         # What stopped an earlier request has not stopped this response, and vice versa.
         alike = (it.blamed for it in exchanges if it.concerns_response == main.concerns_response)
         blamed = blamed_by(alike) if main.blamed else blamed
-        cause = past.say(template, leader=main.sender, blame=action_words(past, *blamed))
+        blame, because = action_words(past, *blamed), cause_words(past, *blamed)
+        cause = past.say(template, leader=main.sender, blame=blame, because=because)
     elif cause:
         cause = say("<because> {cause}", cause=cause)
     elif _is_random(past, main):
@@ -159,7 +173,7 @@ def own_line(
         text = past.say("{server} " + wording.own, server=server, index=wording.index)
         return RollLine(server, Fate.COUNTED, text)
     is_saving = bool(past.host(server).disk.writes)
-    template = "{server} {be} still saving" if is_saving else "{server} has not counted itself"
+    template = "{server} {be} still saving" if is_saving else "{server} hasn't counted itself"
     text = past.say(template, server=server, be="was" if past.is_over else "is")
     is_needed = not count.is_reached and count.what is Counted.COPIES
     return RollLine(
@@ -168,7 +182,7 @@ def own_line(
 
 
 def sum_up(past: RunPast, roll_call: RollCall, most_words: int = 28) -> WhyFragment:
-    """Return the deciding lines as a fragment: “your partition at 404 ms stopped the vote requests to S1 and S2”.
+    """Return the deciding lines as a fragment: “your partition at 404 ms blocked the vote requests to S1 and S2”.
 
     Servers with the same fate and the same blamed actions are named together. A fragment with more than ``most_words`` is
     shortened: first the reasons for refusals and the earlier exchanges are omitted, then the times, and then its smallest
@@ -255,16 +269,19 @@ def _fragment(
     template = _WORDS[situation][1]
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
-        template = _BLAMING.get(situation if is_alone else "", "{blame} stopped {messages}")
+        template = _BLAMING.get(situation if is_alone else "", "{blame} blocked {messages}")
     reason = _reason(past, main)
+    if lines[1:] and str(reason).startswith("it "):
+        reason = Phrase(("each" + str(reason.parts[0]).removeprefix("it"), *reason.parts[1:]))
     is_named = len(blamed) == 1 and blamed == blamed_by(each.blamed for each in earlier)
     return _filled(
         past,
         template,
         lines,
         blame="it" if is_named else action_words(past, *blamed, has_times=has_times),
-        because=say(", <because> {reason}", reason=reason) if reason else "",
-        each=" each" if reason and lines[1:] else "",
+        cause=cause_words(past, *blamed, has_times=has_times),
+        after=cause_words(past, *blamed, link="when", has_times=has_times),
+        because=say(" <because> {reason}", reason=reason) if reason else "",
     )
 
 
@@ -341,10 +358,10 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
     for key in ("request", "agreed", "refused", "response"):
         values[key] = past.say(getattr(wording, key), **values)
     is_stored = main.agrees and (not wording.index or _has_stored(main, wording.index))
-    about = "{server}: the {request}"
+    about = "The {request} to {server}"
     if main.concerns_response:
         is_told = is_stored and wording.agreed != "responded" and main.response
-        about = "{server} {agreed}, but its response" if is_told else "{server}: its response"
+        about = "{server} {agreed}, but its response" if is_told else "{server}'s response"
     is_repeated = main.is_stopped and sum(each.is_stopped for each in line.exchanges) > 1
     values["s"] = "s" if is_many or is_repeated else ""
     messages = {
@@ -352,9 +369,8 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
         "from": "the {response}{s} from {servers}",
         "between": "the messages to and from {servers}",
     }[direction]
-    plural = "copies" if wording.index else wording.request + "s"
     whose = past.say("{leader}'s" if wording.request == HEARTBEATS.request else "the", **values)
-    requests = say(plural) if values["s"] else values["request"]
+    requests = say(wording.request + "s") if values["s"] else values["request"]
     values |= {"servers": servers, "whose": whose, "requests": requests}
     is_plural = bool(values["s"]) or direction == "between"
     was, are = ("were", "are") if is_plural else ("was", "is")

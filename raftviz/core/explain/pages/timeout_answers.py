@@ -4,7 +4,7 @@ from itertools import groupby, islice, takewhile
 
 import attrs
 
-from raftviz.core.explain.causes.blames import action_of, action_words, blame_for_stop
+from raftviz.core.explain.causes.blames import action_of, blame_for_stop, cause_words
 from raftviz.core.explain.causes.causality_index import CANDIDATE, PRE_CANDIDATE
 from raftviz.core.explain.causes.fates import Fate, exchange_of
 from raftviz.core.explain.causes.past import RunPast
@@ -26,7 +26,7 @@ from raftviz.raft.server import Follower
 _MOST_READ = 100
 """The number of heartbeats or actions after which a search gives up."""
 
-_UNRECORDED = "it received no <heartbeat> in time, as far as the recording tells"
+_UNRECORDED = "it didn't get a <heartbeat> in time, as far as the recording shows"
 
 
 def attempts(past: RunPast, server: int) -> list[int]:
@@ -63,7 +63,7 @@ def next_timeout(past: RunPast, server: int) -> Phrase:
     if past.is_over or not has_timer(past, server):
         return NOTHING_SAID
     when = past.moment.history.times.when("at", past.host(server).timer_us, 0)
-    template = "{me}'s election <timeout> expires{when}, unless its timer is reset before."
+    template = "{me}'s election <timeout> will expire{when} unless something resets its timer."
     return past.say(template, me=server, when=when)
 
 
@@ -82,7 +82,7 @@ def removal(past: RunPast, leader: int, server: int) -> WhyFragment:
     actions = islice(past.moment.branch.act_numbers(0, entry + 1), _MOST_READ)
     entry = next((at for at in actions if type(action_of(past.record(at))) is ChangeMembers), entry)
     owner = "your" if past.moment.is_by_user(max(entry, 0)) else "the"
-    template = "{owner} change of the members{when} removed {me}"
+    template = "{owner} membership change{when} removed {me}"
     told = tell(past, template, entry, owner=owner, when=past.when(entry), me=server)
     is_action = entry >= 0 and action_of(past.record(entry))
     return attrs.evolve(told, blamed=(entry,)) if is_action and server != leader else told
@@ -95,10 +95,10 @@ def timeout_cause(past: RunPast, event: int) -> tuple[WhyFragment, RollCall | No
     if asked := record.find(extensions.TAKE_OVER):
         return WhyFragment(split_reason(reason_title(asked))[1], (event,)), None
     if isinstance(record.event, ActionPerformed):
-        who = "you" if past.moment.is_by_user(event) else "an action"
-        return tell(past, "{who} made its election <timer> expire", event, who=who), None
+        who = "you" if past.moment.is_by_user(event) else "a scripted action"
+        return tell(past, "{who} forced its election <timer> to expire", event, who=who), None
     if not isinstance(then.host(me).server.role, Follower):
-        return tell(past, "it had not won in time"), election_roll_call(then, me)
+        return tell(past, "it hadn't won in time"), election_roll_call(then, me)
     if not isinstance(record.event, TimedOut) or past.moment.history.is_from_logs:
         return tell(past, _UNRECORDED), None
     leader = awaited_leader(then, me)
@@ -109,8 +109,8 @@ def _unknown_leader(past: RunPast, me: int) -> tuple[WhyFragment, RollCall | Non
     if running := leader_of(past.moment.state.hosts):
         sent = heartbeat_roll_call(past, running.id, me)
         if (missed := sum_up(past, sent, 16)).blamed:
-            return tell(past, "it knew of no <leader>, and {missed}", missed=missed), sent
-    return tell(past, "it knew of no <leader>, and no <heartbeat> reset its timer"), None
+            return tell(past, "it didn't know of a <leader> and {missed}", missed=missed), sent
+    return tell(past, "it didn't know of a <leader> and no <heartbeat> reset its timer"), None
 
 
 def _silence(past: RunPast, leader: int, me: int) -> tuple[WhyFragment, RollCall | None]:
@@ -123,16 +123,16 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[WhyFragment, RollCall
         return tell(past, _UNRECORDED), roll_call
     is_sent = main.request is not None
     if not (is_sent and main.ended > reset) and (removed := removal(past, leader, me)):
-        template = "{removed}, and {leader} sent it no more <heartbeats>"
+        template = "{removed} and {leader} stopped sending it <heartbeats>"
         return tell(past, template, removed=removed, leader=leader), None
     if has_timer(past, me) and main.arrived > reset:
-        template = "the <heartbeat> of {leader} did not reset its timer"
+        template = "{leader}'s <heartbeat> didn't reset its timer"
         is_rejected = past.record(main.arrived).has(why.REJECT_MISSING, why.REJECT_MISMATCH)
         if is_rejected and changed_rule(past, me):
             template = "it rejected {leader}'s request, and its changed rule didn't reset its timer"
         return tell(past, template, main.arrived, leader=leader), roll_call
     if main.fate is Fate.ARRIVED or (is_sent and 0 <= main.ended < reset):
-        template = "the next <heartbeat> of {leader} did not arrive in time"
+        template = "{leader}'s next <heartbeat> didn't arrive in time"
         return tell(past, template, leader=leader), None
     end = past.leader_until(leader)
     has_mattered = end >= 0 and not all(
@@ -140,8 +140,8 @@ def _silence(past: RunPast, leader: int, me: int) -> tuple[WhyFragment, RollCall
     )
     crash = blame_for_stop(past.as_of(end), leader) if has_mattered else ()
     if crash and main.fate is Fate.NEVER_SENT and not line.blamed:
-        template = "{crash} had ended its <heartbeats>"
-        ended = tell(past, template, end, crash=action_words(past, *crash))
+        template = "the <heartbeats> stopped {crash}"
+        ended = tell(past, template, end, crash=cause_words(past, *crash, link="when"))
         return attrs.evolve(ended, blamed=crash), roll_call
     if main.fate is Fate.NEVER_SENT and (running := leader_of(past.moment.state.hosts)):
         newer = heartbeat_roll_call(past, running.id, me)
@@ -155,12 +155,12 @@ def first_timeout(past: RunPast, server: int) -> WhyFragment:
         return UNSAID
     first, record = events[-1], past.record(events[-1])
     cause, missed = timeout_cause(past, first)
-    template = "{me} had timed out, <because> {cause}"
+    template = "{me} timed out <because> {cause}"
     if record.has(extensions.TAKE_OVER):
-        template = "{me} had started the <election>, <because> {cause}"
+        template = "{me} started the <election> <because> {cause}"
     elif not (missed or cause.events) and past.before(first).host(server).server.current_term == 0:
         rivals = past.index.facts.last(("Candidate", 1), first)
-        template = template if rivals else "{me} had been the first to start an <election>"
+        template = template if rivals else "{me} was the first to start an <election>"
     return tell(past, template, first, me=server, cause=cause)
 
 
@@ -172,14 +172,14 @@ def timed_out(past: RunPast, event: int) -> WhyAnswer:
         fact = WhyFragment(reason_title(started), (event,))
         return page(fact, first_timeout(then, me), rule=started.reason)
     cause, roll_call = timeout_cause(past, event)
-    host, template = then.host(me), "{me} timed out, <because> {cause}"
+    host, template = then.host(me), "{me} timed out <because> {cause}"
     if record.has(extensions.TAKE_OVER):
-        template = "{me} started it, <because> {cause}"
+        template = "{me} started the election <because> {cause}"
     more = UNSAID
     if roll_call and not isinstance(host.server.role, Follower):
         more = sum_up(then, roll_call)
     elif isinstance(record.event, TimedOut) and has_timer(then, me):
-        waited = "it had waited for its whole election <timeout> of {whole}"
+        waited = "it had waited for its full election <timeout> of {whole}"
         more = tell(past, waited, **_timer_words(then, me))
     because = record.find(extensions.ASK_PRE_VOTES, extensions.TAKE_OVER)
     rule = because.reason if because else why.START_ELECTION
@@ -195,11 +195,11 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
     if 0 <= reset < past.moment.count and (because := past.record(reset).find(*declined)):
         return page(WhyFragment(reason_title(because), (reset,)), rule=because.reason)
     if past.moment.network.is_whiteboard:
-        template = "on the whiteboard, no <timer> runs, so {me} times out only in a move"
+        template = "on the whiteboard, <timers> don't run, so it takes a move to make {me} time out"
         return page(tell(past, template, me=me), rule=why.START_ELECTION)
-    waiting = tell(past, "{me}'s election <timeout> has not expired yet", me=me)
+    waiting = tell(past, "{me}'s election <timeout> hasn't expired yet", me=me)
     if has_timer(past, me):
-        template = "only {passed} of {me}'s election <timeout> of {whole} have passed"
+        template = "{me} is only {passed} into its {whole} election <timeout>"
         waiting = tell(past, template, reset, me=me, **_timer_words(past, me))
     if not leader:
         return page(waiting, rule=why.START_ELECTION, what_follows=next_timeout(past, me))
@@ -212,12 +212,12 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
     if is_open and is_reset and line.fate is Fate.ARRIVED and not removal(past, leader, me):
         answered = heartbeat_roll_call(past, leader, me, with_responses=True)
         template = (
-            "the <heartbeats> of {leader} still reach {me}, and each resets its election <timer>"
+            "{leader}'s <heartbeats> still reach {me}, and each one resets its election <timer>"
         )
         arriving = tell(past, template, reset, leader=leader, me=me)
-        template = "{lost}, but the <timer> does not depend on responses"
+        template = "{lost}, but responses don't affect the <timer>"
         if past.moment.network.is_cut(me, leader):
-            template = "{lost}, but only this direction is blocked"
+            template = "{lost}, but the other direction still works"
         lost = tell(past, template, lost=_stopped(past, answered))
         return page(arriving, lost, rule=rule, roll_call=answered if lost else sent)
     earlier = UNSAID
@@ -263,7 +263,7 @@ def survived_gap(past: RunPast, me: int, heard: int) -> WhyAnswer:
     """Say why a follower did not time out before it heard its leader again in the event ``heard``."""
     then, leader = past.before(heard), past.as_of(heard).host(me).server.leader_id
     host, roll_call = then.host(me), heartbeat_roll_call(then, leader, me)
-    template = "{me} heard {leader} again after {passed}, which was less than its election <timeout> of {whole}"
+    template = "{me} heard from {leader} again after {passed}, before its {whole} election <timeout> expired"
     timer = _timer_words(then, me)
     gap = tell(past, template, heard, host.timer_cause, me=me, leader=leader, **timer)
     return page(gap, sum_up(then, roll_call), rule=why.HEAR_HEARTBEAT, roll_call=roll_call)

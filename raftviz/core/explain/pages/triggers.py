@@ -2,7 +2,13 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.causes.blames import action_of, action_words, blame_for, blame_for_stop
+from raftviz.core.explain.causes.blames import (
+    action_of,
+    action_words,
+    blame_for,
+    blame_for_stop,
+    cause_words,
+)
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import WhySentence
 from raftviz.core.explain.wordings.event_text import event_sentence, message_description
@@ -22,10 +28,12 @@ def triggers_of(past: RunPast, number: int) -> Iterator[WhySentence]:
         case Wrote() if cause:
             began = past.record(record.cause)
             if action_of(began):
-                text = say("The write began with {action}.", action=action_words(past, *cause))
+                text = say(
+                    "The write was triggered by {action}.", action=action_words(past, *cause)
+                )
             else:
                 text = say(
-                    "The write began when {fact}.", fact=event_sentence(began, naming).clause
+                    "The write started when {fact}.", fact=event_sentence(began, naming).clause
                 )
             yield WhySentence(text, cause)
         case TimedOut() | Woke() | Applied():
@@ -42,7 +50,7 @@ def blamed_for_event(past: RunPast, number: int) -> tuple[int, ...]:
 
 def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySentence]:
     if blamed := blamed_for_event(past, number):
-        text = say("The message was stopped by {actions}.", actions=action_words(past, *blamed))
+        text = say("The message didn't get through {cause}.", cause=cause_words(past, *blamed))
         yield WhySentence(text, blamed)
     sent = decision_of(past.moment, flight)
     sent = sent if sent >= 0 else past.record(number).cause
@@ -52,5 +60,5 @@ def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySente
     changes = past.index.facts.backwards(("changed in flight", flight.id), number)
     actions = sorted(at for at, _ in changes if action_of(past.record(at)))
     if actions and not blamed:
-        text = say("Its way was changed by {actions}.", actions=action_words(past, *actions))
+        text = say("Its delivery was affected by {actions}.", actions=action_words(past, *actions))
         yield WhySentence(text, (*actions,))

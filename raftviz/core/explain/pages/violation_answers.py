@@ -23,7 +23,7 @@ from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.raft.sentences import Phrase, paragraph, say
 
 _PROVEN_SAFE = say(
-    "This property only restates a rule of Raft. The changed rules are proven safe for this cluster."
+    "This property just restates one of Raft's rules. The changed rules have been proven safe for this cluster."
 )
 
 _FORGOTTEN = Kind.LOST_VOTE, Kind.LOST_TERM, Kind.LOST_ENTRIES
@@ -32,7 +32,7 @@ _FORGOTTEN = Kind.LOST_VOTE, Kind.LOST_TERM, Kind.LOST_ENTRIES
 def violation_question(moment: Moment, violation: Violation) -> Phrase:
     """Return the title of a violation's page."""
     if violation.is_difference:
-        return say("Why does this run differ from Raft?")
+        return say("Why is this run different from Raft?")
     if moment.names_properties:
         return say("Why is {title} violated?", title=violation.property.title)
     return say("Why is this guarantee violated?")

@@ -61,7 +61,7 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     count = roll_call.count if roll_call and record.has(why.WIN_ELECTION) else None
     if count is None:
         because = record.find(why.WIN_ELECTION, why.STAY_LEADER, APPOINTED)
-        untold = tell(past, "the recording does not tell who <voted> for {me}", event, me=me)
+        untold = tell(past, "the recording doesn't show who <voted> for {me}", event, me=me)
         fact = WhyFragment(reason_title(because), (event,)) if because else untold
         return page(
             fact, changed_rule(then, me), rule=because.reason if because else why.WIN_ELECTION
@@ -70,10 +70,13 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     refusers = {it.receiver for it in vote_requests(roll_call) if it.agrees is False} & {*others}
     template = "{voters} <voted> for {me}" if others else "{me} counted only its own <vote>"
     if refusers:
-        others, template = [*refusers], "{me} counted a refusal of {voters} as a <vote>"
+        others, template = (
+            [*refusers],
+            "{voters} voted no, but {me} counted that as a <vote> in its favor",
+        )
     elif count.is_plain and count.is_reached and others:
-        own = " with its own" if me in count.agreed else ""
-        template += f", so{own} it had the {{needed}} votes that it needed"
+        own = ", counting its own" if me in count.agreed else ""
+        template += f", which gave it the {{needed}} votes it needed{own}"
     fact = tell(
         past, template, event, me=me, voters=naming.mentions(others), needed=count.needed_text
     )
@@ -99,7 +102,7 @@ def _stale_vote(past: RunPast, me: int, term: int) -> WhyFragment:
         because = past.record(event).find(why.COUNT_VOTE, why.WIN_ELECTION)
         values = because.values if because else {}
         if (values.get("me"), values.get("term")) == (me, term) and "their_term" in values:
-            template = "the <vote> of {other} was from the earlier <term> {old}"
+            template = "{other}'s <vote> was from an earlier <term> ({old})"
             return tell(past, template, event, other=values["other"], old=values["their_term"])
     return UNSAID
 
@@ -109,7 +112,7 @@ def _repeated_votes(past: RunPast, me: int, count: QuorumCount) -> WhyFragment:
     voters = {voter for group in count.groups for voter in group.repeated}
     if not voters or hides_rules(past.moment):
         return UNSAID
-    template = "{me} counted a <vote> of {voters} more than once"
+    template = "{me} counted {voters} more than once in the <vote>"
     return tell(past, template, me=me, voters=past.moment.naming.mentions(voters))
 
 
@@ -119,27 +122,28 @@ def _deposed(past: RunPast, me: int, term: int) -> WhyFragment:
         end = past.leader_until(server)
         because = past.record(end).find(why.STEP_DOWN) if end >= 0 else None
         if because and (because.values.get("other"), because.values.get("term")) == (me, term):
-            return tell(past, "its higher <term> made {leader} step down", end, leader=server)
+            return tell(
+                past, "{me}'s higher <term> forced {leader} to step down", end, me=me, leader=server
+            )
     return UNSAID
 
 
 def _tally(past: RunPast, me: int, roll_call: RollCall, *, is_over: bool) -> WhyFragment:
     count = roll_call.count
     if count is None:
-        return tell(past, "the recording does not tell which <votes> {me} counted", me=me)
-    template = "{me} {has} only {agreed} of the {needed} {noun} that it {needs}"
+        return tell(past, "the recording doesn't show which <votes> {me} counted", me=me)
+    template = "{me} {has} only {agreed} of the {needed} {noun} it {needs}"
     if not count.is_plain or count.is_reached:
-        template = "{me} {has} the {noun} of {voters}, and {has_not} won with them"
+        template = "{me} {has} {noun} from {voters} but {has}n't won"
         if count.agreed == (me,):
-            template = "{me} {has} only its own <vote>, and {has_not} won with it"
+            template = "{me} {has} only its own <vote> and {has}n't won"
     elif count.members.outgoing:
-        template = "{me} {has} only the {noun} of {voters}, but {needs} {needed} voters"
+        template = "{me} {has} {noun} only from {voters} but {needs} {needed} voters"
     return tell(
         past,
         template,
         me=me,
         has="had" if is_over else "has",
-        has_not="had not" if is_over else "has not",
         needs="needed" if is_over else "needs",
         agreed=len(count.agreed),
         needed=count.needed_text,
@@ -188,7 +192,7 @@ def _wrong_refusals(past: RunPast, roll_call: RollCall) -> WhyFragment:
     if not wrong:
         return UNSAID
     is_repeat = all(line.exchanges[0].agrees for line in lines if line.server in wrong)
-    request = "repeated request" if is_repeat else "request"
+    request = "duplicate request" if is_repeat else "request"
     template = "Raft would have granted the {request} that {voters} refused"
     voters = past.moment.naming.mentions(wrong)
     return tell(past, template, *wrong.values(), request=request, voters=voters)
@@ -206,21 +210,23 @@ def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> WhyFragment:
             for it in roll_call.lines
         )
         others = sum_up(past, attrs.evolve(roll_call, lines=tuple(lines)), 20)
-        template = "{voters} already <voted> for another <candidate>"
+        template = "{voters} had already <voted> for another <candidate>"
         voted = tell(past, template, *taken.values(), voters=past.moment.naming.mentions(taken))
-        return tell(past, "{others}, and {voted}", others=others, voted=voted) or voted
+        return tell(past, "{others}, while {voted}", others=others, voted=voted) or voted
     summary = sum_up(past, roll_call)
     if me in candidates(past) and any(line.fate is Fate.ON_ITS_WAY for line in roll_call.lines):
         then, previous = _previous(past, me)
         earlier = sum_up(then, previous, 26) if previous else UNSAID
         if {*earlier.blamed} - {*summary.blamed}:
-            return tell(past, "in its previous attempt, {earlier}", earlier=earlier)
+            return tell(past, "on its previous try, {earlier}", earlier=earlier)
     return summary
 
 
 def _crashed_count(past: RunPast, roll_call: RollCall) -> WhyFragment:
     is_down = any(line.fate is Fate.CRASHED and line.decides for line in roll_call.lines)
-    return tell(past, "crashed <servers> still count as members") if is_down else UNSAID
+    return (
+        tell(past, "crashed <servers> still count as members of the cluster") if is_down else UNSAID
+    )
 
 
 def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
@@ -262,7 +268,9 @@ def _unaware_leader(past: RunPast, me: int) -> WhyFragment:
     term = past.host(me).server.current_term
     for leader in leaders(past)[-1:]:
         if past.host(leader).server.current_term < term:
-            template = "{leader} stays the <leader> until it learns of <term> {term}"
+            template = (
+                "{leader} will keep acting as the <leader> until it hears about <term> {term}"
+            )
             return tell(past, template, leader=leader, term=term)
     return UNSAID
 
@@ -275,12 +283,14 @@ def _ending(past: RunPast, me: int, end: int) -> WhyFragment:
     if not isinstance(happened, Delivered):
         is_retry = me in candidates(past.as_of(end))
         return tell(past, "then {me} timed out", end, me=me) if is_retry else UNSAID
-    template = "then it heard from the <leader> {other}"
+    template = "then {me} heard from the <leader>, {other}"
     if not host.server.leader_id:
-        template = "then it learned of a higher <term> from {other}"
+        template = "then {me} saw a higher <term> from {other}"
     elif host.server.current_term == past.before(end).host(me).server.current_term:
-        template = "it gave up when it heard from the winner {other}, but kept its <vote>"
-    return tell(past, template, end, other=happened.flight.source)
+        template = (
+            "{me} gave up when it heard from the winner, {other}, but didn't change its <vote>"
+        )
+    return tell(past, template, end, me=me, other=happened.flight.source)
 
 
 def rising_term(past: RunPast, me: int) -> WhyAnswer:
@@ -295,7 +305,9 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
         lines = tuple(lost.get(line.server, line) for line in roll_call.lines)
         if prevents_majority(roll_call.count, lines):
             roll_call = without_idle_causes(attrs.evolve(roll_call, lines=lines))
-    template = "{me} wins no <election>, and each timeout starts another in a higher <term>"
+    template = (
+        "{me} keeps failing to win, and each timeout starts a new <election> with a higher <term>"
+    )
     return page(
         tell(past, template, attempts(past, me)[0], me=me),
         timing_cause(past),
@@ -318,8 +330,11 @@ def no_leader(past: RunPast) -> WhyAnswer:
 
     me = max(calls, key=promise)
     tally = _tally(past, me, calls[me], is_over=False)
-    template = "no <candidate> has won: {tally}" if len(calls) > 1 else "the <candidate> {tally}"
-    fact = tell(past, template, tally=tally) if calls[me].count else tally
+    fact = (
+        tell(past, "no <candidate> has won yet, and {tally}", tally=tally)
+        if calls[me].count
+        else tally
+    )
     if timing := timing_cause(past):
         return page(fact, timing, _last_leader(past), rule=why.START_ELECTION, roll_call=calls[me])
     wrong = _wrong_refusals(past, calls[me])
@@ -350,9 +365,9 @@ def _last_leader(past: RunPast, room: int = MOST_WORDS) -> WhyFragment:
         began = candidates_of(past.as_of(end), host.server.current_term).get(other, -1)
         terms = ["{other}'s higher <term>"]
         if began >= 0 and past.network_after(began).is_cut(leader, other):
-            terms.insert(0, "the higher <term> that {other} reached while cut off")
+            terms.insert(0, "the higher <term> {other} had reached while cut off")
         for term in terms:
-            template = "the <leader> {leader} stepped down for " + term
+            template = "the <leader>, {leader}, stepped down when it saw " + term
             if word_count(told := tell(past, template, end, leader=leader, other=other)) <= room:
                 return told
     did = {Status.UP: "stepped down", Status.PAUSED: "was paused"}.get(
@@ -366,12 +381,13 @@ def _no_election(past: RunPast) -> WhyAnswer:
     running = [host for host in past.moment.state.hosts.values() if host.is_up]
     if not running:
         return page(tell(past, "no server is running"), _last_leader(past), rule=why.START_ELECTION)
-    waiting = "a <follower> starts one only when its election <timeout> expires"
+    waiting = "a <follower> only starts an election when its <timeout> expires"
     if past.moment.network.is_whiteboard:
-        waiting = "on the whiteboard, only a move starts one"
-    fact = tell(past, "{ended}, and no <election> is running", ended=_last_leader(past))
+        waiting = "on the whiteboard, it takes a move to start an election"
+    fact = tell(past, "{ended}, and there's no <election> in progress", ended=_last_leader(past))
     return page(
-        fact or tell(past, "all <servers> begin as <followers>, and no election is running"),
+        fact
+        or tell(past, "all <servers> start as <followers>, and there's no election in progress"),
         timing_cause(past) or tell(past, waiting),
         rule=why.START_ELECTION,
         what_follows=next_timeout(past, min(running, key=lambda host: host.timer_us).id),
@@ -382,9 +398,9 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     """Say why a server voted for itself or for another candidate, and not for the winner."""
     state, vote = past.host(me).server, past.last_change("vote", me)
     whom = "itself" if state.voted_for == me else past.moment.naming.mention(state.voted_for)
-    template = "{me} had <voted> for {whom}{when}"
+    template = "{me} <voted> for {whom}{when}"
     if state.voted_for == me:
-        template = "{me} had started its own <election>{when}, and <voted> for itself"
+        template = "{me} started its own <election>{when} and <voted> for itself"
     asked = exchanges_between(past, leader, me, 0, (RequestVoteRequest,))
     arrivals = (
         it.arrived
@@ -393,7 +409,7 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     )
     arrived = min((at for at in arrivals if at >= 0), default=-1)
     if arrived > vote:
-        template += " before {leader}'s request arrived{later}"
+        template += ", before {leader}'s request arrived{later}"
     roll_call = election_roll_call(past, leader, state.current_term)
     count = roll_call.count if roll_call else None
     voters = [voter for voter in count.agreed if voter != leader] if count else []
@@ -401,8 +417,10 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     times = {"when": past.when(vote), "later": past.when(arrived)}
     return page(
         tell(past, template, vote, arrived, me=me, whom=whom, leader=leader, **times),
-        tell(past, "a <vote> stays on the disk for its whole <term>, even through a crash"),
-        tell(past, "{leader} won with {names}", leader=leader, names=names) if voters else UNSAID,
+        tell(past, "a <vote> is saved to disk and lasts for the whole <term>, even after a crash"),
+        tell(past, "{leader} won with the help of {names}", leader=leader, names=names)
+        if voters
+        else UNSAID,
         rule=why.REFUSE_VOTE_ALREADY_VOTED,
         roll_call=roll_call,
     )

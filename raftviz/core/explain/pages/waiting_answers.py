@@ -30,7 +30,7 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
     findings: list[RequestFinding | None] = [*(_uncommitted(course) or _pending_read(course))]
     has_timeout = client.retries and client.wake_us < NEVER and not moment.network.is_whiteboard
     is_idle = not (has_timeout or moment.history.is_recording)
-    idle = RequestFinding(course.say("{client} does not ask again until you say so."))
+    idle = RequestFinding(course.say("{client} won't retry until you say so."))
     attempt = course.attempts[-1]
     appended = course.entry_of(attempt)
     if is_idle and last.rule == clients.RETRY.rule:
@@ -63,7 +63,7 @@ def waiting_answer(course: RequestCourse, client: Client, title: Phrase) -> WhyA
         retrying, _ = clients.time_out(client, settings.servers, client.wake_us, settings)
         assert retrying.operation is not None
         when = moment.history.times.when("at", client.wake_us, 0)
-        template = "If no response arrives, {client} asks {server}{when}."
+        template = "If there's no response, {client} will try {server}{when}."
         what_follows = course.say(template, server=retrying.operation.asked, when=when)
     return attrs.evolve(page, what_follows=what_follows, idle_client=client.id if is_idle else 0)
 
@@ -75,11 +75,13 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
         return []
     leader, index = appended.leader, appended.entry.index
     roll_call = copies_roll_call(past, leader, index)
-    count, template = roll_call.count if roll_call else None, "has not <committed> it yet"
+    count, template = roll_call.count if roll_call else None, "hasn't <committed> it yet"
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
         have, need = len(count.agreed), count.needed_text
         template = (
-            f"has counted only {have} of the {need} copies for a <commit>" if have else template
+            f"has counted only {have} of the {need} copies it needs to <commit>"
+            if have
+            else template
         )
     start, other = "{leader} appended {client}'s", 0
     if course.outcomes[1:] and course.outcomes[-2].setback is Setback.REDIRECTED:
@@ -88,8 +90,11 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
             past.before(asked.arrived).host(asked.receiver).server.leader_id == leader
             and course.attempts[-1].arrived == appended.event
         ):
-            start, other = "{other} sent {client} to {leader}, which appended the", asked.receiver
-    template = f"{start} {{request}} as {{index:entry}}, but {template}."
+            start, other = (
+                "{other} redirected {client} to {leader}, which appended the",
+                asked.receiver,
+            )
+    template = f"{start} {{request}} as {{index:entry}} but {template}."
     text = course.say(template, leader=leader, index=index, other=other)
     events = (appended.event, *(course.outcomes[-2].events if other else ()))
     return with_summary(
@@ -110,7 +115,7 @@ def _replacement(course: RequestCourse) -> RequestFinding | None:
     winner = past.as_of(win).host(leader).server
     if win < 0 or winner.log.term_at(entry.index) == entry.term:
         return None
-    template = "{leader} won <term> {term} without the {request}, and {leader}'s conflicting entry replaced it."
+    template = "{leader} won <term> {term} without the {request} and overwrote it with a conflicting entry."
     text = course.say(template, leader=leader, term=winner.current_term)
     return RequestFinding(text, (deletion, win), rule=why.REPLACE_ENTRIES.rule)
 
@@ -119,7 +124,9 @@ def _unknown_commit(course: RequestCourse) -> RequestFinding | None:
     """Say that the request is committed, if it is."""
     for appended in course.entries:
         if (commit := commit_of(course.past, appended)) >= 0:
-            template = "The {request} is <committed> as {index:entry}, but {client} does not know."
+            template = (
+                "The {request} is <committed> as {index:entry}, but {client} doesn't know that."
+            )
             return RequestFinding(course.say(template, index=appended.entry.index), (commit,))
     return None
 
@@ -133,20 +140,16 @@ def _pending_read(course: RequestCourse) -> list[RequestFinding]:
         return []
     if isinstance(role, Leader) and any(read.command == command for read in role.tasks.reads):
         roll_call, rule = read_roll_call(past, server), extensions.CONFIRM_LEADER.rule
-        template = (
-            "{server} answers the read only after enough <servers> confirm that it still leads."
-        )
+        template = "{server} won't answer the read until enough <servers> confirm that it's still the leader."
         if roll_call and roll_call.count and roll_call.count.is_reached:
-            template = "{server} answers the read only after its state machine is up to date."
+            template = "{server} won't answer the read until its state machine is up to date."
             roll_call = None
     elif isinstance(role, Follower) and (own := [it for it in role.reads if it.command == command]):
         rule = extensions.ASK_READ_INDEX.rule
-        template = (
-            "{server} answers the read only after the <leader> has told it what is committed."
-        )
+        template = "{server} won't answer the read until the <leader> tells it what's committed."
         if own[0].index is not None:
             text = course.say(
-                "{server} answers the read only after it has applied {index:entry}.",
+                "{server} won't answer the read until it has applied {index:entry}.",
                 server=server,
                 index=own[0].index,
             )
@@ -156,7 +159,7 @@ def _pending_read(course: RequestCourse) -> list[RequestFinding]:
             return []
         rule, template = (
             held.reason.rule,
-            "{server} holds the {request} while it hands over its <leadership>.",
+            "{server} is holding the {request} while it transfers <leadership>.",
         )
     else:
         return []
@@ -181,7 +184,7 @@ def _choice_of_server(course: RequestCourse) -> RequestFinding | None:
         and sender.retries
         and not sender.leader
     ):
-        template = "{other} had named {server} as the <leader>, and {server} was also next in turn."
+        template = "{other} had said {server} was the <leader>, and {server} was the next server to try anyway."
         other = attempts[others[-1]].receiver
         if server == other % len(past.moment.servers) + 1:
             return attrs.evolve(hint, text=course.say(template, other=other, server=server))

@@ -24,20 +24,20 @@ from raftviz.core.sim.quorum_counts import Counted, would_suffice
 from raftviz.raft.server import Leader, Server
 from raftviz.system.word_lists import listed
 
-REJECTED = "{clients} {wait}, because {server} was not the leader and rejected the {request}."
-HAS_CRASHED = "{clients} {wait} at {server}, which has crashed."
-IS_PAUSED = "{clients} {wait} at {server}, which is paused."
-DISK_FULL = "{clients} {wait} at {server}, whose disk is full."
-CUT_OFF = "{clients} {wait} at {server}, which reaches too few servers."
-UNHEARD = "{clients} {wait} at {server}, which hears from too few servers."
-DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
-DELETED = "{clients} {wait} at {server}, whose log no longer contains the {request}."
-HELD = "{clients} {wait} at {server}, because a message is held."
-LOST = "{clients} {wait} at {server}, because the {request} {was} lost."
-RESTARTED = "{clients} {wait} at {server}, which crashed before it could respond."
-STEPPED_DOWN = "{clients} {wait} at {server}, which stepped down before it could respond."
-RESPONSE_LOST = "{clients} {wait}, because the response from {server} was lost."
-OVERDUE = "{clients} {wait} at {server}, which has not responded yet."
+REJECTED = "{clients} {wait} because {server} wasn't the leader and rejected the {request}."
+HAS_CRASHED = "{clients} {wait} on {server}, which has crashed."
+IS_PAUSED = "{clients} {wait} on {server}, which is paused."
+DISK_FULL = "{clients} {wait} on {server}, whose disk is full."
+CUT_OFF = "{clients} {wait} on {server}, which can't reach enough servers."
+UNHEARD = "{clients} {wait} on {server}, which isn't hearing from enough servers."
+DEPOSED = "{clients} {wait} on {server}, which is no longer the leader."
+DELETED = "{clients} {wait} on {server}, which no longer has the {request} in its log."
+HELD = "{clients} {wait} on {server} because a message is being held."
+LOST = "{clients} {wait} on {server} because the {request} {was} lost."
+RESTARTED = "{clients} {wait} on {server}, which crashed before it could respond."
+STEPPED_DOWN = "{clients} {wait} on {server}, which stepped down before it could respond."
+RESPONSE_LOST = "{clients} {wait} because {server}'s response was lost."
+OVERDUE = "{clients} {wait} on {server}, which hasn't responded yet."
 
 _progress = attrgetter("current_term", "log.last_index", "log.last_term")
 
@@ -70,7 +70,7 @@ def waiting_reasons(moment: Moment, clients: Iterable[Client] | None = None) -> 
     return " ".join(
         reason.format(
             clients=listed(names) if len(names) <= _MOST_NAMES else f"{len(names)} clients",
-            wait="wait" if names[1:] else "waits",
+            wait="are waiting" if names[1:] else "is waiting",
             was="were" if names[1:] else "was",
             request="requests" if names[1:] else "request",
             server=name(server),

@@ -109,17 +109,21 @@ def _earlier_lines(moment: Moment, count: int) -> Iterator[str]:
         return
     branch, naming = moment.branch, moment.naming
     actions = sorted(branch.act_numbers(0, count))
-    yield f"The run is shortened: its first {count:,} events are left out."
+    yield f"To keep this short, the first {count:,} events are left out."
     if actions:
         kept = actions[-_MOST_EARLIER_ACTIONS:]
-        yield "These were their actions:" if kept == actions else "These were their last actions:"
+        yield (
+            "They included these actions:"
+            if kept == actions
+            else "These were the last actions among them:"
+        )
         for number in kept:
             record = branch[number]
             yield f"{time_label(moment, number, record.time_us)}: {event_sentence(record, naming)}"
     for host in hosts_at(moment_after(moment, count)).values():
         is_known = host.unknown.isdisjoint(("role", "current_term"))
         if is_known and host.is_up and isinstance(host.server.role, Leader):
-            yield f"After them, {naming.name(host.id)} was the leader of term {host.server.current_term}."
+            yield f"At that point, {naming.name(host.id)} was the leader of term {host.server.current_term}."
     yield "Later events:"
 
 
@@ -231,7 +235,7 @@ def _clause(change: Change, moment: Moment) -> EventClause | None:
         return None
     if change.kind is ChangeKind.WIN and change.counted:
         voters = moment.naming.mentions(change.counted)
-        return words.worded("{me} won term {term} with the votes of {voters}", voters=voters)
+        return words.worded("{me} won term {term} with votes from {voters}", voters=voters)
     if clause := words.clause:
         return finished(words.with_reason) if change.kind in _WITHOUT_PLURAL else clause
     return finished(reason_title(replace(because, naming=moment.naming))) if because else None
@@ -263,4 +267,4 @@ def _silence(moment: Moment, number: int) -> list[EventClause]:
     if "timer" in host.unknown or not _has_time(moment, number):
         return []
     silence = duration_words(record.time_us - host.timer_from_us)
-    return [finished(f"Its timer had run for {silence}.")]
+    return [finished(f"Its timer had been running for {silence}.")]

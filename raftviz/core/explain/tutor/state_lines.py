@@ -52,19 +52,19 @@ def setting_lines(moment: Moment) -> list[str]:
     members = settings.configuration.members
     lines = [f"Servers: {naming.names(frozenset(moment.servers))}."]
     if len(members) < len(moment.servers):
-        lines.append(f"First members: {naming.names(frozenset(members))}.")
+        lines.append(f"Initial members: {naming.names(frozenset(members))}.")
     timing = {
         "election_timeout_us": f"Election timeout: {span_words(own.election_timeout_us)}.",
         "heartbeat_us": f"Heartbeat interval: {ms_words(own.heartbeat_us)}.",
         "disk_us": f"Disk write: {span_words(own.disk_us)}.",
         "client_timeout_us": f"Client timeout: {ms_words(settings.client_timeout_us)}.",
-        "latency_us": f"Network, also for clients: {value_words('quality', network.quality, naming)}.",
+        "latency_us": f"Network (including clients): {value_words('quality', network.quality, naming)}.",
     }
     lines += (
         line for name, line in timing.items() if name not in untold and not network.is_whiteboard
     )
     if settings.drift:
-        lines.append(f"Clocks can be up to {settings.drift:.0%} too fast or too slow.")
+        lines.append(f"Clocks can run up to {settings.drift:.0%} fast or slow.")
     options = [
         setting_words(field.name, value)
         for field in attrs.fields(Options)
@@ -75,14 +75,14 @@ def setting_lines(moment: Moment) -> list[str]:
     if options:
         lines.append(f"Options: {', '.join(options)}.")
     if not own.options.no_op:
-        lines.append("A new leader does not append a no-op.")
+        lines.append("A new leader doesn't append a no-op.")
     for server in moment.servers:
         if found := [it.words for it in differences_at(moment, server) if not it.is_bug]:
-            lines.append(f"{naming.name(server)} differs: {'; '.join(found)}.")
+            lines.append(f"{naming.name(server)} is set up differently: {'; '.join(found)}.")
     if bugs := bug_sentence(moment):
         lines.append(bugs)
     elif not history.is_recording:
-        lines.append("No bug is enabled.")
+        lines.append("No bugs are enabled.")
     return lines
 
 
@@ -115,7 +115,7 @@ def _server_line(host: Host, moment: Moment) -> str:
     parts = [] if host.is_up or "status" in host.unknown else [host.status_word]
     names, votes = [*_FIELDS], "pre-votes" if isinstance(server.role, PreCandidate) else "votes"
     if host.status is CRASHED:
-        parts.append("has lost its memory and keeps only its disk")
+        parts.append("lost everything that wasn't on disk")
         names = []
         if "durable" not in host.unknown:
             disk = host.disk.durable
@@ -154,7 +154,7 @@ def _log_lines(moment: Moment) -> Iterator[str]:
             log = host.disk.durable.log if is_crashed else host.server.log
             owners.setdefault(_log_words(log, moment.naming), set()).add(host.id)
     for words, servers in owners.items():
-        yield f"Log of {moment.naming.names(frozenset(servers))}: {words}."
+        yield f"Log on {moment.naming.names(frozenset(servers))}: {words}."
 
 
 def _log_words(log: Log, naming: Naming) -> str:
@@ -179,7 +179,7 @@ def _network_lines(moment: Moment) -> Iterator[str]:
     for source, cut in targets.items():
         yield f"Cut: from {naming.name(source)} to {naming.names(frozenset(cut))}."
     if not (network.groups or network.cuts or moment.history.is_recording):
-        yield "No link is cut."
+        yield "No links are cut."
 
 
 def _flight_lines(moment: Moment) -> Iterator[str]:
@@ -203,11 +203,11 @@ def _client_line(client: Client, moment: Moment) -> str:
     name, operation = moment.naming.name(client.id), client.operation
     if operation is None:
         result = f" The last response was “{client.last_result}”." if client.last_result else ""
-        return f"{name} waits for nothing.{result}"
+        return f"{name} isn't waiting for anything.{result}"
     request, server = named_command(operation.command.text), moment.naming.name(operation.asked)
-    line = f"{name} waits for the result of {request}, last sent to {server}."
+    line = f"{name} is waiting for the result of {request}, last sent to {server}."
     if moment.history.is_recording:
         return line
     if operation.waits or client.wake_us >= NEVER:
-        return f"{line} {name} asks again only when I say so."
-    return f"{line} Without a response, {name} asks again {_from_now(client.wake_us, moment)}."
+        return f"{line} {name} won't retry until I say so."
+    return f"{line} If there's no response, {name} will retry {_from_now(client.wake_us, moment)}."

@@ -18,9 +18,10 @@ _OPENING = (
     "This is a run of the Raft consensus algorithm, copied from raftviz.",
 )
 _WHITEBOARD = (
-    "On the whiteboard, no clock runs. I choose which timers expire and which messages arrive."
+    "This run is on the whiteboard, where the clock is stopped. I choose which timers expire and which "
+    "messages arrive."
 )
-_RECORDING = "The run is a recording. This text omits what the recording does not contain."
+_RECORDING = "This run is a recording, so anything that wasn't recorded is missing here."
 
 
 def tutor_text(session: Session) -> str:
@@ -39,7 +40,7 @@ def tutor_text(session: Session) -> str:
     opening += _section("Settings at the start", first)
     if any(host.server.current_term for host in start.state.hosts.values()):
         opening += _section("State at the start", state_lines(start))
-    present = _section("Changed settings now", [line for line in last if line not in first])
+    present = _section("Settings that have changed", [line for line in last if line not in first])
     present += _section(
         f"Now, at {time_label(moment, moment.count - 1, moment.time_us)}", state_lines(moment)
     )
@@ -55,7 +56,7 @@ def tutor_text(session: Session) -> str:
     )
     heading = [
         "",
-        "Events (without routine heartbeats, fast disk writes, and messages that arrived without effect):",
+        "Events (leaving out routine heartbeats, fast disk writes, and messages that had no effect):",
     ]
     used = sum(len(line.split()) for line in (*opening, *heading, *present))
     events = event_lines(moment, max(MOST_WORDS - used, _LEAST_EVENT_WORDS))

@@ -38,16 +38,16 @@ def about_execution(
     sessions = {key: serial for key, (serial, _) in replica.sessions.items()}
     last = sessions.get(command.session_key, 0)
     if after.sessions[command.session_key][0] == last:
-        right, case, done = NO, d.REPEATED_REQUEST, f"already executed this client's request {last}"
+        right, case, done = NO, d.REPEATED_REQUEST, f"already executed that client's request {last}"
     else:
         right, case = YES, d.NEW_REQUEST
         done = (
-            f"executed this client's requests only up to {last}"
+            f"only executed that client's requests up to {last}"
             if last
-            else "executed no request of this client"
+            else "never executed a request from that client"
         )
     clause = say(
-        "{index:entry} was request {serial} of its client, and {you} had {done}",
+        "{index:entry} was request {serial} from its client, and {you} had {done}",
         index=index,
         serial=command.serial,
         you=YOU,
@@ -81,14 +81,14 @@ def about_read(
     )
     if pending not in after.role.tasks.reads:
         right, case = YES, d.READ_CONFIRMED
-        template = "{leadership}, and {you} had applied all entries up to the read index {index}"
+        template = "{leadership}, and {you} had applied everything up to the read index ({index})"
     elif count.is_reached:
         right, case = NO, d.READ_BEHIND
-        template = "the read index was {index}, but {you} had not applied {index:entry} yet"
+        template = "the read index was {index}, but {you} hadn't applied {index:entry} yet"
         if after.log.term_at(after.commit_index) != me.current_term:
             template = (
-                "{you} had not yet committed an entry of {your} own <term>, and so could not know "
-                "which entries were committed"
+                "{you} hadn't committed an entry from the current <term> yet, so {you} couldn't know which "
+                "entries were committed"
             )
     else:
         right, case = NO, d.READ_UNCONFIRMED
@@ -108,8 +108,8 @@ def about_snapshot(
         return
     right, case = (YES, d.SNAPSHOT_MATCHES) if len(after.log) else (NO, d.SNAPSHOT_CONFLICTS)
     clause = say(
-        "the snapshot ended with {index:entry} of <term> {term}, {conjunction} {your} "
-        "{index:entry} had {my_term}",
+        "the snapshot ended with {index:entry} from <term> {term}, {conjunction} {your} {index:entry} was "
+        "from {my_term}",
         index=index,
         term=request.last_included_term,
         conjunction="and" if right else "but",

@@ -86,13 +86,13 @@ JOINT_TOO_FEW_COPIES = Case("joint-too-few-copies", "members", "append-configura
 CASES = {member.id: member for member in [*vars().values()] if isinstance(member, Case)}
 
 _DEEDS = {
-    VOTE: ("refuse the <vote> to {sender}", "<vote> for {sender}"),
-    ACCEPT: ("reject the request of {sender}", "accept the request of {sender}"),
+    VOTE: ("refuse to <vote> for {sender}", "<vote> for {sender}"),
+    ACCEPT: ("reject {sender}'s request", "accept {sender}'s request"),
     LEAD: ("stay a <candidate>", "become the <leader>"),
     STEP_DOWN: ("stay the <leader>", "step down"),
-    SAVE: ("respond at once", "wait for the disk before responding"),
+    SAVE: ("respond right away", "wait for the disk before responding"),
     EXECUTE: ("skip the command and use the stored response", "execute the command"),
-    READ: ("let the read wait", "answer the read"),
+    READ: ("make the read wait", "answer the read"),
     KEEP: ("discard the whole log", "keep the entries after the snapshot"),
 }
 """What a server does with the answers ``NO`` and ``YES``."""
@@ -220,22 +220,22 @@ class OpenDecision:
         sender = mention(self.flight.source)
         if self.name == DELETE:
             return (
-                say("delete the entries from index {answer} on", answer=answer)
+                say("delete everything from {answer:entry} on", answer=answer)
                 if answer
-                else say("delete no entry")
+                else say("delete nothing")
             )
         if self.name == COMMIT:
             is_more = answer > self.server.commit_index
             return (
                 say("<commit> up to {answer:entry}", answer=answer)
                 if is_more
-                else say("<commit> no further entry")
+                else say("<commit> nothing new")
             )
         deed = say(_DEEDS[self.name][answer], sender=sender)
         if self.case is HIGHER_TERM and answer == NO:
-            return say("change to <term> {term} and {deed}", term=self.term, deed=deed)
+            return say("move to <term> {term} and {deed}", term=self.term, deed=deed)
         if self.case in (STALE_CANDIDATE, STALE_LEADER) and answer == YES:
-            return say("{deed} and respond with the old <term> {term}", deed=deed, term=self.term)
+            return say("{deed} and respond with a stale <term> ({term})", deed=deed, term=self.term)
         return deed
 
 
@@ -255,4 +255,4 @@ def agreeing_servers(count: QuorumCount) -> Phrase:
     if not count.uncounted:
         return mentions(count.agreed) if count.agreed else say("no server")
     voters = mentions(count.agreed) if count.agreed else "no voter"
-    return say("{voters} ({others} did not count)", voters=voters, others=mentions(count.uncounted))
+    return say("{voters} ({others} didn't count)", voters=voters, others=mentions(count.uncounted))

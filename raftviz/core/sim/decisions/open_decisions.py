@@ -130,9 +130,9 @@ class _Arrival:
 
     def _step_down(self, term: int, *, is_request: bool) -> OpenDecision:
         is_higher = term > self._term
-        comparison = "higher" if is_higher else "not higher"
+        comparison = "higher" if is_higher else "no higher"
         clause = say(
-            "the <term> {term} in the message was {comparison} than {your} term {my_term}",
+            "the message's <term> ({term}) was {comparison} than {your} term ({my_term})",
             term=term,
             comparison=comparison,
             your=YOUR,
@@ -151,7 +151,7 @@ class _Arrival:
         if request.term == self._term and me.voted_for:
             is_same = me.voted_for == request.candidate_id
             clause = say(
-                "{you} had already given the <vote> of <term> {term} to {server}",
+                "{you} had already <voted> for {server} in <term> {term}",
                 you=YOU,
                 term=self._term,
                 server=mention(me.voted_for),
@@ -159,44 +159,40 @@ class _Arrival:
             if not is_same:
                 return self._yes_or_no(d.VOTE, NO, d.ALREADY_VOTED, clause)
             if why.GRANT_VOTE in self._reasons:
-                clause = say("{clause}, so a repeated answer gives no second <vote>", clause=clause)
+                clause = say(
+                    "{clause}, and repeating that answer isn't a second <vote>", clause=clause
+                )
                 return self._yes_or_no(d.VOTE, YES, d.SAME_CANDIDATE, clause)
         return self._vote_by_logs(request)
 
     def _vote_by_logs(self, request: RequestVoteRequest) -> OpenDecision:
         me, log, sender = self._me, self._me.log, self._sender
         if not request.last_log_index:
-            logs = say("the log of {sender} was empty", sender=sender)
+            logs = say("it was empty")
         elif not log.last_index:
             logs = say("{your} log was empty", your=YOUR)
         elif request.last_log_term != log.last_term:
             logs = say(
-                "the last entry of {sender} had <term> {term}, and {your} last entry had term "
-                "{my_term}",
-                sender=sender,
+                "it ended in <term> {term} and {your} log ended in term {my_term}",
                 term=request.last_log_term,
                 your=YOUR,
                 my_term=log.last_term,
             )
         else:
             logs = say(
-                "both logs ended in <term> {term}, that of {sender} at index {index} and {your} log "
-                "at index {my_index}",
+                "it ended at index {index} and {your} log ended at index {my_index}, both in <term> {term}",
                 term=log.last_term,
-                sender=sender,
                 index=request.last_log_index,
                 your=YOUR,
                 my_index=log.last_index,
             )
         if why.GRANT_VOTE not in self._reasons:
-            clause = say(
-                "the log of {sender} was less up-to-date: {logs}", sender=sender, logs=logs
-            )
+            clause = say("{sender}'s log was behind: {logs}", sender=sender, logs=logs)
             return self._yes_or_no(d.VOTE, NO, d.LOG_OUTDATED, clause)
-        clause = say("{you} had not <voted> in <term> {term}", you=YOU, term=request.term)
+        clause = say("{you} hadn't <voted> in <term> {term}", you=YOU, term=request.term)
         if (request.last_log_index, request.last_log_term) != (log.last_index, log.last_term):
             clause = say(
-                "{clause}[, and the log of {sender} was at least as up-to-date: {logs}]",
+                "{clause}[, and {sender}'s log was at least as up-to-date ({logs})]",
                 clause=clause,
                 sender=sender,
                 logs=needing("log_checks", logs),
@@ -212,7 +208,7 @@ class _Arrival:
         granted = role.tally | ({self._flight.source} if response.vote_granted else set())
         count = count_quorum(self._cluster, self._me, Counted.VOTES, agreed=granted)
         clause = say(
-            "{you} had the <votes> of {voters} in <term> {term}, and a majority is {needed}",
+            "{you} had <votes> from {voters} in <term> {term}, and a majority is {needed}",
             you=YOU,
             voters=d.agreeing_servers(count),
             term=self._term,
@@ -222,7 +218,7 @@ class _Arrival:
             return self._yes_or_no(d.LEAD, YES, d.ENOUGH_VOTES, clause)
         if response.vote_granted and self._flight.source in role.granted:
             clause = say(
-                "{clause}; the <vote> of {sender} counts only once",
+                "{clause} ({sender}'s <vote> only counts once)",
                 clause=clause,
                 sender=self._sender,
             )
@@ -236,7 +232,8 @@ class _Arrival:
             )
         elif why.REJECT_MISSING in self._reasons:
             clause = say(
-                "the request followed {before:entry}, but {your} log ended at index {index}",
+                "the request expected {you} to have {before:entry}, but {your} log ended at index {index}",
+                you=YOU,
                 before=before,
                 your=YOUR,
                 index=log.last_index,
@@ -244,8 +241,8 @@ class _Arrival:
             yield self._yes_or_no(d.ACCEPT, NO, d.ENTRY_MISSING, clause)
         elif why.REJECT_MISMATCH in self._reasons:
             clause = say(
-                "the request followed an {before:entry} of <term> {term}, but {your} "
-                "{before:entry} had term {my_term}",
+                "the request expected {before:entry} to be from <term> {term}, but {your} {before:entry} was "
+                "from term {my_term}",
                 before=before,
                 term=request.prev_log_term,
                 your=YOUR,
@@ -260,13 +257,13 @@ class _Arrival:
                 term=request.prev_log_term,
             )
             clause = say(
-                "{sender} was in {which} <term> {term}",
+                "{sender} was in {which} <term> ({term})",
                 term=request.term,
                 sender=self._sender,
-                which=YOUR if request.term == self._term else "the newer",
+                which=YOUR if request.term == self._term else "a newer",
             )
             if not d.has_no_entries(request, self._me):
-                start = match if before else "the request began at the start of the log"
+                start = match if before else "the request started at the beginning of the log"
                 clause = say(
                     "{clause}[, and {start}]", clause=clause, start=needing("log_checks", start)
                 )
@@ -284,7 +281,7 @@ class _Arrival:
         if conflict is None:
             case = d.NO_CONFLICT
             clause = say(
-                "no entry of the request had another <term> than {your} entry at the same index",
+                "no entry in the request had a different <term> from {your} entry at the same index",
                 your=YOUR,
             )
             equal = [
@@ -293,8 +290,8 @@ class _Arrival:
         else:
             case, theirs = d.CONFLICT, request.entries[conflict - first].term
             clause = say(
-                "the first conflict was at index {conflict}: {your} entry had <term> {my_term}, "
-                "and the entry of {sender} had term {theirs}",
+                "the first conflict was at index {conflict}, where {your} entry was from <term> {my_term} and "
+                "{sender}'s was from term {theirs}",
                 conflict=conflict,
                 your=YOUR,
                 my_term=log.term_at(conflict),
@@ -345,15 +342,15 @@ class _Arrival:
     def _follower_commit(self, request: AppendEntriesRequest) -> OpenDecision:
         told, checked = request.leader_commit, request.last_new_index
         is_trivial = told <= self._me.commit_index
-        clause = say("the <commit> index of {sender} was {told}", sender=self._sender, told=told)
+        clause = say("{sender}'s <commit> index was {told}", sender=self._sender, told=told)
         if told <= checked:
             clause = say(
-                "{clause}, and a <follower> commits as far as its leader, but no further",
+                "{clause}, and a <follower> commits as far as its leader has, but no further",
                 clause=clause,
             )
             return self._commit(d.LEADER_COMMIT, clause, is_trivial=is_trivial)
         clause = say(
-            "{clause}, but the request showed only that the logs match up to index {checked}",
+            "{clause}, but the request only proved that the logs match up to index {checked}",
             clause=clause,
             checked=checked,
         )
@@ -372,7 +369,7 @@ class _Arrival:
         if stored <= known:
             case = d.TOO_FEW_COPIES
             clause = say(
-                "{you} knew of {index:entry} {only}on {holders}, and a <majority> is {majority}",
+                "as far as {you} knew, {index:entry} was {only}on {holders}, and a <majority> is {majority}",
                 only="only " if max(matches.values()) > known else "",
                 you=YOU,
                 index=known + 1,
@@ -382,8 +379,8 @@ class _Arrival:
         elif after.commit_index == known:
             case = d.EARLIER_TERM
             clause = say(
-                "{stored:entry} was from the earlier <term> {my_term}, and a <leader> counts copies "
-                "only for entries of its own <term>, which was {term}",
+                "{stored:entry} was from an earlier <term> ({my_term}), and a <leader> only counts copies of "
+                "entries from its own <term> ({term})",
                 stored=stored,
                 my_term=after.log.term_at(stored),
                 term=self._term,
@@ -395,38 +392,38 @@ class _Arrival:
             if self._members.outgoing:
                 copies = "a <majority> of both the old and the new voters (it was on {holders})"
             # Until logs are compared, students know no entry whose term matters.
-            own = say("it was from {your} own <term> {term}", your=YOUR, term=self._term)
+            own = say("it was from {your} current <term> ({term})", your=YOUR, term=self._term)
             clause = say(
-                "{stored:entry} was the last entry on {copies}[, and {own}]",
+                "{stored:entry} was the last entry stored on {copies}[, and {own}]",
                 stored=stored,
                 copies=say(copies, holders=mentions(count.agreed)),
                 own=own if has_older else needing("log_checks", own),
             )
             if has_older:
-                clause = say("{clause}, which also commits all earlier entries", clause=clause)
+                clause = say(
+                    "{clause}, so committing it also commits all the earlier entries", clause=clause
+                )
         return self._commit(case, clause, is_trivial=False)
 
     def _save(self) -> OpenDecision:
         after, durable = self._raft.server, self._host.disk.durable
         if not any(must_wait(after, *sent, durable) for sent in self._raft.messages):
-            clause = say(
-                "everything that the response confirms was already on {your} disk", your=YOUR
-            )
+            clause = say("everything the response promises was already on {your} disk", your=YOUR)
             return self._yes_or_no(d.SAVE, NO, d.ALL_SAVED, clause, is_trivial=True)
         if why.GRANT_VOTE in self._reasons:
             what = say("the <vote> for {sender}", sender=self._sender)
         elif after.log is not durable.log and after.log.last_index:
             what = say("{index:entry}", index=after.log.last_index)
         else:
-            what = say("the <term> {term}", term=after.current_term)
+            what = say("the new <term> ({term})", term=after.current_term)
         clause = say(
-            "the response confirms {what}, which was not on {your} disk yet", what=what, your=YOUR
+            "the response depends on {what}, which wasn't on {your} disk yet", what=what, your=YOUR
         )
         decision = self._yes_or_no(d.SAVE, YES, d.UNSAVED, clause)
         if after.voted_for or after.log != durable.log or self._me.persistent != durable:
             return decision
         sentence = say(
-            "Nothing breaks, because the response promises neither a <vote> nor a new entry. "
-            "If a crash erases only the <term>, it is as if the request had been lost."
+            "Nothing breaks, since the response doesn't promise a <vote> or a new entry. If a crash erases "
+            "only the <term>, it's as if the request had been lost."
         )
         return attrs.evolve(decision, safe_without_saving=sentence)

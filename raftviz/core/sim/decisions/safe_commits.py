@@ -28,8 +28,8 @@ def safe_for_leader(cluster: Cluster, leader: Server) -> SafeCommit:
         on_half = sorted(role.match_index.get(voter, 0) for voter in voters)[len(voters) // 2]
         if on_half > on_majority and leader.log.term_at(on_half) == term:
             sentence = say(
-                "Half of the servers store {on_half:entry}, and each <majority> includes one of "
-                "them. This protects the entry only while the members stay the same.",
+                "Half the servers have {on_half:entry}, and every <majority> includes one of them. That only "
+                "protects the entry as long as the membership doesn't change.",
                 on_half=on_half,
             )
             return SafeCommit(on_half, sentence)
@@ -37,8 +37,9 @@ def safe_for_leader(cluster: Cluster, leader: Server) -> SafeCommit:
         return SafeCommit(
             on_majority,
             say(
-                "A <majority> has confirmed {on_majority:entry}, and no <term> lies between its "
-                "term {previous} and your term {term}. So no server without this entry can win an <election>.",
+                "A <majority> has acknowledged {on_majority:entry}, and there's no <term> between that "
+                "entry's term ({previous}) and yours ({term}). That means a server without this entry can't "
+                "win an <election>.",
                 on_majority=on_majority,
                 previous=term - 1,
                 term=term,
@@ -47,7 +48,7 @@ def safe_for_leader(cluster: Cluster, leader: Server) -> SafeCommit:
     return SafeCommit(
         on_all,
         say(
-            "Every server has confirmed {on_all:entry}, so every later <leader> has it (§5.4.2).",
+            "Every server has acknowledged {on_all:entry}, so every future <leader> will have it (§5.4.2).",
             on_all=on_all,
         ),
     )
@@ -61,8 +62,8 @@ def safe_for_follower(follower: Server, request: AppendEntriesRequest) -> SafeCo
     return SafeCommit(
         index,
         say(
-            "Your last entry is from the <leader>'s <term> {term}, so the leader has all "
-            "your entries (§5.3). It has <committed> {index:entry}.",
+            "Your last entry is from the <leader>'s <term> ({term}), so the leader has all your entries "
+            "(§5.3). It has already <committed> {index:entry}.",
             term=request.term,
             index=index,
         ),

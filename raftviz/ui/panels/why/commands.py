@@ -36,12 +36,12 @@ def _ask_about_cause(context: AppContext) -> None:
     context.panels[PanelId.WHY].view.ask_about_cause()
 
 
-@requires("The page “Why?” is not open.")
+@requires("The Why? page isn't open.")
 def _is_open(context: AppContext) -> bool:
     return context.is_panel_shown(PanelId.WHY)
 
 
-@requires("A lesson or a question hides a part of this run.")
+@requires("A lesson or question is hiding part of this run.")
 def _hides_nothing(context: AppContext) -> bool:
     return not context.controller.session.moment.hides_anything
 
@@ -50,13 +50,11 @@ def _copy_for_tutor(context: AppContext) -> None:
     from raftviz.core.explain.tutor.text import tutor_text  # noqa: PLC0415 - slow to import
 
     QGuiApplication.clipboard().setText(tutor_text(context.controller.session))
-    context.controller.show_status(
-        "The run was copied. Paste it into a message, and add your question."
-    )
+    context.controller.show_status("Copied the run. Paste it into a message and add your question.")
 
 
 def _can_go(step: int) -> Can:
-    @requires(f"There is no {'previous' if step < 0 else 'next'} question.")
+    @requires(f"There's no {'previous' if step < 0 else 'next'} question.")
     def can_turn(context: AppContext) -> bool:
         page = context.panels[PanelId.WHY].view
         return page is not None and context.is_panel_shown(PanelId.WHY) and page.can_turn(step)
@@ -67,25 +65,25 @@ def _can_go(step: int) -> Can:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "why", "Why?", "Why", ("Q",),
-        "Explain what happened to the selected server, client, message, log entry or vote. If nothing "
-        "is selected, explain the sentence below the picture.",
+        "Explain what happened to the selected server, client, message, log entry or vote. If nothing is "
+        "selected, explain the caption.",
         _ask,
     ),
     WindowCommand(
         "contradiction", "Explain the violation", "Why", ("Shift+Q",),
-        "Show the two events that together violate a property of Raft.",
+        "Show the two events that together violate one of Raft's properties.",
         lambda c: c.show_in_panel(PanelId.WHY, last_violation(c.controller)),
-        requires("No property of Raft is violated.")(lambda c: bool(c.controller.session.violations)),
+        requires("None of Raft's properties have been violated.")(lambda c: bool(c.controller.session.violations)),
     ),
     WindowCommand(
         "entry-before", "Select the previous entry", "Why", ("L",),
-        "Select the log entry before the selected entry. If no entry is selected, select the newest "
-        "entry of the selected server, or of the leader if no server is selected.",
+        "Select the previous log entry. If no entry is selected, start with the newest one on the selected "
+        "server (or on the leader, if no server is selected).",
         lambda c: choose_entry(c.controller, -1),
     ),
     WindowCommand(
         "entry-behind", "Select the next entry", "Why", ("Shift+L",),
-        "Select the log entry after the selected entry.",
+        "Select the next entry in the same log.",
         lambda c: choose_entry(c.controller, 1),
     ),
     WindowCommand(
@@ -100,28 +98,28 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "why-up", "Explain a cause", "Why", ("Alt+Up",),
-        "On the page “Why?”, ask about the sentence that has the focus, or else about the first sentence.",
+        "On the Why? page, ask about the sentence that has keyboard focus, or the first sentence if none does.",
         _ask_about_cause,
     ),
     WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
-        "Go back to the previous question on the page “Why?”.",
+        "Go back to the previous question on the Why? page.",
         lambda c: c.panels[PanelId.WHY].view.turn(-1), _can_go(-1),
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
-        "Go to the question that the page “Why?” showed before you went back.",
+        "Return to the question you were on before you went back on the Why? page.",
         lambda c: c.panels[PanelId.WHY].view.turn(1), _can_go(1),
     ),
     WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
-        "Go to the time of the event that the page “Why?” explains.",
+        "Jump to the event that the Why? page is explaining.",
         lambda c: c.panels[PanelId.WHY].view.go_to_event(), _is_open,
     ),
     WindowCommand(
         "copy-for-tutor", "Copy run for a tutor", "Why", (),
-        "Copy the run up to the displayed time in plain English, to ask a person, a forum or an AI assistant "
-        "about it. raftviz sends nothing anywhere.",
+        "Copy the run so far as plain English, so you can ask a person, a forum or an AI assistant about it. "
+        "raftviz doesn't send anything anywhere.",
         _copy_for_tutor, _hides_nothing,
     ),
 )  # fmt: skip
@@ -151,7 +149,7 @@ def choose_entry(controller: SessionController, step: int) -> None:
     else:
         what = "a no-op" if entry.command is None else command_words(entry.command.text)
     controller.show_status(
-        f"Entry {entry.index} in the log of {controller.naming.name(host.id)}: {what}. Press Q to explain this entry."
+        f"Entry {entry.index} in {controller.naming.name(host.id)}'s log: {what}. Press Q for an explanation."
     )
 
 
@@ -164,7 +162,7 @@ def _choose_commit(controller: SessionController, picked: PickedCommit, step: in
     chosen = near[min(max(near.index(picked) + step, 0), len(near) - 1)]
     controller.select(chosen)
     controller.show_status(
-        f"Entry {chosen.index} in the committed log. Press Q to explain its commit."
+        f"Entry {chosen.index} in the committed log. Press Q to see why it's committed."
     )
 
 
@@ -190,7 +188,7 @@ def choose_vote(controller: SessionController, step: int) -> None:
         for vote in votes_for(host.server, cluster)
     ]
     if not votes:
-        controller.show_status("No server is a candidate, so there are no votes.")
+        controller.show_status("There are no candidates, so there are no votes to select.")
         return
     picked = controller.selected
     at = 0 if step > 0 else -1
@@ -198,4 +196,4 @@ def choose_vote(controller: SessionController, step: int) -> None:
         at = votes.index(picked) + step
     vote = votes[at % len(votes)]
     controller.select(vote)
-    controller.show_status(f"{vote_title(vote, controller.naming)}. Press Q to explain this vote.")
+    controller.show_status(f"{vote_title(vote, controller.naming)}. Press Q for an explanation.")

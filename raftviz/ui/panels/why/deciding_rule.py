@@ -26,8 +26,10 @@ from raftviz.ui.base.widgets.labels import LinkLabel
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.panel import View
 
-ANSWER_FIRST = "Answer the question first. The explanation could reveal the answer."
-NO_DECISION = "Step to an event in which a server decides. Its rule then appears here."
+ANSWER_FIRST = "Answer the question first. The explanation might reveal the answer."
+NO_DECISION = (
+    "Step to an event where a server makes a decision, and the rule it used will appear here."
+)
 
 
 class RuleLabel(LinkLabel):

@@ -43,7 +43,7 @@ from raftviz.ui.stage.diagram.events.causes import why_scope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stage.offer_menu import take_or_choose
 
-NO_EVENT = "No event explains this yet. Step forward, or ask about something else."
+NO_EVENT = "Nothing has happened yet that explains this. Step forward or ask about something else."
 
 _MOST_SENTENCES, _MOST_CAUSES = 3, 2
 _LEAST_DIAGRAM_HEIGHT = 160
@@ -103,7 +103,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.what_follows.setMinimumWidth(1)
         self._repetition: Offer | None = None
         self.ask_again = small_button(
-            "ask-again", "Ask again", self._ask_again, "Send the request again."
+            "ask-again", "Retry", self._ask_again, "Send the request again."
         )
         self.rule = RuleLabel(self)
         self.rule.setProperty("tone", "muted")

@@ -28,8 +28,8 @@ from raftviz.ui.base.widgets.labels import (
 from raftviz.ui.base.widgets.layouts import column_layout
 
 INSTRUCTIONS = {
-    DELETE: "Click the first one in your log, or choose:",
-    COMMIT: "Click that entry on your card, or choose:",
+    DELETE: "Click the first entry to delete, or choose here:",
+    COMMIT: "Click the last entry to commit, or choose here:",
 }
 
 
@@ -68,7 +68,7 @@ class DecisionCard(QWidget):
         self.link.setProperty("inline", "true")
         column_layout(
             self,
-            text_label(f"{title}, and see only what it knows.", tone="accent"),
+            text_label(f"{title}, so you only see what it knows.", tone="accent"),
             self.facts,
             label or text_label(question, scale=TASK_SCALE, bold=True),
             self.form,
@@ -129,7 +129,7 @@ def verdict_label(line: str, *, is_right: bool | None = None) -> QLabel:
     label.setProperty("verdict", "true")
     if is_right is None:
         return label
-    label.setAccessibleDescription("Correct" if is_right else "Not correct")
+    label.setAccessibleDescription("Correct" if is_right else "Incorrect")
     # Screen readers can skip the tick and the cross.
     verdict, answer = f"{label.accessibleDescription()}.", line.lstrip("✓✗ ")
     name_in_parts(label, verdict, "" if answer == verdict else answer)
@@ -170,6 +170,6 @@ def what_if_links(decision: OpenDecision, show: Callable[[], object]) -> list[QW
     if answer is None:
         return []
     tip = f"Show what happens if you {decision.deed(answer)}"
-    link = link_button("What if I had not?", show, tip=tip)
+    link = link_button("What if I hadn't?", show, tip=tip)
     link.setProperty("inline", "true")
     return [FlowRow(link)]

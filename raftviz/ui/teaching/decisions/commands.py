@@ -21,7 +21,7 @@ def _take_over(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "take-over", "Take over this server", "Cluster", (),
-        "Make the decisions of the selected server yourself, with only the knowledge of this server.",
+        "Make this server's decisions yourself, knowing only what it knows.",
         _take_over, has_server, acts=(acts.Decide,),
     ),
 )  # fmt: skip

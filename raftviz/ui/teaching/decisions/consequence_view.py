@@ -14,10 +14,10 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.stories.player import StoryPlayer
 from raftviz.ui.stories.story import SideStory
 
-WATCH = "Watch what this causes"
+WATCH = "Watch what happens"
 SKIP = "Skip to the end"
 BOTH_ENDINGS = "Show both endings"
-SAME_BAD_LUCK = "Show the same bad luck with Raft's answer"
+SAME_BAD_LUCK = "Try Raft's answer with the same bad luck"
 
 
 class _SentenceRow(QFrame):
@@ -137,7 +137,7 @@ class ConsequenceView(QWidget):
 
     def _refresh(self) -> None:
         player, found = self._player, self._player.story
-        text = self._button_text(found) if found else "Searching for the consequence …"
+        text = self._button_text(found) if found else "Working out what happens…"
         description = " ".join(found.turning_texts) if found and player.is_at_turn else ""
         if player.endings is not None:
             description = player.endings.accessibleDescription()

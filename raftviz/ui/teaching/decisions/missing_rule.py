@@ -58,7 +58,7 @@ It is empty if the catalogue has only the opposite mistake.
 def _rule_of(change: str) -> str:
     """Return Raft's clause. If it could answer other decisions, too, prefer the narrower rule of a typical bug."""
     if change == _ONE_COPY:  # The other half of the clause is about earlier terms.
-        return "A leader commits an entry only if it knows that a majority stores it."
+        return "A leader commits an entry only if it knows that a majority has stored it."
     clause, bug = raft_sentence(change), VARIANTS.get(change)
     others = {*_CHANGES.values(), _UNSAVED_VOTE} - {change, ""}
     return bug.paragraph("Correct") if bug and clause in map(raft_sentence, others) else clause

@@ -46,8 +46,8 @@ from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
 
-UNCOVERED = "Now you see all servers."
-SAME_CLUSTER = "We go back to the cluster of the question."
+UNCOVERED = "Now you can see all the servers."
+SAME_CLUSTER = "Let's go back to the cluster from the question."
 
 _WITHOUT_STORY = {
     "one_follower_is_enough": (
@@ -56,7 +56,7 @@ _WITHOUT_STORY = {
     ),
     "hand_over_too_early": (
         "cluster 2 latency=10ms disk=0ms\ntimeout S2\nat 20ms transfer S1\nat 50ms",
-        "A leader hands over its role to a server that lacks an entry.",
+        "A leader transfers leadership to a server that's missing an entry.",
     ),
 }
 """The run and its ending for bugs that violate a property, but are only slower according to their verdict."""
@@ -82,8 +82,8 @@ def of_decision(
         voice = Voice(STANDARD_NAMING, decision.server.id)
         premise = ", if requests are lost"
         opening = (
-            f"This time nothing was lost. But suppose that the requests from {voice.names(past.sender)} "
-            f"did not reach {voice.names(*past.unreached)}."
+            f"Nothing was lost this time. But suppose the requests from {voice.names(past.sender)} hadn't "
+            f"reached {voice.names(*past.unreached)}."
         )
     tone = "broken" if found.kind == "harm" else "strong"
     own = decision_scope(yours, found.yours, f"With {answer_name}{premise}")
@@ -171,12 +171,12 @@ def of_changed_rule(
     tables = harm_tables(run, correct)
     endings = (
         RunEnding(WITH_YOUR_RULE, tables[0], ending, "broken", scopes[0]),
-        RunEnding(WITH_RAFTS_RULE, tables[1], "The same actions do no harm.", "good", scopes[1]),
+        RunEnding(WITH_RAFTS_RULE, tables[1], "The same actions cause no harm.", "good", scopes[1]),
     )
     run.rewind()
     return SideStory(
         run,
-        "Here is another cluster, whose servers have this bug.",
+        "Here's another cluster, where the servers have this bug.",
         endings=endings,
     )
 

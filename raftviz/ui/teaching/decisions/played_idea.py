@@ -29,7 +29,7 @@ from raftviz.ui.stories.session import ContinuationSession, side_checker
 from raftviz.ui.stories.story import RunEnding, SideStory
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
-_OTHER_RESULT = "The same actions do not have this result."
+_OTHER_RESULT = "The same actions lead to a different result."
 
 
 def of_idea(

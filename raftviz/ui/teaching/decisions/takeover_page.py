@@ -20,8 +20,8 @@ from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule
 from raftviz.ui.teaching.decisions.takeover import Takeover
 
 WAITING = (
-    "The cluster stops when a message arrives about which you must decide. "
-    "If nothing happens, send a command to the leader, or crash the leader."
+    "The cluster pauses whenever a message needs a decision from you. If nothing happens, send the leader a "
+    "command or crash it."
 )
 
 
@@ -71,7 +71,7 @@ class TakeoverPage(QWidget):
             return []
         if takeover.question is not None and takeover.what_if is None:
             self.card = DecisionCard(self._controller, takeover.question, takeover.answer)
-            note = "The cluster continues with your answer, whatever it is."
+            note = "The cluster will continue with your answer, right or wrong."
             widgets = [self.card, text_label(note, tone="muted")]
             if answered is not None:  # The question can follow the last answer at once.
                 widgets += [
