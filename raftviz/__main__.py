@@ -10,7 +10,7 @@ if sys.version_info < (3, 11):
     from raftviz.system.platforms.old_python import advice
 
     sys.stderr.write(
-        "raftviz needs Python 3.11 or newer; this is Python %d.%d.\n" % sys.version_info[:2]
+        "raftviz needs Python 3.11 or later, but this is Python %d.%d.\n" % sys.version_info[:2]
     )
     sys.stderr.write(advice() + "\n")
     sys.exit(2)

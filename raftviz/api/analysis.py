@@ -24,7 +24,7 @@ def analyze(
     ``logs`` is a text such as "1,2 | 1 | -", the path of a file with such a text, or a list of lists of terms.
     """
     if max_term is not None and (type(max_term) is not int or max_term < 0):
-        raise Error(f"max_term must be a whole number from 0 on, but it is {max_term!r}")
+        raise Error(f"max_term must be a whole number (0 or more), not {max_term!r}")
     try:
         names = [down] if isinstance(down, str) else [*map(str, down)]
         source = _source(logs)

@@ -69,7 +69,7 @@ def text_of(value: object, expected: str) -> str:
 def file_name(path: object) -> str:
     """Return a path as a text, with the home folder instead of ``~``. Raises Error."""
     name = os.fspath(path) if isinstance(path, os.PathLike) else path
-    name = text_of(name or None, "the name of a file")
+    name = text_of(name or None, "a file name")
     return os.path.expanduser(name)  # noqa: PTH111 - Path raises an error for “~unknown”
 
 

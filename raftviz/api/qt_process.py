@@ -15,7 +15,7 @@ from raftviz.system.garbage_collection import relax_gc
 # Qt can be imported only after ``need_libraries``, and a window needs no commands.
 # ruff: noqa: PLC0415
 
-NO_SCREEN = "no screen was found. To see the run, save it as a .html or .png file."
+NO_SCREEN = "no display was found. To see the run, save it as an .html or .png file."
 
 
 @exit_on_any_error()

@@ -94,7 +94,7 @@ class ServersByName(dict[str, ServerInfo]):
     """The servers of a cluster, by name."""
 
     def __missing__(self, name: object) -> NoReturn:
-        raise _UnknownServerError(f"unknown server {name!r}: the servers are {', '.join(self)}")
+        raise _UnknownServerError(f"unknown server {name!r}. Choose from {', '.join(self)}.")
 
 
 class FuturesResult(dict[str, Any]):
@@ -102,7 +102,9 @@ class FuturesResult(dict[str, Any]):
 
     def __getattr__(self, name: str) -> Any:
         if name not in self:
-            raise AttributeError(f"the futures have no value {name!r}, only {', '.join(self)}")
+            raise AttributeError(
+                f"the futures have no value named {name!r}. Choose from {', '.join(self)}."
+            )
         return self[name]
 
 

@@ -49,12 +49,10 @@ def save(
     ending = path.suffix.lower().removeprefix(".")
     if (kind := KINDS.get(ending)) is None:
         endings = ", ".join(f".{known}" for known in KINDS)
-        raise Error(f"the name of the new file must end in one of {endings}, not “{path.name}”")
+        raise Error(f"the new file's name must end in one of {endings}, but you gave “{path.name}”")
     options = _time_options(session, kind, times_ms)
     if kind is OutputKind.SESSION and session.is_recording:
-        raise Error(
-            "a recording cannot be saved as a .raft file; choose a name that ends in .jsonl"
-        )
+        raise Error("a recording can't be saved as a .raft file. Use a name that ends in .jsonl.")
     try:
         with OutputFile(path, kind).writing(force=force) as out:
             if kind is OutputKind.SESSION or ending in FORMATS:
@@ -63,11 +61,11 @@ def save(
                 write_atomically(out, _drawn(session, ending, options))
     except ProtectedFileError as error:
         raise Error(
-            f"{path} cannot be written: {error.strerror}. Choose another name, or pass force=True to replace it."
+            f"can't write {path}: {error.strerror}. Choose a different name, or pass force=True to replace it."
         ) from None
     except (OSError, ValueError) as error:  # ValueError: the name is not valid
         reason = error.strerror if isinstance(error, OSError) else None
-        raise Error(f"{path} cannot be written: {reason or error}") from None
+        raise Error(f"can't write {path}: {reason or error}") from None
 
 
 def _time_options(
@@ -76,11 +74,11 @@ def _time_options(
     """Return the options of the command line for these times. Raises Error if they do not fit the file."""
     times_us = {key: duration_us(at) for key, at in times_ms.items() if at is not None}
     if times_us.keys() - {"at"} and kind not in (OutputKind.PAGE, OutputKind.GIF):
-        raise Error("from_ms and to_ms are for pages (.html) and animations (.gif)")
+        raise Error("from_ms and to_ms only work for pages (.html) and animations (.gif)")
     if "at" in times_us and kind not in PICTURES.values():
-        raise Error("at_ms is for pictures (.png, .svg and .pdf)")
+        raise Error("at_ms only works for pictures (.png, .svg, and .pdf)")
     if times_us.get("at", 0) > session.time_us:
-        raise Error(f"at_ms is after the end of the run, which is at {in_ms(session.time_us)} ms")
+        raise Error(f"at_ms is too late: the run ends at {in_ms(session.time_us)} ms")
     if kind in PICTURES.values() and not session.time_us:
         times_us["at"] = 0  # without a time, the command line would first run the cluster
     return [f"--{key}={in_ms(at_us)}" for key, at_us in times_us.items()]
@@ -175,4 +173,4 @@ def _failure(code: int, errors: IO[bytes]) -> Error:
     errors.seek(0)
     text = errors.read().decode(errors="replace").strip()
     message = text.rpartition("raftviz: ")[2] if code == BAD_INPUT else text
-    return Error(message or f"the process that draws the run ended with the code {code}")
+    return Error(message or f"the process that draws the run exited with code {code}")

@@ -90,7 +90,7 @@ class Simulation:
 
         If a line cannot be read, no line runs. An action without an effect causes a warning.
         """
-        text = arguments.text_of(statements, "lines of a scenario, such as “crash leader”")
+        text = arguments.text_of(statements, "scenario lines, such as “crash leader”")
         session = self._changeable_session()
         draft = ScenarioDraft(
             session.history.settings,
@@ -103,7 +103,9 @@ class Simulation:
             read = read_statements(text, draft, 1)
             for statement in read:
                 if isinstance(statement.statement, syntax_tree.OpenBranch | syntax_tree.Trace):
-                    message = "only files can contain this line. To create a branch, call branch()"
+                    message = (
+                        "this line is only allowed in a file. To create a branch, call branch()."
+                    )
                     raise ScriptError(message, statement.line, 1)
             for warning in draft.warnings:
                 warnings.warn(warning.sentence, stacklevel=2)
@@ -147,7 +149,7 @@ class Simulation:
 
         if self._session.is_recording:
             raise Error(
-                "a recording cannot be pickled. Save it as a .jsonl file, and open this file."
+                "a recording can't be pickled. Save it as a .jsonl file and open that instead."
             )
         return _restored, (session_text(self._session), self._session.server_aliases)
 
@@ -163,7 +165,7 @@ class Simulation:
 
     def _condition(self, condition: "str | Callable[[Simulation], object]") -> Condition:
         if not callable(condition):
-            text = arguments.text_of(condition, "a condition, such as “leader”, or a function")
+            text = arguments.text_of(condition, "a function or a condition such as “leader”")
             servers = self._session.history.most_servers
             return parse_condition(text.strip(), servers, cache=self._cache)
 
@@ -275,7 +277,7 @@ class Simulation:
             arguments.number_of("runs", runs, 1, MAX_RUNS),
             arguments.duration_us(for_ms),
             bool(fresh_timers),
-            "" if condition is None else arguments.text_of(condition, "a condition as a text"),
+            "" if condition is None else arguments.text_of(condition, "a condition as a string"),
             seed=arguments.number_of("seed", seed, 0, MAX_SEED),
         )
         at_us = None if at_ms is None else arguments.duration_us(at_ms)
@@ -340,7 +342,7 @@ class Simulation:
         try:
             page = page_of(self._session)
         except Error as error:
-            return f"<pre>{text}\nThe run cannot be shown: {escape(str(error))}</pre>"
+            return f"<pre>{text}\nCan't show this run: {escape(str(error))}</pre>"
         return (
             f'<div><iframe title="{text}" sandbox="allow-scripts" style="{_FRAME_STYLE}" '
             f'srcdoc="{escape(page)}"></iframe><pre>{text}</pre></div>'

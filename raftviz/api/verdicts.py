@@ -30,6 +30,6 @@ def _texts(given: object) -> list[str]:
     )
     if not all(isinstance(text, str) for text in texts):
         raise Error(
-            f'expected texts such as "no_log_check" or "wins: votes >= 3", but got {given!r}'
+            f'expected strings such as "no_log_check" or "wins: votes >= 3", but found {given!r}'
         )
     return [*map(str, texts)]

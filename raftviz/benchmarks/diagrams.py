@@ -213,7 +213,7 @@ def _playing_ratio(played_s: int) -> float:
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     yield (
-        "both diagrams of a story: {story_ms:.1f} ms (median of {stories}), {slowest_story_ms:.1f} ms at most"
+        "a story's two diagrams: {story_ms:.1f} ms (median of {stories}), {slowest_story_ms:.1f} ms at most"
     ).format_map(figures)
     for times in figures["why"]:
         yield (
@@ -223,7 +223,8 @@ def lines(figures: Figures) -> Iterator[str]:
         ).format_map(times)
     for times in figures["pages"]:
         yield (
-            "a page of “Diagram” after {events:,} events: {page_ms:.1f} ms (median), {slowest_page_ms:.1f} ms at "
-            "most; enlarging takes {enlarging_ms:,.0f} ms, and reading the events first takes {reading_ms:,.0f} ms"
+            "one “Diagram” page after {events:,} events: {page_ms:.1f} ms (median), {slowest_page_ms:.1f} ms "
+            "at most; enlarging takes {enlarging_ms:,.0f} ms, and reading the events beforehand takes "
+            "{reading_ms:,.0f} ms"
         ).format_map(times)
-    yield f"playing with “Diagram” open: {figures['playing_ratio']:.2f} times the cost without it"
+    yield f"playback with “Diagram” open: {figures['playing_ratio']:.2f} times the usual cost"

@@ -283,10 +283,8 @@ def lines(frames: Figures) -> Iterator[str]:
             )
     first, last = window["bytes_per_event"].values()
     yield (
-        f"  memory of the window: {first:,.0f} bytes per event after 1 minute, {last:,.0f} bytes "
-        "after 10 minutes"
+        f"  app memory: {first:,.0f} bytes per event after 1 minute, {last:,.0f} after 10 minutes"
     )
     yield (
-        "“Step forward” with {servers} servers: median {p50_ms:.1f} ms of processor time, "
-        "99th percentile {p99_ms:.1f} ms"
+        "“Step forward” with {servers} servers: median {p50_ms:.1f} ms of CPU time, 99th percentile {p99_ms:.1f} ms"
     ).format(servers=_STEPPED.servers, **window["press"])

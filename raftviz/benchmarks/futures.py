@@ -48,6 +48,6 @@ def measure(runs: int = RUNS, repeats: int = _REPEATS) -> Figures:
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as a line of text."""
     yield (
-        "futures: {runs:,} elections among five servers in {seconds:.2f} seconds, or {processor_s:.2f} "
-        "seconds of processor time in one process; first results after {first_s:.3f} seconds"
+        "futures: {runs:,} five-server elections in {seconds:.2f} seconds, or {processor_s:.2f} seconds of "
+        "CPU time in a single process; first results after {first_s:.3f} seconds"
     ).format_map(figures)

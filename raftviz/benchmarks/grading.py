@@ -47,6 +47,6 @@ def measure_folder(assignment: Assignment, folder: Path) -> Figures:
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as a line of text."""
     yield (
-        "grading: {students:,} files with three lessons and a test each in {seconds:.1f} seconds with "
-        "two processes, and {processor_s:.1f} seconds of processor time"
+        "grading: {students:,} files (three lessons and a test each) in {seconds:.1f} seconds with two "
+        "processes, using {processor_s:.1f} seconds of CPU time"
     ).format_map(figures)

@@ -116,8 +116,8 @@ def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     ratio = figures["seconds"] / figures["bare_seconds"]
     yield (
-        f"linearizability: {figures['operations']:,} operations of {_CLIENTS} clients on {_KEYS} keys "
-        f"checked in {figures['seconds']:.2f} seconds, {ratio:.0f} times as long as executing their commands"
+        f"linearizability: checked {figures['operations']:,} operations from {_CLIENTS} clients on {_KEYS} "
+        f"keys in {figures['seconds']:.2f} seconds, {ratio:.0f} times as long as executing them"
     )
     four_s, eight_s = figures["four_clients_seconds"], figures["eight_clients_seconds"]
     yield (

@@ -75,7 +75,7 @@ def measure() -> Figures:
     """
     if importlib.util.find_spec("pysyncobj") is None:
         raise MissingLibraryError(
-            "the benchmark “live” compares raftviz with PySyncObj. "
+            "the “live” benchmark needs PySyncObj for its comparison. "
             + installation_advice('"raftviz[benchmark]"')
         )
     steps = progress_bar(range(_ROUNDS), desc="live", unit="round", disable=None, leave=False)
@@ -289,11 +289,11 @@ def lines(figures: Figures) -> Iterator[str]:
     """Return the lines that show the results."""
     yield f"real clusters with three servers and {_OUTSTANDING:,} outstanding requests:"
     yield f"  {'committed requests per second':<32}{'raftviz':>10}{'PySyncObj':>11}{'ratio':>8}"
-    for name, title in (("memory", "without writing to the disk"), ("disk", "with durable writes")):
+    for name, title in (("memory", "without writing to disk"), ("disk", "with durable writes")):
         own, other = figures[f"raftviz_{name}"], figures[f"pysyncobj_{name}"]
         yield f"  {title:<32}{own:>10,.0f}{other:>11,.0f}{figures[f'ratio_{name}']:>8.1f}"
     yield (
-        f"  a single request takes {figures['latency_ms']:.1f} ms, {figures['latency_ratio']:.1f} times "
-        "as long as one durable write and two messages to another process and back"
+        f"  a single request takes {figures['latency_ms']:.1f} ms, {figures['latency_ratio']:.1f} times as "
+        "long as one durable write plus two round trips to another process"
     )
-    yield f"  the client and the servers need {figures['processor_ms']:.2f} ms of processor time for it"
+    yield f"  the client and servers spend {figures['processor_ms']:.2f} ms of CPU time on that request"

@@ -97,6 +97,6 @@ def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     for form in _FORMS:
         yield (
-            "logs: {lines:,} lines ({form}, {megabytes:.0f} MB) in {processor_s:.2f} seconds of processor time, "
-            "or {ratio:.1f} times a loop that searches each line for a word"
+            "logs: {lines:,} lines ({form}, {megabytes:.0f} MB) in {processor_s:.2f} seconds of CPU time, "
+            "{ratio:.1f} times as long as searching each line for a word"
         ).format(lines=figures["lines"], form=form, **figures[form])

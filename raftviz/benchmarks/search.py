@@ -142,14 +142,13 @@ def clean() -> Figures:
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     for name, row in figures["variants"].items():
-        script = "" if row["script"] is None else f" ({row['script']} in a hand-written test)"
+        script = "" if row["script"] is None else f" ({row['script']} in a scripted test)"
         yield (
-            "search for {name}: violation of {property} found in {found} of {of} searches, median "
-            "{seconds:.1f} seconds (of which {search_s:.1f} seconds until the first violation), maximum "
-            "{seconds_max:.1f} seconds; median number of actions {acts}, maximum {acts_max}{shorter}"
+            "search for {name}: {found} of {of} searches found a violation of {property}; median "
+            "{seconds:.1f} seconds ({search_s:.1f} to the first violation), maximum {seconds_max:.1f}; median "
+            "number of actions {acts}, maximum {acts_max}{shorter}"
         ).format(**row, name=name, shorter=script)
     yield (
-        "search: two processes simulate {second_worker:.2f} times as many runs as one process\n"
-        "search in the correct algorithm: {none[runs]:,} runs in {none[seconds]:.0f} seconds, "
-        "{none[found]} violations"
+        "search: two processes simulate {second_worker:.2f} times as many runs as one\nsearch in correct "
+        "Raft: {none[runs]:,} runs in {none[seconds]:.0f} seconds, {none[found]} violations"
     ).format_map(figures)

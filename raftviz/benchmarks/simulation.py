@@ -173,4 +173,4 @@ def lines(figures: Figures) -> Iterator[str]:
     ).format(**figures, plain=plain, extended=extended, batch=_BATCH)
     for what, row in figures["growth"].items():
         cells = ", ".join(f"{int(n):,}: {us:.1f}" for n, us in row.items())
-        yield f"  µs per event for each number of {what.replace('_', ' ')}: {cells}"
+        yield f"  µs per event, by number of {what.replace('_', ' ')}: {cells}"

@@ -93,6 +93,6 @@ def lines(figures: Figures) -> Iterator[str]:
         for name in ("first_frame_s", "usable_s", "built_s")
     )
     yield (
-        f"startup, with the ratio to an empty window: first frame after {first}, the cluster reacts "
-        f"after {usable}, all tools after {built}"
+        f"startup (ratio to an empty window in parentheses): first frame after {first}, cluster responds after "
+        f"{usable}, all tools ready after {built}"
     )

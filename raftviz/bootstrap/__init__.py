@@ -30,10 +30,10 @@ from raftviz.system.platforms.python_command import python_command
 __all__ = ["Goal", "look", "packages_to_install", "prepare"]
 
 NO_WORKING_PYTHON = (
-    "The virtual environment in .venv has no working Python. Repair it, or rename .venv so that raftviz"
-    " creates its own environment. Then start raftviz again."
+    "The Python in .venv doesn't work. Fix it, or rename .venv so raftviz can create its own environment. "
+    "Then start raftviz again."
 )
-FINISHED = "The installation is complete."
+FINISHED = "Installation complete."
 # This environment variable tells the next process that it was started with the Python in .venv.
 _RESTARTED = "RAFTVIZ_RESTARTED"
 
@@ -58,7 +58,7 @@ def prepare(arguments: Sequence[str]) -> int | None:
             try:
                 steps = _set_up(facts.clone, goal)
             except KeyboardInterrupt:
-                say("Installation stopped. It continues when you start raftviz again.")
+                say("Installation stopped. It will continue the next time you start raftviz.")
                 return 130
         if steps:
             return _restart_in_venv(facts.clone)
@@ -88,11 +88,13 @@ def _set_up(clone: Path, goal: Goal) -> list[InstallationStep]:
         steps = choose_steps(facts)
         if InstallationStep.MAKE_VENV in steps:
             size_mb = 500 if goal is Goal.TEST else 430
-            say(f"Setting up raftviz. This is necessary only once and needs about {size_mb} MB.")
+            say(
+                f"Setting up raftviz. This only happens once and takes about {size_mb} MB of disk space."
+            )
         elif InstallationStep.INSTALL_PROJECT in steps and facts.venv is Venv.WITHOUT_TEST_TOOLS:
-            say("The tests need more packages. Adding them to .venv.")
+            say("The tests need extra packages. Adding them to .venv.")
         elif InstallationStep.INSTALL_PROJECT in steps:
-            say("This version of raftviz has other dependencies. Updating .venv.")
+            say("This version of raftviz has different dependencies. Updating .venv.")
         for step in steps:
             if step is not InstallationStep.GO_INSIDE:
                 say(f"- {step.value}")

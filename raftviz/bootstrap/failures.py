@@ -8,41 +8,32 @@ from raftviz.system.platforms.terminal import venv_python_name
 # Common causes of a failed installation. Each key is a regular expression for the output of pip or apt-get,
 # and its value says what the user can do. If several expressions match, the first one is right.
 CAUSES = {
-    "CERTIFICATE_VERIFY_FAILED|certificate verify failed|confirming the ssl certificate": (
-        "The certificate of the package index is not trusted. Many companies use a certificate of their own. Ask your"
-        " administrator for its file, and set the environment variable PIP_CERT to the path of this file."
-    ),
-    "ProxyError|Proxy Authentication Required|Cannot connect to proxy": (
-        "The proxy refused the connection or did not respond. Check the environment variable HTTPS_PROXY."
-    ),
+    "CERTIFICATE_VERIFY_FAILED|certificate verify failed|confirming the ssl certificate": "The package "
+    "index's certificate isn't trusted. Many companies use their own certificate. Ask your administrator for "
+    "the file, and set the PIP_CERT environment variable to its path.",
+    "ProxyError|Proxy Authentication Required|Cannot connect to proxy": "The proxy refused the connection or "
+    "didn't respond. Check the HTTPS_PROXY environment variable.",
     (
         "NewConnectionError|NameResolutionError|ConnectTimeoutError|ReadTimeoutError|ConnectionResetError"
         "|RemoteDisconnected|Failed to establish a new connection|Temporary failure|Could not resolve"
         "|Could not connect"
-    ): "There is no connection to the package index. Check your network connection.",
+    ): "The package index can't be reached. Check your network connection.",
     "No space left on device|Disk quota exceeded": "The disk is full. Delete some files.",
-    "requires a different Python": (
-        "This version of raftviz needs another version of Python. Start it with a newer Python."
-    ),
-    r"HTTP error 40[13]|40[13] Client Error": (
-        "The package index refused the access. Check its address and your password with"
-        f" `{venv_python_name()} -m pip config list`."
-    ),
-    "No matching distribution found for (?i:PySide6|shiboken6)": (
-        "The package index offers no PySide6 for this Python on this system. Use a 64-bit Python from python.org,"
-        " in a version that PySide6 supports: the newest version can be too new. Also check the address of the"
-        f" index with `{venv_python_name()} -m pip config list`."
-    ),
+    "requires a different Python": "This version of raftviz doesn't work with your Python. Use a newer one.",
+    r"HTTP error 40[13]|40[13] Client Error": "The package index denied access. Check its address and your "
+    f"password with `{venv_python_name()} -m pip config list`.",
+    "No matching distribution found for (?i:PySide6|shiboken6)": "The package index doesn't have PySide6 for "
+    "your Python and operating system. Use a 64-bit Python from python.org that PySide6 supports (the latest "
+    f"one may be too new). Also check the index address with `{venv_python_name()} -m pip config list`.",
     # pip prints the same line if the index refuses the access, or if the address is wrong.
-    "No matching distribution found": (
-        "The package index does not offer one of them. Check the address of the index with"
-        f" `{venv_python_name()} -m pip config list`, or use another version of Python."
-    ),
+    "No matching distribution found": "One of them isn't in the package index. Check the index address with "
+    f"`{venv_python_name()} -m pip config list`, or try a different Python version.",
 }
 
 _OLD_MACOS = (
-    "The window needs macOS 13 or later, and another Python does not help. Until you can update, your teacher"
-    " can export lessons as pages that play in a browser. To update, choose System Preferences › Software Update."
+    "The app needs macOS 13 or later, and a different Python won't help. Until you can update, ask your "
+    "teacher to export the lessons as pages that play in a browser. To update, go to System Preferences › "
+    "Software Update."
 )
 
 # A line of ``pip config list`` with a setting that can prevent the installation. raftviz does not override
@@ -63,8 +54,8 @@ def _advice_on_settings(settings: str) -> str:
     if not names:
         return ""
     return (
-        f"A setting of pip can be the cause: {' or '.join(names)}. Find the setting with"
-        f" `{venv_python_name()} -m pip config debug`, and remove it for this installation."
+        f"A pip setting may be the cause: {' or '.join(names)}. Find it with `{venv_python_name()} -m pip "
+        "config debug` and remove it for this installation."
     )
 
 
@@ -78,7 +69,10 @@ def failure_message(what: str, output: str, settings: str = "") -> str:
     if "PySide6" in cause and is_too_old_for_qt():
         advice = _OLD_MACOS
     elif not advice or cause.startswith("No matching distribution"):
-        advice = f"{advice} {_advice_on_settings(settings)}".strip() or "The lines above say why."
+        advice = (
+            f"{advice} {_advice_on_settings(settings)}".strip()
+            or "See the lines above for what to fix."
+        )
     # pip prints some lines twice, because it starts another pip to build raftviz.
     lines = dict.fromkeys(line.strip()[:300] for line in output.splitlines() if line.strip())
     signs = re.compile(f"^Looking in indexes|^error: (?!subprocess-exited)|{cause}", re.IGNORECASE)

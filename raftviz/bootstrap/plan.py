@@ -83,7 +83,7 @@ class InstallationStep(Enum):
 
     INSTALL_PACKAGES = "Installing system packages with apt-get"
     MAKE_VENV = "Creating a virtual environment in .venv"
-    INSTALL_PROJECT = "Installing raftviz and the packages that it needs"
+    INSTALL_PROJECT = "Installing raftviz and its dependencies"
     GO_INSIDE = "Continuing in .venv"
 
 
@@ -99,7 +99,7 @@ def choose_steps(facts: Facts) -> list[InstallationStep]:
     if facts.clone is None:
         if facts.goal is Goal.TEST:
             raise Refused(
-                "This copy of raftviz does not contain the tests. Run them in a clone of the repository."
+                "This copy of raftviz doesn't include the tests. Run them from a clone of the repository."
             )
         return []
     if facts.complete and not (facts.goal is Goal.TEST and facts.packages):
@@ -128,14 +128,14 @@ def _plan_inside(venv: Venv) -> list[InstallationStep]:
     """
     if venv is Venv.FOREIGN:
         raise Refused(
-            "The virtual environment in .venv was not created by raftviz, and some dependencies are missing. Run"
-            f" `uv sync` or `{venv_python_name()} -m pip install -e {quote('.[test]')}`, or delete .venv and start"
-            " raftviz again."
+            "Some dependencies are missing from .venv, and raftviz won't change an environment it didn't "
+            f"create. Run `uv sync` or `{venv_python_name()} -m pip install -e {quote('.[test]')}`, or delete "
+            ".venv and start raftviz again."
         )
     if venv in MUST_BE_CREATED:
         raise Refused(
-            "The virtual environment in .venv is incomplete or belongs to a different folder. To create it again,"
-            f" run `deactivate` and then `{python_name()} -m raftviz`."
+            "The virtual environment in .venv is incomplete or was made for a different folder. To rebuild "
+            f"it, run `deactivate` and then `{python_name()} -m raftviz`."
         )
     return [InstallationStep.INSTALL_PROJECT, InstallationStep.GO_INSIDE]
 
@@ -156,9 +156,11 @@ def how_to_install(packages: Sequence[str], *, apt: bool, root: bool) -> str:
         sudo = "" if root else "sudo "
         install = f"{sudo}apt-get install --no-install-recommends {' '.join(packages)}"
         return (
-            f"Some system packages are missing. Run `{sudo}apt-get update && {install}` to install them."
-            " Then start raftviz again."
+            f"Some system packages are missing. Install them with `{sudo}apt-get update && {install}`, then "
+            "start raftviz again."
         )
-    known = {**QT_LIBRARIES, **X11_LIBRARIES, **WAYLAND_LIBRARIES, "git": "the program git"}
-    wanted = ", ".join(known.get(package, "Python's venv with ensurepip") for package in packages)
+    known = {**QT_LIBRARIES, **X11_LIBRARIES, **WAYLAND_LIBRARIES, "git": "Git"}
+    wanted = ", ".join(
+        known.get(package, "Python's venv and ensurepip modules") for package in packages
+    )
     return f"Some system packages are missing. Install the packages that provide {wanted}."

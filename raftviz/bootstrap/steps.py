@@ -62,7 +62,7 @@ def install_packages(packages: Sequence[str]) -> None:
     done = _run(install, env=quiet)
     if done.returncode:
         raise Refused(
-            failure_message("Cannot install the system packages", update.stdout + done.stdout)
+            failure_message("Couldn't install the system packages", update.stdout + done.stdout)
         )
 
 
@@ -74,7 +74,7 @@ def make_venv(clone: Path) -> None:
         (venv / STAMP).touch()
     except OSError as error:
         raise Refused(
-            f"Cannot create .venv in {clone}: {error.strerror}. Nothing was installed."
+            f"Couldn't create .venv in {clone}: {error.strerror}. Nothing was installed."
         ) from None
     # apt-get may have just installed the Python module ensurepip. This process may not find the new
     # module, so try to import it in a new process.
@@ -82,7 +82,7 @@ def make_venv(clone: Path) -> None:
     options = ["--without-pip"] if bare else []
     done = _run(python_command("-m", "venv", *options, os.fspath(venv)))
     if done.returncode:
-        raise Refused(failure_message("Cannot create the virtual environment", done.stdout))
+        raise Refused(failure_message("Couldn't create the virtual environment", done.stdout))
 
 
 def _prepare_folder(clone: Path) -> Path:
@@ -93,17 +93,17 @@ def _prepare_folder(clone: Path) -> Path:
     venv = clone.resolve() / ".venv"
     target = Path(os.path.realpath(venv))  # This also follows a junction of Windows.
     if target != venv or venv.is_symlink():
-        advice = "Remove the link, or let it point to an empty folder. Then start raftviz again."
+        advice = "Remove the link or point it to an empty folder. Then start raftviz again."
         if not target.is_dir():
-            raise Refused(f".venv is a link to {target}, which is not a folder. {advice}")
+            raise Refused(f".venv is a link to {target}, which isn't a folder. {advice}")
         if venv_state(clone) is Venv.MISPLACED:
             raise Refused(
-                f".venv is a link to {target}, which was set up for another Python or another clone. {advice}"
+                f".venv is a link to {target}, which was set up for a different Python or clone. {advice}"
             )
         return target
     if venv.is_file():
         raise Refused(
-            f"{venv} is a file, but raftviz needs this name for a folder. Rename the file, and start raftviz again."
+            f"{venv} is a file, but raftviz needs that name for a folder. Rename the file and start raftviz again."
         )
     if venv.exists():
         shutil.rmtree(venv)
@@ -135,10 +135,8 @@ def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
         settings = _run(
             [*pip, "config", "list"], env=pip_environment() | _ALL_SETTINGS_FILES
         ).stdout
-        failure = failure_message(
-            "Cannot install the packages that raftviz needs", output, settings
-        )
-        raise Refused(f"The complete output of pip is in {log}.\n{failure}")
+        failure = failure_message("Couldn't install the packages raftviz needs", output, settings)
+        raise Refused(f"The full output from pip is in {log}.\n{failure}")
     (venv / STAMP).write_text(stamp_of(clone) + mark, encoding="utf-8")
 
 
@@ -229,11 +227,11 @@ def alone(clone: Path) -> Iterator[BinaryIO]:
         file = (clone / ".venv.lock").open("wb")
     except OSError as error:
         raise Refused(
-            f"Cannot write to {clone}: {error.strerror}. Nothing was installed."
+            f"Couldn't write to {clone}: {error.strerror}. Nothing was installed."
         ) from None
     with file:
         if not _locked(file):
-            say("Waiting for another process that is installing raftviz…")
+            say("Waiting for another process to finish installing raftviz…")
             while not _locked(file):
                 time.sleep(0.2)
         yield file

@@ -32,34 +32,36 @@ from raftviz.system.input_errors import ScriptError
     "--down",
     metavar="S1,S2",
     multiple=True,
-    help="The servers that have crashed, by their names in LOGS.",
+    help="The servers that are down. Use their names from LOGS.",
 )
 @click.option(
     "--max-term",
     type=click.IntRange(0, NEVER),
     metavar="N",
-    help="The highest term that a server has reached.",
+    help="The highest term any server has reached.",
 )
 @click.option(
     "--save",
     type=option_types.FILE,
     metavar="RUN.raft",
-    help="Save the moves that lead to the logs.",
+    help="Save the moves that produce these logs.",
 )
 @click.option(
     "--json",
     "as_json",
     is_flag=True,
-    help="Print the answers as JSON, in which null means unknown.",
+    help="Print the answers as JSON, where null means unknown.",
 )
 @option_types.force_option
 def analyze(
     logs: str, down: tuple[str, ...], max_term: int | None, save: str | None, *, as_json: bool
 ) -> None:
-    """Tell whether given logs can occur, who can win, and what can be lost.
+    """Check what's possible for a set of logs.
 
-    LOGS has the terms of the entries, such as "1,2,4 | 1,2 | -", where "-" is an empty log. It can also be a
-    file with such a text, or a .raft file, whose last position is analyzed.
+    Find out whether the logs can occur, who can win the next election, and which entries can be lost.
+
+    LOGS lists the term of each entry, as in "1,2,4 | 1,2 | -", where "-" is an empty log. You can also give a
+    text file in that format, or a .raft file to analyze its final position.
     """
     source, moment = Path(logs) if path_exists(logs) else logs, None
     inputs = [source] if isinstance(source, Path) else []
@@ -68,7 +70,7 @@ def analyze(
         if logs.lower().endswith(SUFFIX):
             if down or max_term is not None:
                 output.exit_with_error(
-                    "A run has its own terms and crashes. Omit --down and --max-term."
+                    "a run already has its own terms and crashes, so leave out --down and --max-term"
                 )
             moment, answers = _of_run(logs)
         else:
@@ -89,7 +91,7 @@ def _of_run(name: str) -> tuple[Moment, PositionAnswers]:
     try:
         return session.moment, result_of(answers_at(session.moment))
     except NoPositionError as error:
-        output.exit_with_error(f"raftviz does not know the answers for {name}, because {error}.")
+        output.exit_with_error(f"can't analyze {name} because {error}")
 
 
 def _lines(answers: PositionAnswers, moment: Moment | None) -> Iterator[str]:
@@ -118,7 +120,7 @@ def _lines(answers: PositionAnswers, moment: Moment | None) -> Iterator[str]:
 def _save(answers: PositionAnswers, out: OutputFile) -> None:
     if not answers.origin.is_possible or (answers.fates and not answers.origin.reigns):
         output.print_warning(
-            "No file was saved, because raftviz knows no moves that lead to these logs."
+            "nothing was saved because raftviz doesn't know which moves would produce these logs"
         )
         return
     session = origin_session(answers)

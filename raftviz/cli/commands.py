@@ -74,7 +74,7 @@ class _MainGroup(option_types.TypedGroup):
             is_input = first == "-" or path_exists(first)
             if not (is_input or shipped or is_lesson or lesson_named(first)):
                 output.exit_with_error(
-                    f"“{first}” is not a command, a file or a scenario"
+                    f"there's no command, file, or scenario named “{first}”"
                     + did_you_mean(first, [*self.list_commands(ctx), *shipped_scenarios()])
                 )
             args = ["open", *args]
@@ -104,8 +104,8 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
 def main(ctx: click.Context) -> None:
     """Learn how the Raft consensus algorithm works, step by step.
 
-    Without a command, raftviz opens its window. To open a scenario, a session, a recording, a lesson
-    or logs in the window, write the names of the files instead of a command.
+    Run raftviz without a command to open the app. To open a scenario, session, recording, lesson, or logs, give
+    the file names instead of a command.
     """
     if ctx.invoked_subcommand is None:
         open_window(None)
@@ -114,15 +114,16 @@ def main(ctx: click.Context) -> None:
 @main.command("open")
 @click.argument("files", nargs=-1, type=FILE_OR_NAME)
 @click.option(
-    "--in-window", is_flag=True, help="Show progress and errors in the window, not in the terminal."
+    "--in-window", is_flag=True, help="Show progress and errors in the app instead of the terminal."
 )
 def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
-    """Open a scenario or a new cluster in the raftviz window.
+    """Open a file or a new cluster in the app.
 
-    FILES is the file of a scenario, a session, a recording, a shared page, a lesson, a class plan or an
-    assignment, or the name of a scenario or lesson that comes with raftviz. It can also be the logs of the
-    servers of a real cluster, such as n1.log n2.log n3.log, or a folder or an archive with logs. “-” is the
-    standard input. Without FILES, the window shows a new cluster.
+    FILES can be a scenario, session, recording, shared page, lesson, class plan, or assignment. For a built-in
+    scenario or lesson, just give its name. Without FILES, you get a new cluster.
+
+    You can also open logs from a real cluster, such as n1.log n2.log n3.log, or a folder or archive of logs.
+    Use “-” to read from standard input.
     """
     if len(files) == 1 and not path_exists(str(path_of(files[0]))):
         lesson = lesson_named(files[0])
@@ -137,19 +138,19 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     "--seeds",
     type=option_types.IntRange(1),
     default=100,
-    help="The number of runs. Each run uses a different seed.",
+    help="How many runs to test, each with a different seed.",
 )
 @click.option(
     "--first",
     type=option_types.IntRange(0),
     default=0,
-    help="The seed of the first run. For each following run, the seed increases by 1.",
+    help="The seed for the first run. Later runs count up from there.",
 )
 @click.option(
     "--events",
     type=option_types.IntRange(1),
     default=10_000,
-    help="The number of events in each run.",
+    help="How many events to simulate in each run.",
 )
 @option_types.jobs_option
 @option_types.json_option
@@ -157,15 +158,15 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     "--replay",
     metavar="SEED",
     type=option_types.IntRange(0),
-    help="Open the run with this seed in the raftviz window, instead of testing many runs.",
+    help="Skip the tests and open the run with this seed in the app.",
 )
 def campaign(
     seeds: int, first: int, events: int, jobs: int, replay: int | None, *, json_wanted: bool
 ) -> None:
-    """Test the Raft algorithm in many runs with random faults.
+    """Test Raft in many runs with random faults.
 
-    This command checks all properties of Raft in every run. For each violation, it prints a command that
-    opens this run in the raftviz window.
+    Every run is checked against all of Raft's properties. For each violation, you get a command that opens the
+    run in the app.
 
     The exit code is 1 if a property was violated.
     """
@@ -191,12 +192,12 @@ def campaign(
     else:
         for failure in failed:
             click.echo(
-                f"The run with seed {failure['seed']} violates the property {failure['property']}. "
-                f"To open it: {failure['replay']}"
+                f"The run with seed {failure['seed']} violates {failure['property']}. To open it, run: "
+                f"{failure['replay']}"
             )
         shares = ", ".join(f"{name} {runs / seeds:.0%}" for name, runs in used.most_common())
         if shares:
-            click.echo(f"Runs in which an extension took effect: {shares}")
+            click.echo(f"Share of runs in which each extension took effect: {shares}")
         words = (counted(seeds, "run"), counted(total, "event"), counted(len(failed), "violation"))
         click.echo(", ".join(words))
     if failed:
@@ -209,18 +210,16 @@ def campaign(
     "--only",
     type=option_types.typed_name,
     metavar="NAMES",
-    help=f"Run only these benchmarks: {listed(BENCHMARKS, 'or')}. Separate several "
-    "names with commas.",
+    help=f"Run only these benchmarks, separated by commas. Choose from {listed(BENCHMARKS)}.",
 )
 def bench(only: str | None, *, json_wanted: bool) -> None:
     """Measure how fast raftviz runs on this computer.
 
-    Some results are ratios: the measured time, divided by the time of a simple task on the same computer.
-    You can compare these ratios between different computers.
+    Some results are ratios: the measured time divided by the time a simple task takes on the same computer. You
+    can compare these across computers.
 
-    The benchmark “search” takes a quarter of an hour. The benchmark “live” takes two minutes. It compares
-    real clusters with the library PySyncObj, which must be installed. These two benchmarks run only if you
-    choose them with --only.
+    Two benchmarks run only if you select them with --only. “search” takes 15 minutes. “live” takes two minutes
+    and compares real clusters with the PySyncObj library, which you need to install first.
     """
     chosen = (only or "").split(",")
     names = [name for name in chosen if name] or DEFAULT_BENCHMARKS

@@ -46,19 +46,19 @@ the files in one folder.
 
 @click.group()
 def desktop() -> None:
-    """Add raftviz to the application menu of your Linux desktop, or remove it from the menu."""
+    """Add raftviz to the Linux application menu, or remove it."""
     if IS_WINDOWS or IS_MACOS:
         exit_with_error(
-            "the command “desktop” works only on Linux; on this system, start raftviz from a terminal"
+            "the “desktop” command only works on Linux. On this system, start raftviz from a terminal."
         )
 
 
 @desktop.command()
 @force_option
 def install() -> None:
-    """Add raftviz to the application menu of your desktop.
+    """Add raftviz to your application menu.
 
-    After this command, your desktop opens .raft files and recordings with raftviz.
+    Your desktop will then open .raft files and recordings in raftviz.
     """
     data = _data_folder()
     entry = _ENTRY.format(command=_quoted(python_program())).encode()
@@ -75,23 +75,23 @@ def install() -> None:
         with writing(file, creates_folder=True) as path:
             write_atomically(path, content)
     _update(data)
-    click.echo(f"raftviz was added to your application menu ({data / _ENTRY_PATH}).")
+    click.echo(f"Added raftviz to your application menu ({data / _ENTRY_PATH}).")
 
 
 @desktop.command()
 def remove() -> None:
-    """Remove raftviz from the application menu of your desktop.
+    """Remove raftviz from your application menu.
 
-    This command does not uninstall raftviz.
+    This doesn't uninstall raftviz.
     """
     data = _data_folder()
     try:
         for name in (_ENTRY_PATH, _ICON_PATH, _TYPES_PATH):
             (data / name).unlink(missing_ok=True)
     except OSError as error:
-        exit_with_error(f"{error.filename} cannot be removed: {error.strerror}")
+        exit_with_error(f"can't remove {error.filename}: {error.strerror}")
     _update(data)
-    click.echo("raftviz was removed from your application menu.")
+    click.echo("Removed raftviz from your application menu.")
 
 
 def _data_folder() -> Path:

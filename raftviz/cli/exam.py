@@ -22,36 +22,36 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     "--topics",
     metavar="NAMES",
     default="",
-    help=f"The topics, separated by commas: {', '.join(exams.EXAM_SUBJECTS)}. "
-    f"The default is {','.join(exams.USUAL_TOPICS)}.",
+    help=f"The topics to cover, separated by commas. Choose from {', '.join(exams.EXAM_SUBJECTS)}. The default "
+    f"is {','.join(exams.USUAL_TOPICS)}.",
 )
 @click.option(
     "--questions",
     type=IntRange(1, exams.MOST_QUESTIONS),
-    help=f"The number of questions. Each has three parts. The default is {exams.QUESTIONS}.",
+    help=f"How many three-part questions to ask. The default is {exams.QUESTIONS}.",
 )
 @click.option(
     "--groups",
     type=IntRange(1, MOST_GROUPS),
-    help=f"The number of groups with different sheets. The default is {exams.GROUPS}.",
+    help=f"How many groups get their own version. The default is {exams.GROUPS}.",
 )
 @click.option(
     "--from",
     "saved",
     type=FILE,
-    help="Print the exam in this file again, such as exam.raftviz-exam.",
+    help="Reprint a saved exam, such as exam.raftviz-exam.",
 )
 @click.option(
     "--replace",
     type=IntRange(1, exams.MOST_QUESTIONS),
     multiple=True,
-    help="Replace the question with this number, and keep the others. Use it with --from. You can repeat it.",
+    help="With --from, replace this question and keep the rest. You can repeat this option.",
 )
-@click.option("--title", help="The heading, such as the course and the date.")
+@click.option("--title", help="The exam's heading, such as the course name and date.")
 @click.option(
     "--paper",
     type=click.Choice(["A4", "Letter"], case_sensitive=False),
-    help="The size of the paper. The default depends on your locale.",
+    help="The paper size. The default depends on your locale.",
 )
 @force_option
 def exam(
@@ -64,25 +64,27 @@ def exam(
     title: str | None,
     paper: str | None,
 ) -> None:
-    """Save an exam to print, and its key.
+    """Create a printable exam and its answer key.
 
-    OUT is the new file, such as exam.pdf. It has one sheet for each group. All groups get the same cases,
-    with newly drawn numbers. Up to three groups differ in at least one of the three answers to each question.
-    The key is a separate file, such as exam-key.pdf. It has the answers, their reasons and the points.
-    A third file, such as exam.raftviz-exam, contains the whole exam, so that you can print it again.
-    These files replace another exam only with --force.
+    OUT is the file to create, such as exam.pdf. It has one sheet for each group. All groups get the same kinds
+    of questions, with new random numbers for each. With up to three groups, any two differ in at least one of
+    the three answers to each question.
+
+    The answer key goes in a separate file, such as exam-key.pdf, with explanations and points. A third file,
+    such as exam.raftviz-exam, stores the whole exam so you can reprint it. To overwrite a different exam, add
+    --force.
     """
     if out.suffix.lower() != ".pdf":
-        output.exit_with_error(f"the name of the exam must end in .pdf, not “{out.name}”")
+        output.exit_with_error(f"the exam's file name must end in .pdf, but you gave “{out.name}”")
     if len(title or "") > exams.LONGEST_TITLE:
-        output.exit_with_error(f"the title can have at most {exams.LONGEST_TITLE} characters")
+        output.exit_with_error(f"the title can't be longer than {exams.LONGEST_TITLE} characters")
     if saved and (topics or questions or groups):
         output.exit_with_error(
-            "a saved exam keeps its questions; with --from, use only --replace, --title and --paper"
+            "a saved exam already has its questions, so use --from only with --replace, --title, and --paper"
         )
     if replace and not saved:
         output.exit_with_error(
-            "--replace needs --from with the file of the exam, which its key names"
+            "--replace needs a saved exam. Add --from and the file name printed on the answer key."
         )
     with output.exit_on(ValueError):
         opened = read_exam(saved) if saved else None
@@ -108,21 +110,22 @@ def exam(
     if warning := missing_font_message(title):
         output.print_warning(warning)
     if omitted:
-        output.print_warning(f"no question is about {', '.join(omitted)}; increase --questions")
+        output.print_warning(
+            f"there weren't enough questions to cover {', '.join(omitted)}. Use --questions to add more."
+        )
     output.print_saved(
         OutputFile(out, None),
-        f"The exam for {counted(drawn.groups, 'group')} was saved to {out} ({paper}).\n"
-        f"The key was saved to {key_path(out)}.\n"
-        f"To print both again, run: {_reprint_command(out)}",
+        f"Saved the exam for {counted(drawn.groups, 'group')} to {out} ({paper}).\nSaved the answer key to "
+        f"{key_path(out)}.\nTo reprint both, run: {_reprint_command(out)}",
     )
 
 
 def _check_files(out: Path, known: exams.Exam | None, inputs: list[Path]) -> None:
     """Exit if any of the three files can't be written. ``known`` is None if questions still have to be drawn."""
-    reprint = f"To print that exam again, run: {_reprint_command(out)}"
+    reprint = f"To reprint that exam, run: {_reprint_command(out)}"
     for file in exam_outputs(out, known):
-        content = "exam's key" if file.path == key_path(out) else "new exam"
-        remedy = f"The {content} would go there, so choose another name for {out}"
+        content = "answer key" if file.path == key_path(out) else "new exam"
+        remedy = f"The {content} would be saved there, so choose a different name for {out}"
         advice = reprint if file.path == exam_path(out) else ""
         output.checked(attrs.evolve(file, inputs=inputs), remedy, advice)
 

@@ -46,12 +46,12 @@ def exit_on_any_error(*handled: type[Exception]) -> Iterator[None]:
     except NoFontError as error:
         _exit(BAD_INPUT, f"raftviz: {error}")
     except MemoryError:
-        _exit(INTERNAL_ERROR, "raftviz: there is not enough memory.")
+        _exit(INTERNAL_ERROR, "raftviz: out of memory")
     except Exception as error:  # noqa: BLE001 - this is the last handler
         if is_closed_pipe(error):
             _exit(CLOSED_PIPE)
         if isinstance(error, OSError) and error.errno in _NO_SPACE:
-            _exit(BAD_INPUT, f"raftviz: the output cannot be written: {error.strerror}")
+            _exit(BAD_INPUT, f"raftviz: can't write the output: {error.strerror}")
         import traceback  # noqa: PLC0415 - rarely needed
 
         _exit_after_bug(traceback.format_exc())
@@ -80,9 +80,7 @@ def exit_on_errors_in_qt() -> Iterator[None]:
 
 
 def _exit_after_bug(details: str) -> NoReturn:
-    _exit(
-        INTERNAL_ERROR, f"{details}raftviz: an internal error occurred. This is a bug in raftviz."
-    )
+    _exit(INTERNAL_ERROR, f"{details}raftviz: internal error. This is a bug in raftviz.")
 
 
 def _exit(code: int, message: str = "") -> NoReturn:

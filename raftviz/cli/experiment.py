@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 _SWEEP_EVENTS = 200_000
 """The number of events after which a run of a sweep stops."""
 
-ONE_SEED = "Each row is a single run with seed {}. Other seeds can give other results."
+ONE_SEED = "Each row is a single run with seed {}. Other seeds may give different results."
 
 _LINE = 100
 """The maximum number of characters in a line of the note below the results."""
@@ -49,18 +49,20 @@ def _read_ranges(
 def _read_range(text: str) -> failover_trial.TimeoutRange:
     low, high = map(whole_number, range_ends(text) or ("", ""))
     if low is None or high is None:
-        raise click.BadParameter(f"“{text}” is not a range of timeouts in ms, such as 150-300.")
+        raise click.BadParameter(
+            f"“{text}” isn't a timeout range. Write the range in ms, such as 150-300."
+        )
     if not failover_trial.SHORTEST_MS <= low <= high <= failover_trial.LONGEST_MS:
         raise click.BadParameter(
-            f"“{text}” is not a possible range. The first number must not be larger than the second, and "
-            f"both numbers must be from {failover_trial.SHORTEST_MS} to {failover_trial.LONGEST_MS}."
+            f"“{text}” isn't a valid range. Put the smaller number first, and keep both between "
+            f"{failover_trial.SHORTEST_MS} and {failover_trial.LONGEST_MS}."
         )
     return failover_trial.TimeoutRange(low, high)
 
 
 @click.group()
 def experiment() -> None:
-    """Simulate many runs of a cluster, and summarize the results."""
+    """Simulate many runs and summarize the results."""
 
 
 @experiment.command("failover")
@@ -68,23 +70,22 @@ def experiment() -> None:
     "--trials",
     type=IntRange(1, failover.MOST_TRIALS),
     default=failover.TRIALS,
-    help="The number of elections to simulate for each range of timeouts. The Raft paper uses 1,000 "
-    "elections. If all servers have the same timeout, elections take very long, so raftviz simulates only "
-    "a tenth of this number.",
+    help="How many elections to simulate for each timeout range. The Raft paper uses 1,000. When all servers "
+    "have the same timeout, elections are very slow, so raftviz simulates only a tenth as many.",
 )
 @click.option(
     "--timeouts",
     "ranges",
     metavar="RANGES",
     callback=_read_ranges,
-    help="The shortest and the longest election timeout in ms, for example 150-155. Separate several "
-    "ranges with commas. The default is all ranges in Figure 16 of the Raft paper.",
+    help="The election timeout range in ms, such as 150-155. Separate multiple ranges with commas. The "
+    "default is every range in Figure 16 of the Raft paper.",
 )
 @click.option(
     "--seed",
     type=IntRange(0, 10**12),
     default=1,
-    help="This number determines all random events. With the same number, the results are the same.",
+    help="The random seed. The same seed always gives the same results.",
 )
 @jobs_option
 @json_option
@@ -97,13 +98,13 @@ def failover_command(
     *,
     json_wanted: bool,
 ) -> None:
-    """Measure how long a cluster has no leader after its leader crashes.
+    """Measure how long it takes to replace a crashed leader.
 
-    This command repeats the experiment of Figure 16 in the Raft paper. In each trial, the leader of five
-    servers crashes, and the command measures the time until the other servers know a new leader. The
-    command compares several ranges of election timeouts.
+    This repeats the experiment in Figure 16 of the Raft paper, comparing several election timeout ranges. Each
+    trial crashes the leader of a five-server cluster and measures how long it takes the others to learn of a
+    new leader.
 
-    Press Ctrl+C to stop early. The command then prints the results so far, and its exit code is 130.
+    Press Ctrl+C to stop early and see the results so far. The exit code is then 130.
     """
     results = {timeouts: failover.Elections(timeouts) for timeouts in ranges}
     total = sum(failover.trials_of(timeouts, trials) for timeouts in ranges)
@@ -134,7 +135,7 @@ def failover_command(
 
 def _lines(results: Sequence[failover.Elections]) -> Iterator[str]:
     """Yield the lines of the results as a table, with one row for each range of election timeouts."""
-    yield "Time without a leader after the leader has crashed:"
+    yield "Time without a leader after the leader crashes:"
     yield ""
     rows = [("election timeout", "elections", "median", "mean", "longest", "in the paper")]
     for series in results:
@@ -199,24 +200,24 @@ def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]
     "settings",
     metavar="SETTING=VALUES",
     multiple=True,
-    help="A setting of the “cluster” line and its values, such as pipeline=1,2,4,8 or latency=10ms,80ms. "
-    "For a story, the default is its first slider.",
+    help="A setting from the “cluster” line and the values to try, such as pipeline=1,2,4,8 or "
+    "latency=10ms,80ms. For a story, the default is its first slider.",
 )
 @json_option
 @exit_on(UnreadableError)
 def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> None:
     """Run a scenario once for each value of a setting.
 
-    RUN is the file of a scenario, a saved run or a story, or the name of a scenario or story that comes
-    with raftviz. For each value, the command prints the simulated time at which a client receives the
-    last result, and the numbers of messages and elections.
+    RUN is a scenario, saved run, or story. Give its file, or the name of a built-in scenario or story. For each
+    value, you get the simulated time when the last result reaches a client, plus the number of messages and
+    elections.
     """
     from raftviz.core.scenario.tokens import TokenStream, tokenize  # noqa: PLC0415 - slow to import
     from raftviz.tools.experiments import sliders, sweep  # noqa: PLC0415 - slow to import
 
     study = _read_study(run)
     if len(settings) > 1 or not (settings or study.sliders):
-        exit_with_error("choose one setting and its values, such as --set pipeline=1,2,4,8")
+        exit_with_error("choose one setting and the values to try, such as --set pipeline=1,2,4,8")
     if settings:
         text, cluster = settings[0], study.scenario.settings
         servers = len(sliders.server_starts(study.scenario))
@@ -242,9 +243,9 @@ def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> 
 def _heading(study: "SliderStudy", slider: "Slider") -> str:
     """Return the name of the setting. If a slider changes it for one server, also say whose it is."""
     if slider.server:
-        return f"{slider.setting} of {standard_name(slider.server)}"
+        return f"{slider.setting} on {standard_name(slider.server)}"
     if any(other.server and other.setting == slider.setting for other in study.sliders):
-        return f"{slider.setting} of all servers"
+        return f"{slider.setting} on all servers"
     return slider.setting
 
 
@@ -252,11 +253,11 @@ def _step_note(slider: "Slider", most: int) -> str:
     """Say that a range skips values, and how to get them. A sweep has at most ``most`` values."""
     first, last, step = slider.values[0], slider.values[-1], slider.default_step
     note = f"The range {first}..{last} uses steps of {step}."
-    advice = "For other steps, change the value after “by” in"
+    advice = "For a different step size, change the value after “by” in"
     if step.isdecimal():
-        advice, step = "To get each value, use", "1"
+        advice, step = "To try every value, use", "1"
         if int(last) - int(first) >= most:
-            advice = f"To get each value, sweep at most {most} values at a time, as in"
+            advice = f"To try every value, sweep at most {most} at a time, as in"
             last = str(int(first) + most - 1)
     server = f" for {standard_name(slider.server)}" if slider.server else ""
     return f'{note} {advice} --set "{slider.setting}={first}..{last} by {step}{server}".'

@@ -33,14 +33,14 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 @click.option(
     "--at",
     metavar="MS",
-    help="The simulated time at which the futures begin, in milliseconds. By default, this is the end of the run.",
+    help="The simulated time when the futures start, in milliseconds. The default is the end of the run.",
 )
 @click.option(
     "--runs",
     type=option_types.Integer(),
     metavar="N",
     default=RUNS,
-    help=f"The number of futures, at most {MAX_RUNS:,}. The default is {RUNS}.",
+    help=f"How many futures to simulate, up to {MAX_RUNS:,}. The default is {RUNS}.",
 )
 @click.option(
     "--for",
@@ -52,14 +52,15 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 @click.option(
     "--fresh-timers",
     is_flag=True,
-    help="Draw the running election timers again. This answers the question “was it luck?”.",
+    help="Pick new random timeouts for the election timers that are already running. Use this to find out "
+    "whether the outcome was just luck.",
 )
 @click.option(
     "--condition",
     default="",
     metavar="TEXT",
-    help="Count the futures in which this condition becomes true, such as “leader == S2”. If it is already "
-    "true, count those in which it is true at the end.",
+    help="Count the futures where this condition becomes true, such as “leader == S2”. If it's already true, "
+    "count the ones where it's true at the end.",
 )
 @option_types.json_option
 @click.option(
@@ -67,16 +68,15 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
     type=option_types.Integer(),
     metavar="N",
     default=0,
-    help="With another number, you get other futures of the same past.",
+    help="Change the seed to get different futures from the same past.",
 )
-@click.option("--branch", metavar="NAME", help="The branch of a run with several branches.")
+@click.option("--branch", metavar="NAME", help="Which branch to use, if the run has more than one.")
 @step_option
 @option_types.jobs_option
 @click.option(
     "--scheduler",
     metavar="ADDRESS",
-    help="Simulate on several computers. ADDRESS is the address of the Dask scheduler that distributes the "
-    "work.",
+    help="Spread the work across several computers, using the Dask scheduler at ADDRESS.",
 )
 @output.exit_on(UnreadableError, FuturesError, WorkerPoolError, typed_text.TypedTextError)
 def futures_command(
@@ -94,13 +94,13 @@ def futures_command(
     fresh_timers: bool,
     json_wanted: bool,
 ) -> None:
-    """Simulate many possible futures of a run, and count how they end.
+    """Simulate many futures of a run and count the outcomes.
 
-    RUN is the file of a scenario, a session, a shared page, a lesson or a class plan, or the name of a
-    scenario or lesson that comes with raftviz. The past stays as it is, and each future uses other random
-    numbers. Actions of the run after the time --at are not part of a future.
+    RUN is a scenario, session, shared page, lesson, or class plan. Give its file, or the name of a built-in
+    scenario or lesson. Every future starts from the same past but uses different random numbers. Any actions in
+    the run after --at are left out.
 
-    The exit code is 0, even if some futures violate a property. For invalid input, it is 2.
+    The exit code is 0 even if some futures violate a property, and 2 for invalid input.
     """
     from raftviz.tools.futures.report import report_lines  # noqa: PLC0415 - the same
     from raftviz.tools.futures.request import futures_of  # noqa: PLC0415 - only this command needs it
@@ -132,5 +132,5 @@ def _time_us(option: str, text: str) -> int:
         if (time_us := typed_text.duration_us(text, "ms")) is not None:
             return time_us
     raise FuturesError(
-        f"{option} needs a time that is not negative, such as 500ms or 2s, not “{for_display(text)}”"
+        f"{option} needs a time of 0 or more, such as 500ms or 2s, but you gave “{for_display(text)}”"
     )

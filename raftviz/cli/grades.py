@@ -53,21 +53,21 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
 @click.command()
 @click.argument("assignment", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.argument("files", nargs=-1, required=True, type=click.Path(exists=True, path_type=Path))
-@click.option("--csv", "out", type=FILE, help="Save the table in this file.")
+@click.option("--csv", "out", type=FILE, help="Save the table to this file.")
 @click.option(
     "--for",
     "form",
     type=click.Choice([form.value for form in TableForm]),
     default=TableForm.SPREADSHEET.value,
     show_default=True,
-    help="The program that reads the saved table. Moodle and Canvas get the total of each student, without the items. "
-    "moodle-feedback has only the students with a remark.",
+    help="The program you'll import the table into. Moodle and Canvas get only each student's total. "
+    "moodle-feedback includes only students who have a remark.",
 )
 @click.option(
     "--roster",
     type=FILE,
-    help="The students of your course, as a CSV table from Moodle or Canvas. Each student gets a row, and "
-    "files count for their uploader.",
+    help="Your class roster, as a CSV file from Moodle or Canvas. Every student gets a row, and each file "
+    "counts for the student who uploaded it.",
 )
 @click.option(
     "--count",
@@ -75,24 +75,25 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([choice.value for choice in FileChoice]),
     default=FileChoice.ALL.value,
     show_default=True,
-    help="The file that counts if a student has handed in several files. With all, it's the best file, "
-    "plus the work that only the others have.",
+    help="Which file counts when a student hands in more than one. “all” means the best file, plus any work "
+    "that's only in the others.",
 )
 @click.option(
     "--run-code",
     is_flag=True,
-    help="Run the Python code that students have written for exercises. It runs on your computer, with "
-    "limits but without a sandbox. Without this option, exercises and the totals that they belong to stay empty.",
+    help="Run the Python code students wrote for the exercises. It runs on your computer with limits but no "
+    "sandbox. Without this option, exercises and the totals that include them are left blank.",
 )
 @click.option(
     "--original",
     type=FILE,
-    help="The assignment as students received it, if you have corrected it in a text editor. ASSIGNMENT then remembers this version.",
+    help="The version your students received, if you've since corrected the assignment in a text editor. This "
+    "version is then recorded in ASSIGNMENT.",
 )
 @click.option(
     "--reworded",
     is_flag=True,
-    help="Confirm that changed questions and answers mean the same as before. This is saved in ASSIGNMENT.",
+    help="Confirm that the questions and answers you reworded still mean the same thing. This is saved in ASSIGNMENT.",
 )
 @click.option(
     "--student",
@@ -100,8 +101,8 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=(str, str, str),
     multiple=True,
     metavar="TYPED_NAME NAME ID",
-    help="If different names have the same id: count the files with TYPED_NAME for the student with this NAME "
-    "and ID. This is saved beside ASSIGNMENT.",
+    help="When different names share an ID, give the files handed in under TYPED_NAME to the student with "
+    "this NAME and ID. Your choice is saved next to ASSIGNMENT.",
 )
 @json_option
 @force_option
@@ -119,14 +120,14 @@ def grades(
     students_meant: tuple[tuple[str, str, str], ...],
     json_wanted: bool,
 ) -> None:
-    """Grade the homework of a class, with one row for each student.
+    """Grade homework, with one row for each student.
 
-    ASSIGNMENT is the class plan with points, or the page that the students got. FILES are the files that they
-    handed in, folders with these files, or zip archives from Moodle or Canvas. Each file that cannot be
-    graded is listed with its cause. Points that you have changed in the window are used, too.
+    ASSIGNMENT is your class plan with points, or the page you gave your students. FILES are the files they
+    handed in, folders of those files, or zip archives from Moodle or Canvas. If a file can't be graded, raftviz
+    tells you why. Any points you changed in the app are included.
 
-    The exit code is 1 if a file or one of its items could not be graded or an id is shared, and 2 if no
-    file was graded.
+    The exit code is 1 if a file or one of its items couldn't be graded, or if students share an ID. It's 2 if
+    no file was graded.
     """
     inputs = [assignment, *files, *filter(None, [roster, original])]
     homework, students = _read(assignment), _read_roster(roster) if roster else None
@@ -146,10 +147,10 @@ def grades(
         book = results.gradebook(students, FileChoice(choice), changes, authors)
     _print_problems(book)
     if not any(row.file for row in book.rows):
-        output.exit_with_error("none of the files is homework that can be graded")
+        output.exit_with_error("none of these files contain homework that can be graded")
     if book.has_unchecked_code and not run_code:
         output.print_warning(
-            "exercises have no points yet. To run the students' code, add --run-code"
+            "the exercises haven't been graded yet. To run your students' code, add --run-code."
         )
     if json_wanted:
         output.print_json(_as_json(book))
@@ -171,8 +172,8 @@ def _print_problems(book: Gradebook) -> None:
         start = f"{problem.file}: {state}: " if problem.file else ""
         output.print_warning(start + problem.sentence)
     for split in book.split_work:
-        advice = ". To use the best results, open “To check” in the window" if split.gains else ""
-        output.print_warning(f"student id {split.student_id}: {split.sentence}{advice}")
+        advice = ". To use the best results, open “To check” in the app." if split.gains else ""
+        output.print_warning(f"student ID {split.student_id}: {split.sentence}{advice}")
 
 
 def _authors_meant(book: Gradebook, meant: Iterable[tuple[str, str, str]]) -> Iterator[Author]:
@@ -182,7 +183,9 @@ def _authors_meant(book: Gradebook, meant: Iterable[tuple[str, str, str]]) -> It
         found = [author for author in authors if id_key(author.typed_name) == id_key(typed_name)]
         if not found:
             hint = did_you_mean(typed_name, [author.typed_name for author in authors])
-            output.exit_with_error(f"--student: nobody named “{typed_name}” shares an id{hint}")
+            output.exit_with_error(
+                f"--student: no one named “{typed_name}” shares an ID with someone else{hint}"
+            )
         for author in found:
             yield attrs.evolve(author, name=name.strip(), student_id=student_id.strip())
 
@@ -190,8 +193,8 @@ def _authors_meant(book: Gradebook, meant: Iterable[tuple[str, str, str]]) -> It
 def _advice(shared: SharedId) -> str:
     name = without_control_characters(shared.authors[-1].typed_name)
     return (
-        f'. Add --student TYPED_NAME NAME ID, as in --student "{name}" "{name}" 12345 for a wrong id. '
-        "If it's one student, give the other name as NAME"
+        f'. If the ID is wrong, add --student TYPED_NAME NAME ID, as in --student "{name}" "{name}" 12345. '
+        "If it's the same student, use the other name as NAME."
     )
 
 
@@ -210,19 +213,19 @@ def _corrected(
 
     old = _read(original) if original else homework
     if old.id != homework.id:
-        output.exit_with_error(f"{original} is another assignment than {path}")
+        output.exit_with_error(f"{original} and {path} are different assignments")
     versions = (
         [version_of(old)] if original else _grade(homework, files, runs_code=False).versions()
     )
     correction = with_versions(homework, versions, is_reworded=is_reworded)
     if not (original or correction.sentences):
-        output.print_warning("--reworded has found no changed text to confirm")
+        output.print_warning("--reworded didn't find any changed text to confirm")
         return homework
     try:
         editable_bytes(path)  # A page of homework must not become a class plan.
         write_atomically(path, correction.data)
     except OSError as error:
-        output.exit_with_error(f"{path} cannot be saved: {error.strerror or error}")
+        output.exit_with_error(f"can't save {path}: {error.strerror or error}")
     for sentence in correction.sentences:
         output.print_warning(f"saved as a rewording: {without_control_characters(sentence)}")
     return _read(path)
@@ -233,10 +236,10 @@ def _save(book: Gradebook, table: OutputFile, form: TableForm, *, is_quiet: bool
     with output.writing(attrs.evolve(table, objection=partial(lost_cells, data))) as path:
         write_atomically(path, data)
     for name, reason in left_out(book, form):
-        output.print_warning(f"the table omits {name}: {reason}")
+        output.print_warning(f"{name} isn't in the table: {reason}")
     if not is_quiet:
         students = counted(student_count(book, form), "student")
-        saved = f"The points of {students} were saved to {table.path}. {import_hint(book, form)}"
+        saved = f"Saved the scores for {students} to {table.path}. {import_hint(book, form)}"
         output.print_saved(table, saved.rstrip())
 
 
@@ -244,7 +247,7 @@ def _read_roster(path: Path) -> Roster:
     try:
         return read_roster(path)
     except ScriptError as error:
-        output.exit_with_error(f"{path} cannot be used as the roster: {error}")
+        output.exit_with_error(f"can't use {path} as the roster: {error}")
 
 
 def _read(path: Path) -> "Assignment":
@@ -254,9 +257,9 @@ def _read(path: Path) -> "Assignment":
     try:
         return read_assignment(read_plan_bytes(path))
     except OSError as error:
-        output.exit_with_error(f"{path} cannot be read: {error.strerror or error}")
+        output.exit_with_error(f"can't read {path}: {error.strerror or error}")
     except ScriptError as error:
-        output.exit_with_error(f"{path} cannot be used as the assignment: {error}")
+        output.exit_with_error(f"can't use {path} as the assignment: {error}")
 
 
 def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool) -> "ClassResults":
@@ -297,7 +300,7 @@ def _as_text(book: Gradebook) -> str:
         for row in book.rows
     ]
     for question in (summary for summary in book.questions[:_MOST_QUESTIONS] if summary.wrong):
-        lines += ["", f"{question.wrong} of {question.asked} wrong: {question.question}"]
+        lines += ["", f"{question.wrong} of {question.asked} got this wrong: {question.question}"]
         lines += (
             f"  {answer.count}: {answer.answer}. {answer.misconception}".rstrip()
             for answer in question.wrong_answers

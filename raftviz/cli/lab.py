@@ -34,27 +34,26 @@ FAILED = 1
 """The exit code if a rule is wrong or not written yet."""
 
 _HOW_TO_WATCH = """
-To watch how a rule fails, add “--save FOLDER” to this command. raftviz then saves a recording of each failure."""
+To watch a rule fail, add “--save FOLDER” to this command and you'll get a recording of each failure."""
 
 
 @click.group()
 def lab() -> None:
-    """Implement rules of Raft in Python, and test your code in random runs."""
+    """Write Raft's rules in Python and test your code."""
 
 
 @lab.command()
 @click.argument("file", type=option_types.FILE)
 @option_types.force_option
 def new(file: Path) -> None:
-    """Create a Python file with all exercises.
+    """Create a Python file with all the exercises.
 
-    The new file explains each rule of Raft that you can implement. Add your code to this file, and then
-    use the command “lab check”.
+    The file explains each Raft rule you can implement. Add your code, then test it with “lab check”.
     """
     with writing(OutputFile(file, None)) as path:
         write_atomically(path, starting_file(file.name).encode())
     click.echo(
-        f"Created {file}. Write your code in this file. Then test it: "
+        f"Created {file}. Add your code to it, then test it with: "
         + terminal_command("lab", "check", file)
     )
 
@@ -74,19 +73,19 @@ def new(file: Path) -> None:
     "--runs",
     type=option_types.IntRange(1, 10**7),
     default=RUNS,
-    help="Test each rule in this number of random runs.",
+    help="How many random runs to test each rule in.",
 )
 @click.option(
     "--limit",
     type=option_types.FloatRange(0.1, 1e6),
     default=LIMIT_S,
-    help="Test each rule for at most this number of seconds.",
+    help="The time limit for each rule, in seconds.",
 )
 @click.option(
     "--save",
     "folder",
     type=click.Path(file_okay=False, path_type=Path),
-    help="In this folder, save a recording of each run that violates a property of Raft.",
+    help="When a run violates one of Raft's properties, save a recording in this folder.",
 )
 @option_types.jobs_option
 @option_types.force_option
@@ -101,15 +100,15 @@ def check(
     *,
     json_wanted: bool,
 ) -> None:
-    """Test your code for the rules of Raft in FILE.
+    """Test the Raft rules you wrote in FILE.
 
-    This command runs the code in FILE, so use it only for your own files.
+    This runs the code in FILE, so only use it on your own files.
 
-    raftviz simulates clusters that use your function instead of the correct rule, and searches for a short
-    run that violates a property of Raft.
+    raftviz simulates clusters that use your function in place of the correct rule. It looks for a short run
+    that violates one of Raft's properties.
 
-    The exit code is 0 if all rules pass the test. It is 1 if a rule is wrong, not written yet or not
-    checked, and 2 if FILE cannot be read.
+    The exit code is 0 if every rule passes. It's 1 if a rule is wrong, isn't written yet, or wasn't checked,
+    and 2 if FILE can't be read.
     """
     text = read_rules(file)
     rules = _chosen(find_rules(text, str(file)), names)
@@ -134,7 +133,7 @@ def _chosen(rules: list[WrittenRule], names: Sequence[str]) -> list[WrittenRule]
     found = {rule.name for rule in rules}
     for name in names:
         if name not in found:
-            raise RuleFileError(f"the file does not define the rule “{name}”")
+            raise RuleFileError(f"the file doesn't define a rule named “{name}”")
     return [rule for rule in rules if not names or rule.name in names]
 
 
@@ -146,7 +145,9 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
     if result.verdict == SURVIVED:
         message = f"survived {counted(result.runs, 'run')}"
         if result.runs < runs:
-            message += f". The time limit was reached before {runs:,} runs; --limit changes it"
+            message += (
+                f". Time ran out before all {runs:,} were done. Use --limit to allow more time."
+            )
     elif result.verdict == NOT_CHECKED:
         message = f"{NOT_CHECKED}: {message}"
     elif result.verdict == VIOLATES:

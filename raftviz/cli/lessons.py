@@ -50,7 +50,7 @@ these examples.
 
 @click.group()
 def lessons() -> None:
-    """List, check, create, print and open lessons, and report the answers of a class."""
+    """Work with lessons, exams, and homework."""
 
 
 lessons.add_command(exam)
@@ -67,7 +67,7 @@ def _lesson_of(path: Path) -> LessonSource:
     try:
         return catalog.find_lesson(str(path))
     except LessonNotFoundError as error:
-        output.exit_with_error(f"{path} does not exist, and {error}")
+        output.exit_with_error(f"{path} doesn't exist, and {error}")
 
 
 @lessons.command("list")
@@ -78,7 +78,7 @@ def _lesson_of(path: Path) -> LessonSource:
     help="Also list the lessons in this folder.",
 )
 def list_command(folder: Path | None, *, json_wanted: bool) -> None:
-    """List the lessons that come with raftviz."""
+    """List the built-in lessons."""
     found = catalog.all_lessons([folder] if folder else [])
     if json_wanted:
         output.print_json(
@@ -110,9 +110,7 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
             )
         click.echo(f"  {lesson_file.name:{width}}{description}")
     click.echo("Final test")
-    click.echo(
-        f"  {'final-test-1':{width}}Ten questions; each number, such as 2, gives other questions"
-    )
+    click.echo(f"  {'final-test-1':{width}}Ten questions (change the number to get different ones)")
 
 
 @lessons.command()
@@ -120,22 +118,22 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
 @click.option(
     "--seeds",
     type=IntRange(1, 1000),
-    help="The number of test runs for each lesson. If the lesson has a seed, the runs differ only in the "
-    "times at which the simulated student acts. Otherwise, each run uses a different seed. The default is "
-    f"one run for a lesson with a seed, and {SEEDS} runs for a lesson without a seed.",
+    help="How many test runs to do for each lesson. A lesson with its own seed gets one by default, and extra "
+    f"runs only change when the simulated student acts. Other lessons get {SEEDS} by default, each with a "
+    "different seed.",
 )
 @click.option(
     "--pictures",
     "folder",
     type=click.Path(file_okay=False, path_type=Path),
     metavar="FOLDER",
-    help="Save a PNG of the window wherever a lesson comes to rest: at the opening of each step, after its "
-    "tasks, and after each right and wrong answer.",
+    help="Save a PNG of the window each time a lesson pauses: at the start of each step, after its tasks, and "
+    "after each right or wrong answer.",
 )
 @click.option(
     "--step",
     type=IntRange(1),
-    help="With --pictures, save only the step with this number, and skip the warnings and notes.",
+    help="With --pictures, save only this step, and skip the warnings and notes.",
 )
 @json_option
 @force_option
@@ -147,26 +145,25 @@ def check(
     *,
     json_wanted: bool,
 ) -> None:
-    """Check lessons for errors, and test whether the solutions of their tasks work.
+    """Check lessons for errors and test their solutions.
 
-    FILES are the lessons, class plans and assignments to check. You can also write the name of a lesson, or a
-    folder that contains such files. Without FILES, this command checks the lessons and class plans that come
-    with raftviz.
+    FILES are the lessons, class plans, and assignments to check. You can also give a lesson's name or a folder.
+    Without FILES, this checks the built-in lessons and class plans.
 
-    An assignment is a class plan with points. To write one, choose Home › Teach › Set homework… in
-    the window.
+    An assignment is a class plan with points. To create one, choose Home › Teach › Assign homework… in the app.
 
-    Before each question, this command also tries one extra crash or partition. A note reports each
-    explanation that then no longer fits. Without FILES, it prints only the number of notes.
+    The check also tries one extra crash or partition before each question, and prints a note for each
+    explanation that no longer fits. Without FILES, it only counts these notes.
 
-    If a lesson points at something that is not drawn, or states a false fact, this is an error.
+    It's an error if a lesson points at something that isn't drawn, or states a fact that isn't true. You get a
+    warning for each step that needs scrolling in a 1280×720 window.
 
-    A warning reports each step that needs scrolling in a window of 1280×720 pixels.
-
-    The exit code is 1 if a file has errors.
+    The exit code is 1 if any file has errors.
     """
     if step and folder is None:
-        output.exit_with_error("--step chooses the pictures to save, so add --pictures FOLDER")
+        output.exit_with_error(
+            "--step selects which pictures to save, so it needs --pictures FOLDER"
+        )
     sources = _sources_in(files) if files else _shipped_sources()
     names = _linkable_names(sources)
     wrong = {source: check_with_homework(source, names, seeds or 0) for source in sources}
@@ -201,7 +198,7 @@ def check(
             fragile = counted(sum(len(found.notes) for found in findings.values()), "question")
             click.echo(f"An extra crash or partition changes the answer to {fragile}.")
         bad = sum(bool(faults) for faults in wrong.values())
-        click.echo(f"Checked {counted(len(sources), 'file')}. Files with errors: {bad}.")
+        click.echo(f"Checked {counted(len(sources), 'file')}, {bad} with errors.")
     if any(wrong.values()):
         sys.exit(1)
 
@@ -269,7 +266,7 @@ def _pointer_faults(sources: list[LessonSource]) -> dict[LessonSource, list[Less
     if not pointing:
         return {}
     if missing := missing_libraries_sentence():
-        output.print_warning(f"pointers and facts are not checked. {missing}")
+        output.print_warning(f"pointers and facts weren't checked. {missing}")
         return {}
     from raftviz.cli.lesson_pictures import pointer_faults  # noqa: PLC0415 - imports Qt
 
@@ -289,12 +286,12 @@ def _save_pictures(
     for source, lesson in sound.items():
         if step > len(lesson.steps):
             output.exit_with_error(
-                f"{source} has no step {step}; choose a step from 1 to {len(lesson.steps)}"
+                f"{source} doesn't have a step {step}. Choose one from 1 to {len(lesson.steps)}."
             )
         check_picture_files(source, folder, step)
     for source in (source for source in wrong if source not in sound):
         reason = "it has errors" if wrong[source] else "it isn't a lesson"
-        output.print_warning(f"no pictures were saved for {source}, because {reason}")
+        output.print_warning(f"no pictures were saved for {source} because {reason}")
     pictures: dict[LessonSource, list[dict[str, str]]] = {source: [] for source in sound}
     for source, saved in pictures.items():
         try:
@@ -314,40 +311,38 @@ def _warnings(
 
 @lessons.command()
 @click.argument("file", type=FILE)
-@click.option("--title", default="My lesson", help="The title that students see.")
+@click.option("--title", default="My lesson", help="The title students will see.")
 @click.option(
     "--challenge",
     is_flag=True,
-    help="Create a challenge, in which students must reach a goal with a limited number of actions.",
+    help="Create a challenge, where students have a limited number of actions to reach a goal.",
 )
 @force_option
 def new(file: Path, title: str, *, challenge: bool) -> None:
-    """Create a lesson file with example text that you can edit.
+    """Create an example lesson that you can edit.
 
-    FILE is the name of the new file.
+    FILE is the file to create.
     """
     path = file if file.suffix == ".md" else file.with_name(f"{file.name}.md")
     with output.writing(OutputFile(path, None)) as new_file:
         write_atomically(new_file, example_lesson(title, is_challenge=challenge).encode())
-    click.echo(
-        f"Created {path}. To check the lesson, run: {terminal_command('lessons', 'check', path)}"
-    )
+    click.echo(f"Created {path}. To check it, run: {terminal_command('lessons', 'check', path)}")
 
 
 @lessons.command()
 @click.argument("lesson", type=FILE_OR_NAME)
 @click.argument("out", type=FILE)
 @click.option(
-    "--answers", is_flag=True, help="Include the correct answers and the notes for teachers."
+    "--answers", is_flag=True, help="Include the correct answers and the teacher's notes."
 )
 @force_option
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
-    """Save a lesson, a class plan or an assignment as a document to print.
+    """Create a printable handout.
 
-    LESSON is the name or the file of a lesson, or the file of a class plan or an assignment. OUT is the
-    new file, whose name ends in .pdf or .html.
+    LESSON is a lesson's name, or a lesson, class plan, or assignment file. OUT is the file to create, and must
+    end in .pdf or .html.
 
-    The document contains the texts, the tasks and the questions, with space for the answers.
+    The handout has the text, tasks, and questions, with space to write answers.
     """
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
@@ -356,7 +351,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
 
     if out.suffix.lower() not in (".pdf", ".html", ".htm"):
         output.exit_with_error(
-            f"the name of the handout must end in .pdf or .html, not “{out.name}”"
+            f"the handout's file name must end in .pdf or .html, but you gave “{out.name}”"
         )
     if out.suffix.lower() == ".pdf":
         kind = OutputKind.PDF_ANSWERS if answers else OutputKind.PDF_HANDOUT
@@ -379,22 +374,19 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
             if warning := write_handout(title, parts, path, answers=answers, is_brief=is_brief):
                 output.print_warning(warning)
     except (ScriptError, SlideError) as error:
-        output.exit_with_error(
-            f"the handout cannot be created, because {lesson} has an error: {error}"
-        )
-    saved = "handout with the answers" if answers else "handout"
-    output.print_saved(file, f"The {saved} was saved to {out}.")
+        output.exit_with_error(f"can't create the handout because {lesson} has an error: {error}")
+    saved = "handout with answers" if answers else "handout"
+    output.print_saved(file, f"Saved the {saved} to {out}.")
 
 
 @lessons.command()
 @click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @json_option
 def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
-    """Report how many answers of a class are correct, and which mistakes are the most frequent.
+    """Summarize a class's answers and most common mistakes.
 
-    If the students used several computers, FILES are the files “progress.sqlite” from these computers.
-    Copies of the same file count only once. Without FILES, this command uses the progress of all students
-    on this computer.
+    By default, this covers every student on this computer. If your students used several computers, give the
+    “progress.sqlite” file from each one as FILES. Copies of the same file only count once.
     """
     # Compare the contents, because the same file can have several paths.
     files = tuple({path.read_bytes(): path for path in files}.values())
@@ -405,7 +397,7 @@ def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
     stores = [ProgressStore(path) for path in files]
     for path, store in zip(files, stores, strict=True):
         if store.check() and not store.students():
-            output.exit_with_error(f"{path} does not contain the progress of students")
+            output.exit_with_error(f"{path} doesn't contain any student progress")
     found = [
         lesson_file.lesson
         for lesson_file in catalog.all_lessons()
@@ -421,8 +413,8 @@ def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
 @lessons.command()
 @click.argument("lesson", type=FILE_OR_NAME)
 def play(lesson: str) -> None:
-    """Open a lesson in the raftviz window.
+    """Open a lesson in the app.
 
-    LESSON is the name or the file of a lesson. To open a step, add its id to the name, as in NAME#STEP.
+    LESSON is a lesson's name or file. To go straight to a step, add its ID to the name, as in NAME#STEP.
     """
     open_lesson(lesson)

@@ -47,7 +47,7 @@ _folder_option = click.option(
     required=True,
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="The folder of the cluster.",
+    help="The cluster's folder.",
 )
 
 _ANY_TEXT = {"ignore_unknown_options": True}
@@ -75,35 +75,36 @@ class _ClusterCommand(click.Command):
 @click.option(
     "--servers",
     type=IntRange(1, MAX_SERVERS),
-    help="The number of servers in a new cluster.  [default: 3]",
+    help="How many servers a new cluster gets.  [default: 3]",
 )
 @click.option(
     "--options",
     metavar="SETTINGS",
-    help="Settings of a new cluster, such as “snapshot_every=1000 pipeline=8”. They have the same names as in scenario files.",
+    help="Settings for a new cluster, such as “snapshot_every=1000 pipeline=8”. The names are the same as in "
+    "scenario files.",
 )
 @click.option(
     "--no-restart",
     is_flag=True,
-    help="Do not start a server again after its process has ended.",
+    help="Don't restart a server when its process exits.",
 )
 @click.option(
     "--copy-from",
     "source",
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="Create a new cluster with the settings and the data of a stopped cluster. This also works if most of its "
+    help="Create a new cluster from a stopped cluster's settings and data. This works even if most of its "
     "servers have lost their data.",
 )
 def live(
     path: Path, servers: int | None, options: str | None, source: Path | None, *, no_restart: bool
 ) -> None:
-    """Run a real cluster on this computer until you press Ctrl+C.
+    """Run a real cluster on this computer.
 
-    Each server is a separate process and stores its data in PATH. If PATH does not exist, this command
-    creates a new cluster there. If PATH already contains a cluster, this command starts that cluster again.
+    Each server is a separate process that stores its data in PATH. If PATH doesn't exist, a new cluster is
+    created there. If it already holds a cluster, that cluster is restarted.
 
-    After Ctrl+C, the exit code is 0. If all servers have stopped by themselves, it is 1.
+    Press Ctrl+C to stop. The exit code is then 0, or 1 if all the servers stopped on their own.
     """
     raise_limit()
     # All these signals must stop the servers in the same way as Ctrl+C. If a script runs this command in
@@ -131,12 +132,12 @@ def live(
 def _copy(source: Path, path: Path) -> None:
     """Create a cluster with the data of another cluster. If there is an error, print it and exit."""
     if path.is_dir() and any(path.iterdir()):
-        exit_with_error(f"{path} is not empty. To copy a cluster, choose a new folder")
+        exit_with_error(f"{path} isn't empty. Choose a new folder for the copy.")
     try:
         old = open_folder(source)
         create_or_open(path, old.settings, remaining_data(old))
     except DatabaseError as error:
-        exit_with_error(f"cannot copy the cluster: {error}")
+        exit_with_error(f"can't copy the cluster: {error}")
 
 
 def _open_or_create(path: Path, servers: int | None, options: str) -> Folder:
@@ -146,12 +147,12 @@ def _open_or_create(path: Path, servers: int | None, options: str) -> Folder:
         existing = folder.settings
         if servers not in (None, existing.servers):
             exit_with_error(
-                f"the cluster in {path} has {counted(existing.servers, 'server')}. To start it, leave out "
-                "--servers"
+                f"the cluster in {path} already has {counted(existing.servers, 'server')}. To start it, leave "
+                "out --servers."
             )
         if with_options(existing, options) != existing:
             exit_with_error(
-                f"the cluster in {path} has other settings. To start it, leave out --options"
+                f"the cluster in {path} has different settings. To start it, leave out --options."
             )
     except ValueError as error:
         exit_with_error(f"invalid --options: {error}")
@@ -161,13 +162,10 @@ def _open_or_create(path: Path, servers: int | None, options: str) -> Folder:
 def _print_welcome(folder: Folder, leader: int) -> None:
     where = "--dir", folder.path
     click.echo(
-        f"The cluster in {folder.path} is running. It has {counted(folder.settings.servers, 'server')}, "
-        f"and {name(leader)} is the leader.\n"
-        "To use the cluster, run these commands in another terminal:\n\n"
-        f"  {terminal_command('put', 'city', 'Berlin', *where)}\n"
-        f"  {terminal_command('get', 'city', *where)}\n"
-        f"  {terminal_command('status', *where)}\n\n"
-        "To stop the cluster, press Ctrl+C."
+        f"The cluster in {folder.path} is running with {counted(folder.settings.servers, 'server')}, and "
+        f"{name(leader)} is the leader.\nTry these commands in another terminal:\n\n  "
+        f"{terminal_command('put', 'city', 'Berlin', *where)}\n  {terminal_command('get', 'city', *where)}\n  "
+        f"{terminal_command('status', *where)}\n\nPress Ctrl+C to stop the cluster."
     )
 
 
@@ -194,11 +192,11 @@ def _report_changes(cluster: LiveCluster, leader: int, *, restarts: bool) -> Non
 @click.argument("value")
 @_folder_option
 def put(key: str, value: str, path: Path) -> None:
-    """Store VALUE for KEY in a real cluster.
+    """Set KEY to VALUE in a real cluster.
 
-    If KEY or VALUE begins with two hyphens, write -- before KEY, as in “put --dir PATH -- KEY VALUE”.
+    Start the cluster with the “live” command first. If KEY already has a value, it's replaced.
 
-    To start the cluster, use the command “live” first. If KEY already has a value, VALUE replaces it.
+    If KEY or VALUE starts with two hyphens, put -- before KEY, as in “put --dir PATH -- KEY VALUE”.
     """
     with _client(path) as client:
         client.put(key, value)
@@ -224,7 +222,7 @@ def get(key: str, path: Path) -> None:
 @click.argument("key")
 @_folder_option
 def delete(key: str, path: Path) -> None:
-    """Delete KEY and its value in a real cluster."""
+    """Delete KEY and its value from a real cluster."""
     with _client(path) as client:
         client.delete(key)
 
@@ -240,14 +238,14 @@ def _running_cluster(path: Path) -> Iterator[Folder]:
                 if any(server.role != "stopped" for server in admin.read_status(folder)):
                     break  # the servers are still starting
                 exit_with_error(
-                    f"the cluster in {path} is not running. To start it: "
+                    f"the cluster in {path} isn't running. Start it with: "
                     + terminal_command("live", "--dir", path)
                 )
             time.sleep(0.1)
         yield folder
     except (admin.Unreachable, Unavailable) as error:
         exit_with_error(
-            f"{error}. To see which servers run: {terminal_command('status', '--dir', path)}"
+            f"{error}. See which servers are running with: {terminal_command('status', '--dir', path)}"
         )
     except (FolderError, ResultUnknown, ValueError) as error:
         exit_with_error(str(error))
@@ -264,10 +262,10 @@ def _client(path: Path) -> Iterator[BlockingClient]:
 @click.argument("servers", nargs=-1)
 @_folder_option
 def members(servers: tuple[str, ...], path: Path) -> None:
-    """Choose the voting members of a real cluster.
+    """Show or change a real cluster's voting members.
 
-    After “members S1 S2 S4”, only these three servers can vote. If you name no SERVERS, this
-    command prints the current voting members.
+    For example, “members S1 S2 S4” makes those three servers the only voters. Without SERVERS, this prints the
+    current voters.
     """
     with _running_cluster(path) as folder:
         if servers:
@@ -275,22 +273,25 @@ def members(servers: tuple[str, ...], path: Path) -> None:
         click.echo(" ".join(map(name, admin.read_voters(folder))))
         change = admin.read_members_change(folder)
         if change:
-            click.echo(f"The members are changing now. At the moment, they are {change}.", err=True)
+            click.echo(
+                f"A membership change is in progress. Right now, the members are {change}.",
+                err=True,
+            )
 
 
 @click.command(cls=_ClusterCommand)
 @click.argument("server")
 @_folder_option
 def replace(server: str, path: Path) -> None:
-    """Replace SERVER by a new member, because its data is missing or damaged.
+    """Replace a server whose data is missing or damaged.
 
-    The cluster must be running. The command removes SERVER from the members. Then an empty server with the same name
-    joins the cluster, and receives all data from the leader.
+    The cluster must be running. SERVER is removed from the cluster, then an empty server with the same name
+    joins and gets all the data from the leader.
     """
     with _running_cluster(path) as folder:
         (number,) = _numbers_of(folder, [server])
         replace_server(folder, number)
-        click.echo(f"{name(number)} is a new member of the cluster and has all data.")
+        click.echo(f"{name(number)} has joined the cluster as a new member and has all the data.")
 
 
 def _numbers_of(folder: Folder, servers: Sequence[str]) -> list[int]:
@@ -298,7 +299,7 @@ def _numbers_of(folder: Folder, servers: Sequence[str]) -> list[int]:
     numbers = {name(server).lower(): server for server in folder.servers}
     for server in servers:
         if keyword(server) not in numbers:
-            exit_with_error(f"unknown server “{server}”. The servers are {names(folder.servers)}")
+            exit_with_error(f"unknown server “{server}”. Choose from {names(folder.servers)}.")
     return [numbers[keyword(server)] for server in servers]
 
 
@@ -306,10 +307,11 @@ def _numbers_of(folder: Folder, servers: Sequence[str]) -> list[int]:
 @_folder_option
 @json_option
 def status(path: Path, *, json_wanted: bool) -> None:
-    """List the servers of a real cluster, with their process ids, roles, terms and commit indexes.
+    """Show the state of each server in a real cluster.
 
-    The column “votes” says which servers are voting members. A dash means that the value is unknown. For
-    example, a server does not store its commit index on the disk.
+    This lists each server's process ID, role, term, and commit index. The “votes” column shows which servers
+    are voting members. A dash means the value is unknown. For example, a server doesn't store its commit index
+    on disk.
     """
     with exit_on(FolderError):
         folder = open_folder(path)
@@ -334,16 +336,16 @@ def status(path: Path, *, json_wanted: bool) -> None:
     for server in servers:
         if server.rejected:
             click.echo(
-                f"{name(server.id)} has closed {counted(server.rejected, 'connection')} because of invalid data. "
-                f"The last error: {server.last_rejection}."
+                f"{name(server.id)} closed {counted(server.rejected, 'connection')} after receiving invalid "
+                f"data. Most recent error: {server.last_rejection}."
             )
         if server.problem:
-            click.echo(f"{name(server.id)} cannot run: {server.problem}.")
+            click.echo(f"{name(server.id)} can't run: {server.problem}.")
     if lost := [server.id for server in servers if server.is_lost]:
         click.echo(replacement_advice(path, admin.last_known_voters(folder), lost))
     elif all(server.role == "stopped" for server in servers):
         click.echo(
-            f"The cluster is not running. To start it: {terminal_command('live', '--dir', path)}"
+            f"The cluster isn't running. Start it with: {terminal_command('live', '--dir', path)}"
         )
 
 

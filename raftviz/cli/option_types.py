@@ -79,7 +79,7 @@ force_option = click.option(
     is_flag=True,
     expose_value=False,
     callback=lambda context, _, force: context.meta.update(force=force),
-    help="Replace existing files, even if they may be your own work.",
+    help="Replace existing files, even ones that may contain your own work.",
 )
 """Every command that writes files has this option. ``output.checked`` and ``output.writing`` obey it."""
 
@@ -87,7 +87,7 @@ jobs_option = click.option(
     "--jobs",
     type=IntRange(1, 512),
     default=usable_cpus(),
-    help="The number of processes that work at the same time.",
+    help="How many processes to run in parallel.",
 )
 
 
@@ -137,6 +137,6 @@ def _options_of(group: click.Group) -> Iterator[str]:
 pattern_option = click.option(
     "--pattern",
     type=FILE,
-    help="A file with patterns for the lines of your logs. Without this option, raftviz recognizes the logs of "
-    "etcd, hashicorp/raft (such as Consul), openraft, NATS and Kafka.",
+    help="A file of patterns that match the lines in your logs. You don't need one for etcd, hashicorp/raft "
+    "(used by Consul), openraft, NATS, or Kafka.",
 )

@@ -36,7 +36,7 @@ def exit_on(*kinds: type[Exception]) -> Iterator[None]:
         exit_with_error(str(error))
 
 
-_RENAME = "Choose another name"
+_RENAME = "Choose a different name"
 
 
 def checked(out: "OutputFile", remedy: str = _RENAME, advice: str = "") -> "OutputFile":
@@ -87,9 +87,9 @@ def _exit_if_unwritable(
 ) -> Iterator[None]:
     from raftviz.files.output_file import ProtectedFileError  # noqa: PLC0415 - opening the window doesn't need it
 
-    start = f"{out.path} cannot be written"
+    start = f"can't write {out.path}"
     if fault := file_name_fault(out.path.name):
-        refuse(f"{start}: {fault}; choose another name")
+        refuse(f"{start}: {fault}. Choose a different name.")
     try:
         yield
     except ProtectedFileError as error:

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
 
-_SCENARIO_HELP = "The run to show: any file or name that the command “run” accepts. For several logs, repeat the option."
+_SCENARIO_HELP = "The run to show: any file or name the “run” command accepts. Repeat this option for multiple logs."
 
 _FIRST_MS = 2_000
 """If a run has no events yet, a page shows this many simulated ms."""
@@ -59,7 +59,7 @@ class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer
     ) -> tuple[int, int]:
         width, height = map(whole_number, keyword(str(value)).partition("x")[::2])
         if width is None or height is None:
-            self.fail(f"expected a size such as 1600x1000, not “{value}”", param, ctx)
+            self.fail(f"expected a size such as 1600x1000, but found “{value}”", param, ctx)
         if not (640 <= width <= 8000 and 480 <= height <= 8000):
             self.fail("the size must be between 640x480 and 8000x8000", param, ctx)
         return width, height
@@ -81,7 +81,8 @@ _detail_option = click.option(
     default="normal",
     callback=_read_level,
     metavar="LEVEL",
-    help="How much the picture shows: basic, normal (the default) or full. You can add single details, as in normal,disks.",
+    help="How much detail to show: basic, normal (the default), or full. You can also add individual details, "
+    "as in normal,disks.",
 )
 
 
@@ -89,26 +90,24 @@ _detail_option = click.option(
 @click.argument("out", type=FILE)
 @click.option("--session", "scenario", type=FILE_OR_NAME, multiple=True, help=_SCENARIO_HELP)
 @pattern_option
-@click.option(
-    "--lesson", type=FILE_OR_NAME, help="The lesson to show: its name or the name of its file."
-)
+@click.option("--lesson", type=FILE_OR_NAME, help="The lesson to show, by name or file name.")
 @click.option(
     "--step",
     type=IntRange(1),
     default=1,
-    help="The number of the step of a lesson, or of the slide of a class plan.",
+    help="Which lesson step or class plan slide to show.",
 )
 @click.option("--at", "at_ms", type=_TIME_MS, help="The simulated time to show, in milliseconds.")
 @click.option(
     "--theme",
     type=click.Choice(sorted(THEMES)),
-    help="The colors of the window. The default is light.",
+    help="The color theme. The default is light.",
 )
-@click.option("--size", type=_Size(), default="1600x1000", help="The size of the window in pixels.")
+@click.option("--size", type=_Size(), default="1600x1000", help="The window size in pixels.")
 @click.option(
     "--layout",
     type=click.Choice(LAYOUTS),
-    help="The layout of the window, which determines which panels are visible.",
+    help="The window layout, which controls which panels are shown.",
 )
 @_detail_option
 @force_option
@@ -125,9 +124,9 @@ def screenshot(
     layout: str | None,
     level: Details,
 ) -> None:
-    """Save a screenshot of the window as a .png file.
+    """Save a screenshot of the app as a .png file.
 
-    OUT is the new file. This command works without a display.
+    OUT is the file to create. You don't need a display.
     """
     if scenario and lesson is not None:
         raise click.UsageError("Use either --session or --lesson, not both.")
@@ -196,70 +195,72 @@ class _ExportOptions:
     "--from",
     "from_ms",
     type=_TIME_MS,
-    help="The simulated time at which to start, in milliseconds.",
+    help="The simulated time to start at, in milliseconds.",
 )
 @click.option(
     "--to",
     "to_ms",
     type=_TIME_MS,
-    help="The simulated time at which to end, in milliseconds. The default is the end of the run.",
+    help="The simulated time to stop at, in milliseconds. The default is the end of the run.",
 )
 @click.option(
     "--choices-at",
     "choices_ms",
     type=_TIME_MS,
-    help="Let the readers of a page crash or isolate each server at this time, in milliseconds.",
+    help="Let people who open the page crash or isolate any server at this time, in milliseconds.",
 )
 @click.option(
     "--at",
     "at_ms",
     type=_TIME_MS,
-    help="The simulated time that a picture shows, in milliseconds. The default is the end of the run.",
+    help="The simulated time to show in a picture, in milliseconds. The default is the end of the run.",
 )
 @click.option(
     "--stops",
     is_flag=True,
-    help="For a class plan: write a PDF page for each stop of all slides, or of the slide that --step names.",
+    help="Save each stop in a class plan as a PDF page. Add --step to include just one slide.",
 )
-@click.option("--title", help="The title of the page. The default is the title of the run.")
+@click.option("--title", help="The page title. The default is the run's title.")
 @step_option
 @pattern_option
 @click.option(
     "--size",
     type=_Size(),
-    help="The size in pixels of an animation (default: 800x500), or of a picture before it is cropped (900x500). "
-    "With --stops, this is the size of a page (1280x720). "
-    "Without this option, a diagram grows with its events, up to a width of 3000.",
+    help="The size in pixels. The default is 800x500 for an animation, 900x500 for a picture (before "
+    "cropping), and 1280x720 for each page with --stops. By default, a diagram grows to fit its events, up to "
+    "3000 pixels wide.",
 )
 @click.option(
     "--theme",
     type=click.Choice(sorted(THEMES)),
     default=LIGHT.name,
-    help="The colors of an animation or a picture. A page is light or dark, as the reader's system is.",
+    help="The color theme for an animation or a picture. A page follows the reader's light or dark setting.",
 )
 @_detail_option
 @click.option(
-    "--logs-only", is_flag=True, help="Show only the logs in a picture, without the ring."
+    "--logs-only", is_flag=True, help="Show only the logs in a picture, and leave out the ring."
 )
 @click.option(
     "--diagram",
     is_flag=True,
-    help="Let a picture show what happened between --from and --to, with a lane for each server.",
+    help="Draw a diagram of what happened between --from and --to, with a lane for each server.",
 )
 @force_option
 @exit_on(UnreadableError)
 def export(
     run: tuple[str, ...], out: Path, pattern: Path | None, level: Details, **chosen: Any
 ) -> None:
-    """Save a run as a page that plays in every browser, as an animation, or as a picture.
+    """Save a run as a web page, animation, or picture.
 
-    RUN is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the name
-    of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
+    RUN is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name of a
+    built-in scenario or lesson. You can also give logs from a real cluster.
 
-    OUT is the new file: a page (.html), an animation (.gif), or a picture of the ring and the logs (.pdf, .svg
-    or .png). Without --from and --to, a page contains the whole session, so that raftviz can open and continue
-    it. The page of a lesson or a class plan has a slide for each step. On the page of an assignment with the
-    setting “form: page”, students do their homework.
+    OUT is the file to create: a page that plays in any browser (.html), an animation (.gif), or a picture of
+    the ring and logs (.pdf, .svg, or .png).
+
+    Unless you use --from or --to, a page contains the whole session, so you can open it in raftviz and
+    continue. For a lesson or class plan, the page has one slide per step. For an assignment with “form: page”,
+    students do their homework right on the page.
     """
     options = _ExportOptions(_kind_of(out), **chosen)
     if options.diagram:
@@ -269,7 +270,9 @@ def export(
     _check_page_options(options)
     source = attrs.evolve(RunSource.of(run, pattern, options.step), level=level)
     if options.choices_ms is not None and (not options.is_page or source.kind in LESSONS):
-        exit_with_error("--choices-at is for the page (.html) of a scenario or a saved run")
+        exit_with_error(
+            "--choices-at only works when you export a scenario or a saved run as a page (.html)"
+        )
     is_whole = not (options.step or options.has_range)
     if options.is_page and is_whole and (assignment := source.page_assignment()):
         titled = attrs.evolve(assignment, title=options.title or assignment.title)
@@ -319,47 +322,47 @@ def _kind_of(out: Path) -> OutputKind:
     kind = EXPORTS.get(out.suffix.lower())
     if kind is None:
         exit_with_error(
-            f"the name of the new file must end in .html, .gif, .pdf, .svg or .png, not “{out.name}”"
+            f"the new file's name must end in .html, .gif, .pdf, .svg, or .png, but you gave “{out.name}”"
         )
     return kind
 
 
 def _check_page_options(options: _ExportOptions) -> None:
     if not options.is_page and options.title:
-        exit_with_error("--title is for pages, whose names end in .html")
+        exit_with_error("--title only works for pages (.html)")
     if options.is_page and options.step and options.has_range:
-        exit_with_error(
-            "the page of a step shows the whole step; remove --from and --to, or --step"
-        )
+        exit_with_error("a page always shows the whole step. Use either --step or --from and --to.")
 
 
 def _check_picture_options(options: _ExportOptions) -> None:
     if options.stops and options.kind is not OutputKind.PDF:
-        exit_with_error(
-            "--stops writes several pages, so the name of the new file must end in .pdf"
-        )
+        exit_with_error("--stops creates multiple pages, so the file name must end in .pdf")
     if options.stops and (options.has_range or options.at_ms is not None):
-        exit_with_error("each stop has its own time; remove --at, --from and --to, or --stops")
+        exit_with_error(
+            "each stop has its own time, so you can't use --stops with --at, --from, or --to"
+        )
     if options.is_picture and options.has_range:
         exit_with_error(
-            "a picture shows one moment; use --at instead of --from and --to, or add --diagram"
+            "a picture shows a single moment. Use --at instead of --from and --to, or add --diagram."
         )
     if not options.is_picture and options.at_ms is not None:
-        exit_with_error("--at is for pictures; use --from and --to for a page or an animation")
+        exit_with_error(
+            "--at only works for pictures. For a page or an animation, use --from and --to."
+        )
     if options.logs_only and not options.is_picture:
-        exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
+        exit_with_error("--logs-only can only be used with pictures (.pdf, .svg, or .png)")
 
 
 def _check_diagram_options(options: _ExportOptions) -> None:
     if not options.is_picture:
-        exit_with_error("--diagram is for pictures, whose names end in .pdf, .svg or .png")
+        exit_with_error("--diagram only works for pictures (.pdf, .svg, or .png)")
     if options.stops or options.logs_only:
         other = "--stops" if options.stops else "--logs-only"
         exit_with_error(f"use either --diagram or {other}, not both")
     if options.at_ms is not None:
-        exit_with_error("a diagram shows a period; use --from and --to instead of --at")
+        exit_with_error("a diagram covers a period of time, so use --from and --to instead of --at")
     if options.to_ms is not None and (options.from_ms or 0) > options.to_ms:
-        exit_with_error("--from is later than --to; choose an earlier start")
+        exit_with_error("--from is later than --to. Choose an earlier start time.")
 
 
 def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None:
@@ -371,12 +374,12 @@ def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None
         go_to(session, options.to_ms)
     if from_us > session.time_us:
         raise ShareError(
-            f"the run ends at {session.time_us // 1_000} ms; choose an earlier time for --from"
+            f"the run ends at {session.time_us // 1000} ms, so choose an earlier time for --from"
         )
     sheet = period_sheet(session, from_us, session.time_us, THEMES[options.theme], options.size)
     _write_picture(sheet, session.title, options, out)
     if sheet.is_cut:
-        click.echo(f"{SHOWS_ONLY_END} For earlier events, use --to or a wider --size.", err=True)
+        click.echo(f"{SHOWS_ONLY_END} To see earlier events, use --to or a wider --size.", err=True)
 
 
 def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:

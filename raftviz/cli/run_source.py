@@ -61,7 +61,7 @@ if TYPE_CHECKING:
 step_option = click.option(
     "--step",
     type=IntRange(1),
-    help="For a lesson or a class plan: the number of the step or slide to use.",
+    help="Which lesson step or class plan slide to use.",
 )
 
 
@@ -104,7 +104,9 @@ class RunSource:
             name = _scenario_named(name) if is_missing else name
         kind = DocumentKind.LOG if pattern or len(names) > 1 else kind_of_file(name)
         if step and kind not in LESSONS:
-            raise UnreadableError(f"{name} is {kind.about}, which has no steps; remove --step")
+            raise UnreadableError(
+                f"{name} is {kind.about}, so it doesn't have steps. Leave out --step."
+            )
         return cls(kind, (name, *inputs[1:]), pattern, step)
 
     @classmethod
@@ -230,7 +232,7 @@ class RunSource:
 
         if self.kind is not DocumentKind.CLASS_PLAN:
             raise UnreadableError(
-                f"{self.name} is {self.kind.about}, but only a class plan has stops; remove --stops"
+                f"{self.name} is {self.kind.about}, and only class plans have stops. Leave out --stops."
             )
         plan, pages = self._plan(), []
         for at in self._chosen(len(plan.slides)):
@@ -238,7 +240,9 @@ class RunSource:
                 slide = plan.slides[at]
                 pages += result_of(stop_pages(slide.shown_title, self._prepared(slide)))
         if not any(page.sides or page.image or page.result for page in pages):
-            raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
+            raise UnreadableError(
+                f"{self.name}: there are no stops to export. Only slides with a cluster have stops."
+            )
         return plan.title, pages
 
     def _chosen(self, count: int) -> range:
@@ -248,7 +252,7 @@ class RunSource:
             return range(count)
         if number > count:
             raise UnreadableError(
-                f"{self.name} has no step {number}; choose a step from 1 to {count}"
+                f"{self.name} doesn't have a step {number}. Choose one from 1 to {count}."
             )
         return range(number - 1, number)
 
@@ -256,8 +260,8 @@ class RunSource:
         """Return the class plan. Its slides solve themselves, so by default the students' page is refused."""
         if is_assignment_page(self.file) and not accepts_page:
             raise UnreadableError(
-                f"{self.name} is the page for students, so raftviz won't show its answers or solutions. "
-                f"Use the teacher's file, which ends in {ENDING}"
+                f"{self.name} is the students' page, so raftviz won't show its answers or solutions. Use the "
+                f"teacher's file, which ends in {ENDING}."
             )
         with _as_unreadable(Path(self.file)):
             plan = read_plan(read_plan_bytes(Path(self.file)))
@@ -284,7 +288,9 @@ class RunSource:
             if slide.needs_picture:
                 raise
             rest = "question" if slide.directives else "title"
-            print_warning(f"{self.name}, line {slide.line}: {error}; the slide shows its {rest}")
+            print_warning(
+                f"{self.name}, line {slide.line}: {error}. The slide shows its {rest} instead."
+            )
             return None
 
     def _slide_session(self) -> "Session":
@@ -292,12 +298,12 @@ class RunSource:
         chosen = self._chosen(len(slides))
         if len(chosen) > 1:
             raise UnreadableError(
-                f"{self.name} is a class plan, whose slides have different runs; choose a slide from 1 to "
-                f"{len(slides)} with --step"
+                f"{self.name} is a class plan, and each slide has its own run. Use --step to choose a slide "
+                f"from 1 to {len(slides)}."
             )
         prepared = self._prepared(slides[chosen[0]])
         if not isinstance(prepared, PreparedSlide):
-            raise NoClusterError(f"slide {chosen[0] + 1} of {self.name} shows no cluster")
+            raise NoClusterError(f"slide {chosen[0] + 1} of {self.name} doesn't have a cluster")
         stops = 1
         while prepared.has_stop(stops):
             stops += 1
@@ -318,7 +324,7 @@ def _scenario_named(name: str) -> str:
     if not path_exists(str(path_of(name))):
         known = [*shipped_scenarios(), *(lesson_file.name for lesson_file in catalog.all_lessons())]
         raise UnreadableError(
-            f"file, scenario or lesson “{name}” not found{did_you_mean(name, known)}"
+            f"there's no file, scenario, or lesson named “{name}”{did_you_mean(name, known)}"
         )
     return name
 
@@ -333,4 +339,4 @@ def _as_unreadable(path: Path) -> Iterator[None]:
     except (ScriptError, SlideError) as error:
         raise UnreadableError(f"{path}: {error}") from error
     except OSError as error:
-        raise UnreadableError(f"{path} cannot be read: {error.strerror or error}") from error
+        raise UnreadableError(f"can't read {path}: {error.strerror or error}") from error

@@ -36,7 +36,7 @@ FAILED = 1
 seed_option = click.option(
     "--seed",
     type=option_types.IntRange(0, 2**63),
-    help="Use this seed for random events instead of the seed in the scenario.",
+    help="Use this random seed instead of the scenario's own.",
 )
 
 
@@ -49,8 +49,8 @@ seed_option = click.option(
     type=option_types.variant_name,
     metavar="NAME",
     multiple=True,
-    help="Enable this bug, or a condition such as “wins: votes >= 3”. The command “variants” lists the names of all bugs. To "
-    "enable several bugs, repeat the option.",
+    help="Turn on this bug, or use a condition such as “wins: votes >= 3”. The “variants” command lists all "
+    "the bugs. You can repeat this option.",
 )
 @option_types.json_option
 @click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
@@ -68,21 +68,21 @@ def run(
     *,
     json_wanted: bool,
 ) -> None:
-    """Run a scenario without a window, and print the result.
+    """Run a scenario in the terminal and print the result.
 
-    SCENARIO is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
-    name of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
+    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name
+    of a built-in scenario or lesson. You can also give logs from a real cluster.
 
-    The exit code is 1 if a property of Raft was violated, or if a check in the scenario failed. For
-    invalid input, it is 2.
+    The exit code is 1 if one of Raft's properties was violated or a check in the scenario failed. It's 2 for
+    invalid input.
     """
     source = RunSource.of(scenario, pattern, step)
     out = trace and output.checked(OutputFile(trace, OutputKind.EVENT_LIST, source.files))
     if trace and (form := format_of(trace)):
         command = terminal_command("trace", *scenario, trace)
         output.exit_with_error(
-            f"--trace writes a text, which cannot be opened as a .{form} file. Choose another ending, "
-            f"or run: {command}"
+            f"--trace writes plain text, which won't open as a .{form} file. Choose a different extension, or "
+            f"run: {command}"
         )
     outcome, checker = _outcome_of(source, seed, variants)
     if out:
@@ -109,7 +109,7 @@ def run(
     "--format",
     "form",
     type=click.Choice(list(FORMATS)),
-    help="The format of the file. By default, the ending of OUT determines the format.",
+    help="The file format. By default, it's taken from OUT's extension.",
 )
 @pattern_option
 @seed_option
@@ -124,19 +124,19 @@ def trace(
     seed: int | None,
     step: int | None,
 ) -> None:
-    """Write all events of a run to a file that other programs can read.
+    """Save a run's events for other programs to read.
 
-    SCENARIO is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
-    name of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
+    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name
+    of a built-in scenario or lesson. You can also give logs from a real cluster.
 
-    OUT is the new file. A .jsonl file is a recording, which raftviz can also open. A .shiviz file is a
-    log for ShiViz, a program that draws the logs of distributed systems.
+    OUT is the file to create. Use .jsonl for a recording, which raftviz can also open. Use .shiviz for ShiViz,
+    a tool that visualizes logs from distributed systems.
     """
     form = form or format_of(out)
     if form is None:
         known = " or ".join(f".{suffix}" for suffix in FORMATS)
         output.exit_with_error(
-            f"“{out.name}” does not end in {known}; choose a format with --format"
+            f"“{out.name}” doesn't end in {known}. Use --format to choose a format."
         )
     source = RunSource.of(scenario, pattern, step)
     file = output.checked(OutputFile(out, FORMATS[form].kind, source.files))
@@ -165,9 +165,9 @@ def _outcome_of(
     if source.kind is DocumentKind.PAGE:
         what = f"{source.name} contains a recording"
     if variants:
-        raise UnreadableError(f"{what}, so no bug can be enabled in it; remove --variant")
+        raise UnreadableError(f"{what}, so you can't turn on a bug in it. Leave out --variant.")
     if seed is not None:
-        raise UnreadableError(f"{what}, so a seed has no effect; remove --seed")
+        raise UnreadableError(f"{what}, so a seed has no effect. Leave out --seed.")
     session = source.session()
     return ScenarioResult.of_recording(session.history, session.title), session.checker
 
@@ -192,13 +192,13 @@ def session_of(
     elif seed is None:
         session = source.session(warn)
     else:
-        raise UnreadableError(f"{source.name} contains no scenario, so a seed has no effect")
+        raise UnreadableError(f"{source.name} doesn't contain a scenario, so a seed has no effect")
     if branch is not None:
         branches = {other_branch.name: other_branch for other_branch in session.history.visible}
         if branch not in branches:
             known = "”, “".join(branches)
             raise UnreadableError(
-                f"{source.name} has no branch “{branch}”. Choose one of: “{known}”."
+                f"{source.name} has no branch named “{branch}”. Choose from “{known}”."
             )
         session.compared = None
         session.switch_to_branch(branches[branch])

@@ -16,19 +16,17 @@ from raftviz.raft.state_machine import MACHINES, commands_text
 LANGUAGE: dict[str, list[tuple[str, ...]]] = {
     "Actions": [(usage_of(kind), kind.meaning(), example_of(kind)) for kind in ACTIONS],
     "Other lines": [(form.usage, form.meaning, form.example) for form in STATEMENTS.values()],
-    "Settings with their default values": [
-        (setting.example, setting.meaning) for setting in SETTINGS
-    ],
-    "Values of the setting reads": [(option.value, option.about) for option in READS],
+    "Settings and their defaults": [(setting.example, setting.meaning) for setting in SETTINGS],
+    "Values for the reads setting": [(option.value, option.about) for option in READS],
     "State machines": [(name, commands_text(name)) for name in MACHINES],
     "Names in conditions": [(word, name.meaning) for word, name in NAMES.items()],
-    "Fields of a server in conditions": [
+    "Server fields in conditions": [
         (f"SERVER.{word}", field.meaning) for word, field in ATTRIBUTES.items()
     ],
-    "Fields of a log entry in conditions": [
+    "Log entry fields in conditions": [
         (f"ENTRY.{word}", field.meaning) for word, field in ENTRY_FIELDS.items()
     ],
-    "Fields of a message in conditions": [
+    "Message fields in conditions": [
         (f"MESSAGE.{word}", field.meaning) for word, field in MESSAGE_FIELDS.items()
     ],
     "Functions in conditions": [
@@ -44,7 +42,10 @@ LANGUAGE: dict[str, list[tuple[str, ...]]] = {
 
 @click.command()
 def actions() -> None:
-    """Describe the scenario language: actions, settings, conditions and properties."""
+    """Print a reference for the scenario language.
+
+    It covers actions, settings, conditions, and properties.
+    """
     for title, rows in LANGUAGE.items():
         click.echo(f"{title}\n")
         for row in rows:

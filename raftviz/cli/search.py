@@ -47,22 +47,21 @@ a violation although no bug is enabled.
     required=True,
     type=option_types.variant_name,
     metavar="NAME",
-    help="Search for a run in which this bug violates a property of Raft. With “none”, search for "
-    "violations in the correct algorithm.",
+    help="Look for a run where this bug violates one of Raft's properties. Use “none” to look for violations "
+    "in correct Raft.",
 )
 @click.option(
     "--property",
     "falls",
     type=option_types.typed_name,
     metavar="NAME",
-    help="Search for a violation of this property. By default, this is the property that the bug chosen with "
-    "--variant usually violates.",
+    help="The property to look for violations of. The default is the one the bug usually violates.",
 )
 @click.option(
     "--seed",
     type=option_types.IntRange(0, 2**38),
     default=0,
-    help="This number determines the random runs. With the same number, the search tries the same runs.",
+    help="The random seed. With the same seed, the search tries the same runs.",
 )
 @click.option(
     "--limit",
@@ -74,26 +73,25 @@ a violation although no bug is enabled.
 @click.option(
     "--scheduler",
     metavar="ADDRESS",
-    help="Search on several computers. ADDRESS is the address of the Dask scheduler that distributes the "
-    "work.",
+    help="Spread the search across several computers, using the Dask scheduler at ADDRESS.",
 )
 @click.option(
     "--out",
     type=option_types.FILE,
-    help="Save the run that violates the property to this .raft file.",
+    help="Save the failing run to this .raft file.",
 )
 @option_types.json_option
 @click.option(
     "--exhaustive",
     is_flag=True,
-    help="Instead of random runs, check all possible runs of a small cluster. With --within, you limit its "
-    "servers, terms, commands and crashes.",
+    help="Check every possible run of a small cluster instead of random runs. Use --within to limit the "
+    "servers, terms, commands, and crashes.",
 )
 @click.option(
     "--within",
     metavar="BOUNDS",
-    help="Set the bounds of an exhaustive search, for example "
-    "“servers=3 terms=2 commands=1 crashes=1”. The default bounds depend on --variant.",
+    help="The bounds for an exhaustive search, such as “servers=3 terms=2 commands=1 crashes=1”. The defaults "
+    "depend on --variant.",
 )
 @option_types.force_option
 def search_command(
@@ -109,21 +107,19 @@ def search_command(
     json_wanted: bool,
     exhaustive: bool,
 ) -> None:
-    """Search for a short run that violates a property of Raft.
+    """Look for a short run that violates a Raft property.
 
-    The search simulates random runs until a run violates a property of Raft. Then it removes all
-    actions that are not necessary for the violation. The result is a session that you can open in
-    the raftviz window.
+    The search simulates random runs until one violates a property. Then it removes every action the violation
+    doesn't depend on. The result is a session you can open in the app.
 
-    Press Ctrl+C to stop early. If the search has already found runs with a violation, the command then
-    prints the shortest of these runs.
+    Press Ctrl+C to stop early. If the search has already found any failing runs, it prints the shortest one.
 
-    With --exhaustive, the search checks every state that a cluster can reach within the bounds that you
-    set with --within. The bounds do not limit the faults of the network: the search always checks what happens
-    if a message is delayed, lost or duplicated. An exhaustive search uses only one processor core.
+    With --exhaustive, the search checks every state a cluster can reach within the bounds you set with
+    --within. These bounds don't limit network faults: delayed, lost, and duplicated messages are always
+    checked. An exhaustive search uses only one CPU core.
 
-    The exit code is 0 if the result is as expected. It is 1 if the search finds no violation although
-    a bug is enabled, or a violation although no bug is enabled. For invalid input, it is 2.
+    The exit code is 0 if the result is as expected, and 2 for invalid input. It's 1 if the search finds no
+    violation with a bug turned on, or finds one without a bug.
     """
     with exit_on(ValueError):
         if ":" in variant:
@@ -165,7 +161,7 @@ def _exhaustive_search(goal: SearchGoal, within: str, *, verbose: bool) -> Searc
     search = search_exhaustively(goal, bounds, options)
     if verbose:
         estimate = estimate_words(bounds, options)
-        click.echo(f"Bounds: {bounds.words}. Estimated size of the search: {estimate}.", err=True)
+        click.echo(f"Bounds: {bounds.words}. Estimated search size: {estimate}.", err=True)
     return search
 
 
@@ -195,7 +191,7 @@ def _progress_bar(unit: str, *, shown: bool) -> Callable[[SearchProgress], None]
         bar.update((progress.states or progress.runs) - bar.n)
         if progress.phase == SHRINKING:
             length = counted(progress.acts, "action")
-            bar.set_description(f"making the run shorter: {length}", refresh=False)
+            bar.set_description(f"shortening the run: {length}", refresh=False)
         else:
             bar.set_description("searching", refresh=False)
 
@@ -214,9 +210,9 @@ def _print_finding(finding: SearchFinding, out: OutputFile | None, *, json_wante
         if finding.seed >= 0:
             where = f"in the random run with seed {finding.seed}"
         else:
-            where = f"{counted(finding.depth, 'step')} after the initial state"
+            where = f"{counted(finding.depth, 'step')} from the initial state"
         click.echo(f"Found after {finding.seconds:.1f} seconds, {where}.")
         if out is None:
             click.echo(f"\n{finding.session}", nl=False)
         else:
-            click.echo(f"The run was saved to {out.path}.")
+            click.echo(f"Saved the run to {out.path}.")

@@ -20,15 +20,14 @@ from raftviz.raft.variants.alternatives import ALTERNATIVES
     "--all",
     "lists_all",
     is_flag=True,
-    help="Also list the other named changes of rules, some of which are safe.",
+    help="Also list the other named rule changes, some of which are safe.",
 )
 @json_option
 def variants(name: str | None, *, lists_all: bool, json_wanted: bool) -> None:
-    """List the bugs that you can enable in the Raft algorithm, or describe one of them.
+    """List the bugs you can turn on, or describe one.
 
-    NAME is the name of a bug, or any other change that the command “verdict”
-    accepts. To enable it in a scenario, use the option --variant of the
-    command “run”.
+    NAME is a bug or any other rule change that the “verdict” command accepts. To try it in a scenario, use “run
+    --variant NAME”.
     """
     from raftviz.core.reference.source_code import SourceMissingError
 
@@ -53,11 +52,11 @@ def _list_lines(*, lists_all: bool) -> Iterator[str]:
         for variant in members:
             yield f"  {variant.name:24} {variant.title} (violates {falls_words(variant)})"
     if lists_all:
-        yield "Other changes of rules, some of which are safe:"
+        yield "Other rule changes, some of which are safe:"
         for variant in ALTERNATIVES.values():
             yield f"  {variant.name:24} {variant.title}"
     else:
-        yield f"\nTo also list the {len(ALTERNATIVES)} other named changes of rules, add the option --all."
+        yield f"\nAdd --all to see the {len(ALTERNATIVES)} other named rule changes."
 
 
 def _as_json(variant: Variant) -> dict[str, Any]:
@@ -102,7 +101,7 @@ def _judgement(variant: Variant) -> tuple[bool | None, str]:
 
     if known := stored_verdict((variant.name,)):
         return {Safety.UNSAFE: True, Safety.SAFE: False}.get(known.basic.safety), known.headline
-    return None, "To find out whether Raft is safe with this change, use the command “verdict”."
+    return None, "To find out if Raft is still safe with this change, use the “verdict” command."
 
 
 def _page_text(variant: Variant) -> str:

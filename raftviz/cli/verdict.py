@@ -23,26 +23,26 @@ from raftviz.tools.search.verdict.model import Safety, SizeAnswer, Verdict
     "variants",
     multiple=True,
     metavar="NAME",
-    help="Change a rule as this variant does. The command “variants” lists the bugs. You can repeat this option.",
+    help="Apply this bug or rule change. The “variants” command lists the bugs. You can repeat this option.",
 )
 @click.option(
     "--rule",
     "rules",
     multiple=True,
     metavar='"RULE: CONDITION"',
-    help="Replace a rule by your own condition, as in “wins: votes >= 3”. The rules are up_to_date, wins, "
-    "follows, matches and commits. You can repeat this option.",
+    help="Replace a rule with your own condition, as in “wins: votes >= 3”. The rules are up_to_date, wins, "
+    "follows, matches, and commits. You can repeat this option.",
 )
 @click.option(
     "--servers",
     type=option_types.IntRange(1, MAX_SERVERS),
-    help="Ask only about a cluster with this number of servers.",
+    help="Check only clusters with this many servers.",
 )
 @click.option(
     "--save",
     type=option_types.FILE,
     metavar="RUN.raft",
-    help="Save the run that ends in harm, or in a stuck cluster, to this file.",
+    help="Save the run where something goes wrong or the cluster gets stuck.",
 )
 @option_types.json_option
 @option_types.force_option
@@ -54,15 +54,16 @@ def verdict(
     *,
     json_wanted: bool,
 ) -> None:
-    """Tell whether Raft stays safe if you change its rules.
+    """Find out if Raft is still safe when you change its rules.
 
-    “Unsafe” comes with a short run that ends in harm, and “safe” with an argument or a proof. Otherwise, the
-    command says how far it has searched. It also says whether the cluster can get stuck.
+    An “unsafe” verdict comes with a short run where something goes wrong, and a “safe” one comes with an
+    argument or a proof. Otherwise, you're told how far the search went. The verdict also says whether the
+    cluster can get stuck.
 
-    The first answer is for fixed members, and for reads through the log. Further answers name the extensions
-    with which the rules are unsafe, or not known to be safe.
+    The first answer assumes that membership is fixed and reads go through the log. Any further answers name the
+    extensions with which the rules are unsafe or not known to be safe.
 
-    The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and otherwise 0.
+    The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and 0 otherwise.
     """
     from raftviz.tools.search.verdict.judge import judge, typed_changes  # noqa: PLC0415 - slow to import
 
@@ -79,9 +80,9 @@ def verdict(
     else:
         _print_verdict(result)
     if file and not result.story:
-        output.print_warning(f"this verdict has no run, so {file.path} was not written")
+        output.print_warning(f"this verdict doesn't come with a run, so {file.path} wasn't written")
     elif file and not json_wanted:
-        output.print_saved(file, f"\nThe run was saved to {file.path}.")
+        output.print_saved(file, f"\nSaved the run to {file.path}.")
     if result.safety is Safety.UNSAFE:
         sys.exit(FAILED)
 
@@ -100,7 +101,7 @@ def _print_verdict(result: Verdict) -> None:
                 click.echo(f"{number:3}. {move.text} {move.in_raft}".rstrip())
     sizes = [size for size in result.sizes if result.servers in (None, size.quorums.servers)]
     if sizes:
-        click.echo(f"\nWith fixed members:\nservers  {'safety':9}{'an election':31}a commit")
+        click.echo(f"\nWith fixed membership:\nservers  {'safety':9}{'an election':31}a commit")
         click.echo("\n".join(map(_size_line, sizes)))
 
 
@@ -112,6 +113,6 @@ def _size_line(size: SizeAnswer) -> str:
             cells.append("is impossible")
         else:
             cells.append(
-                f"needs {needed}, survives {crashes} {'crash' if crashes == 1 else 'crashes'}"
+                f"needs {needed}, tolerates {crashes} {'crash' if crashes == 1 else 'crashes'}"
             )
     return f"{quorums.servers:7}  {size.safety:9}{cells[0]:31}{cells[1]}"

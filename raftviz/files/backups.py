@@ -22,7 +22,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.files import lock
 from raftviz.system.plurals import counted
 
-FILE_IS_GONE = "The file {} no longer exists, or raftviz cannot read it."
+FILE_IS_GONE = "The file {} no longer exists, or raftviz can't read it."
 
 _COPY, _LOCK, _CLOSED, _DRAFT = "session.raft", "lock", "closed", "draft.json"
 
@@ -66,7 +66,7 @@ class SessionBackup:
             with contextlib.suppress(BlockingIOError, FileNotFoundError):
                 self.lock_folder(folder)
                 return
-        raise OSError(f"cannot create a folder for backups in {self._parent}")
+        raise OSError(f"can't create a backup folder in {self._parent}")
 
     def keep(self, text: str, origin: Path | None, draft: str = "") -> None:
         """Write a new backup, which replaces the previous one.
@@ -148,7 +148,7 @@ class UnsavedSession:
         """
         if self.origin is None:
             age = _duration_text(now_s - self.changed_s)
-            return f"This copy was saved {age} ago. The run has no other file."
+            return f"This copy was saved {age} ago. There's no other file for this run."
         name = f"“{self.origin.name}”"
         try:
             newer_s = self.changed_s - self.origin.stat().st_mtime
@@ -156,8 +156,8 @@ class UnsavedSession:
             return FILE_IS_GONE.format(name)
         if newer_s < 0:
             age = _duration_text(-newer_s)
-            return f"This copy is {age} older than the file {name}, so it can lack later changes."
-        return f"This copy is {_duration_text(newer_s)} newer than the file {name}."
+            return f"This copy is {age} older than {name}, so it may be missing later changes."
+        return f"This copy is {_duration_text(newer_s)} newer than {name}."
 
     def take(self) -> SessionBackup:
         """Lock the backup, so that only this window uses it.

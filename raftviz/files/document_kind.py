@@ -62,10 +62,10 @@ class DocumentKind(Enum):
     RECORDING = "a recording", ".jsonl", "open"
     CLASS_PLAN = "a class plan", ".plan.md", "lessons", "play"  # or the page of an assignment
     LESSON = "a lesson", ".md", "lessons", "play"
-    PROGRESS = "the progress of students", ".sqlite", "lessons", "report"
+    PROGRESS = "student progress data", ".sqlite", "lessons", "report"
     RULES = "Python code", ".py", "lab", "check"
     PAGE = "a shared page", ".html", "open"
-    HOMEWORK = "the homework of a student", ".raftviz-homework", "lessons", "grades", "ASSIGNMENT"
+    HOMEWORK = "a student's homework", ".raftviz-homework", "lessons", "grades", "ASSIGNMENT"
     EXAM = "an exam", ".raftviz-exam", "lessons", "exam", "exam.pdf", "--from"
     LOG = "a log", ".log", "open"
 
@@ -126,13 +126,13 @@ def several_files_fault(names: Sequence[InputName]) -> str:
     """Return why files cannot be opened as logs, or an empty text. Unrelated files among logs are skipped."""
     for name in names:
         if not os.path.exists(name):  # noqa: PTH110 - Path raises errors for invalid names
-            return f"file “{name}” not found"
+            return f"there's no file named “{name}”"
     kinds = [kind_of_file(name) for name in names]
     # JSON that is not clearly a recording can be a log.
     has_log = not {DocumentKind.LOG, DocumentKind.RECORDING}.isdisjoint(kinds)
     for name, kind in zip(names, kinds, strict=True):
         if not has_log or is_own_document(_head_of(name)):
-            return f"{name} contains {kind.about}, and you can open only logs together. Open this file alone"
+            return f"{name} contains {kind.about}, and only logs can be opened together. Open this file separately"
     return ""
 
 

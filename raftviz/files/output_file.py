@@ -39,17 +39,20 @@ class OutputKind(Enum):
     """What a command writes: its content in words, and such a file's mark or an expression for its start."""
 
     EVENT_LIST = "a list of events", r"branch “.*” from event \d+\n"
-    RECORDING = "a recording from a command", rf'\{{.*"{marks.RECORDING_FIELD}":"{marks.GENERATOR}"'
+    RECORDING = (
+        "a recording exported by a command",
+        rf'\{{.*"{marks.RECORDING_FIELD}":"{marks.GENERATOR}"',
+    )
     SHIVIZ = "a ShiViz log from raftviz", re.escape(r"(?<ms>\S+) (?<event>.*)")
-    SESSION = "a run that a command exported", marks.TextMark.RUN
+    SESSION = "a run exported by a command", marks.TextMark.RUN
     PAGE = "a shared page from raftviz", marks.TextMark.PAGE
     HOMEWORK_PAGE = "a homework page", rf"(?is:\s*<[!h].*(?:{ASSIGNMENT_ELEMENT}|\nconst HandIn =))"
-    HTML_HANDOUT = "raftviz's handout for students", marks.TextMark.HANDOUT
-    HTML_ANSWERS = "raftviz's handout with answers", marks.TextMark.ANSWERS
-    PDF_HANDOUT = "raftviz's handout for students", _unedited_pdf(marks.HANDOUT_GENERATOR)
-    PDF_ANSWERS = "raftviz's handout with answers", _unedited_pdf(marks.ANSWERS_GENERATOR)
+    HTML_HANDOUT = "a student handout from raftviz", marks.TextMark.HANDOUT
+    HTML_ANSWERS = "a raftviz handout with answers", marks.TextMark.ANSWERS
+    PDF_HANDOUT = "a student handout from raftviz", _unedited_pdf(marks.HANDOUT_GENERATOR)
+    PDF_ANSWERS = "a raftviz handout with answers", _unedited_pdf(marks.ANSWERS_GENERATOR)
     GRADES = (
-        "a table of grades from raftviz",
+        "a grade table from raftviz",
         r"id,name,.*,total,possible points|(?:ID number|Email address|Username),Full name,|Student,ID,",
     )
     # The exam's own file beside it vouches for this one, so the creator may be missing.
@@ -104,7 +107,7 @@ class OutputFile:
             Path(os.path.realpath(self.path)).parent.stat()  # the folder must exist
             return
         if stat.S_ISREG(status.st_mode) and any(map(self._is_same, self.inputs)):
-            raise shutil.SameFileError(errno.EEXIST, "this command reads the file")
+            raise shutil.SameFileError(errno.EEXIST, "it's also an input to this command")
         if self._is_stream:
             return
         check_replaceable(self.path)

@@ -85,7 +85,7 @@ def assignment_in(path: Path, max_size: int) -> bytes:
                 raise OSError("this homework needs a newer version of raftviz")
             case {"text": str(text)}:
                 return text.encode()
-    raise OSError("the assignment in this page is damaged or incomplete; download the page again")
+    raise OSError("the assignment in this page is damaged or incomplete. Download the page again")
 
 
 def whole_runs(stretches: Sequence[Stretch]) -> Generator[None, None, list[Run]]:
@@ -204,7 +204,7 @@ class RunsOpening:
             try:
                 yield from self._opening.working()
             except ScriptError as error:
-                raise UnreadableError(f"{self.name}: the run: {error}") from error
+                raise UnreadableError(f"the run in {self.name} has an error: {error}") from error
             if isinstance(self._opening, SessionLoader):
                 self.notice = self.notice or self._opening.notice
             sessions.append(_showing(self._opening.session, shown))
@@ -229,18 +229,17 @@ class PageOpening(RunsOpening):
                 data = file.read(MAX_RUNS)
         except OSError as error:
             reason = error.strerror or error
-            raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
+            raise UnreadableError(f"can't read {self.name}: {reason}") from error
         html = searchable_text(data)
         found = _RUNS.search(html)
         if found is None and OutputKind.HOMEWORK_PAGE.matches(html):
             raise UnreadableError(
-                f"{self.name} is homework for a browser, and does not contain its assignment. In raftviz, "
-                "open the file whose name ends in .plan.md"
+                f"{self.name} is homework for a browser and doesn't include the assignment file. In raftviz, "
+                "open the .plan.md file instead"
             )
         if found is None:
             raise UnreadableError(
-                f"{self.name} contains no run. raftviz opens only pages that “File › Export…” has saved, "
-                "if they are complete"
+                f"{self.name} doesn't contain a run. raftviz can only open complete pages saved with “File › Export…”"
             )
         try:
             match unpacked(found[1]):

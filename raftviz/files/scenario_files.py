@@ -46,7 +46,7 @@ def with_pipes_copied(names: Sequence[str]) -> list[InputName]:
         try:
             inputs.append(copied_if_stream(name))
         except OSError as error:
-            raise UnreadableError(f"{name} cannot be read: {error.strerror or error}") from error
+            raise UnreadableError(f"can't read {name}: {error.strerror or error}") from error
     return inputs
 
 
@@ -83,12 +83,12 @@ def read_text(name: str) -> str:
             data = file.read(MAX_SIZE + 1)
     except FileNotFoundError as error:
         hint = did_you_mean(name, shipped_scenarios())
-        raise UnreadableError(f"file or scenario “{name}” not found{hint}") from error
+        raise UnreadableError(f"there's no file or scenario named “{name}”{hint}") from error
     except (OSError, ValueError) as error:
         reason = error.strerror if isinstance(error, OSError) and error.strerror else str(error)
         if os.path.isdir(path):  # noqa: PTH112 - Path.is_dir raises errors for invalid names
             reason = os.strerror(errno.EISDIR)  # Windows says “Permission denied”
-        raise UnreadableError(f"{name} cannot be read: {reason}") from error
+        raise UnreadableError(f"can't read {name}: {reason}") from error
     kind = kind_of_file(path)
     if kind is not DocumentKind.SCENARIO:
         hint = f". To use this file, run: {terminal_command(*kind.command, name)}"

@@ -64,11 +64,11 @@ class SessionLoader:
         problems = [failure.sentence for failure in player.failures]
         problems += [player.replay_difference] if player.replay_difference else []
         problems += [
-            f"line {warning.line} has a mistake: {warning.sentence}"
+            f"there's a mistake on line {warning.line}: {warning.sentence}"
             for warning in player.warnings
             if warning.is_mistake
         ]
-        self.notice = f"The file was opened, but {problems[0].rstrip('.')}." if problems else ""
+        self.notice = f"The file opened, but {problems[0].rstrip('.')}." if problems else ""
         if not self.has_cursor:
             self.notice = self.notice or next((warning.sentence for warning in player.warnings), "")
         if not reader.scenario.events:  # The actions of a saved run are those of its user.
@@ -91,17 +91,14 @@ def as_saved(scenario: str) -> str:
 
 
 MORE_THAN_A_SESSION = (
-    "The file contains text that raftviz cannot save, such as comments, “until” or “expect”. If you "
-    "replace the file, this text is lost."
+    "This file contains text that raftviz can't save, such as comments or “until” and “expect” lines. If you "
+    "replace the file, you'll lose that text."
 )
 CHANGED_MEANWHILE = (
-    "The file has changed since you last opened or saved it here. If you replace the file, these "
-    "changes are lost."
+    "The file has changed since you last opened or saved it here. If you replace it, you'll lose those "
+    "changes."
 )
-A_COPY = (
-    "This run is an automatic copy. If you replace the file, changes that are only in the file "
-    "are lost."
-)
+A_COPY = "This run is an automatic backup. If you replace the file, you'll lose any changes that aren't in the backup."
 
 
 class SessionFile:

@@ -220,11 +220,11 @@ class SessionWriter:
         """Yield the first lines of the file. Raises UnwritableError."""
         if self._history.is_recording:
             raise UnwritableError(
-                "a recording cannot be saved as a .raft file; use “Export recording…” instead"
+                "a recording can't be saved as a .raft file. Use “Export recording…” instead"
             )
         if not self._history.is_repeatable:
             raise UnwritableError(
-                "this cluster runs your own code, so it cannot be saved as a .raft file; export it as a "
+                "this cluster runs your own code, so it can't be saved as a .raft file. Export it as a "
                 "recording instead"
             )
         yield f"raft {VERSION}"
@@ -249,7 +249,7 @@ class SessionWriter:
             same = False
         if not same:
             raise UnwritableError(
-                "a .raft file cannot store the settings of this cluster; use “Export recording…” instead"
+                "a .raft file can't store this cluster's settings. Use “Export recording…” instead"
             )
         return lines
 
@@ -294,7 +294,7 @@ class SessionWriter:
         if not same:
             at = instant_text(record.time_us)
             raise UnwritableError(
-                f"a .raft file cannot store the action at {at}; use “Export recording…” instead"
+                f"a .raft file can't store the action at {at}. Use “Export recording…” instead"
             )
         line = f"{self.position(branch, number, record.time_us)} {words}"
         self._acts[id(record)] = line
@@ -322,8 +322,7 @@ def _check_limit(count: int, most: int, noun: str) -> None:
     """Raise UnwritableError if a file has too many branches, for example, so that raftviz could not open it."""
     if count > most:
         raise UnwritableError(
-            f"the run is too long to save: its file would have {counted(count, noun)}, but at "
-            f"most {most:,} are allowed"
+            f"the run is too long to save. The file would have {counted(count, noun)}, but the limit is {most:,}"
         )
 
 

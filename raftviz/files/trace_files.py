@@ -104,7 +104,7 @@ class RecordingOpening:
         """Read the recording in small steps and check all properties. Raises UnreadableError."""
         path = Path(self.name)
         if not self._text and not path_exists(self.name):
-            raise UnreadableError(f"file “{self.name}” not found")
+            raise UnreadableError(f"there's no file named “{self.name}”")
         checkers: list[Checker] = []
 
         def watch(history: History) -> Checker:
@@ -125,7 +125,7 @@ class RecordingOpening:
                 yield
         except OSError as error:
             reason = error.strerror or str(error)
-            raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
+            raise UnreadableError(f"can't read {self.name}: {reason}") from error
         except ScriptError as error:
             raise UnreadableError(f"{self.name}: {error}") from error
         title = reader.title or path.stem

@@ -23,8 +23,8 @@ from raftviz.system.packed_files import (
 MAX_UNPACKED = 4_000_000_000
 """The maximum number of bytes in an archive after unpacking. They are stored in a temporary folder."""
 
-PROTECTED_FILE = "{} is protected by a password. Unpack it first"
-OTHER_METHOD = "{} is compressed by a method that raftviz cannot read. Unpack it first"
+PROTECTED_FILE = "{} is password-protected. Unpack it first"
+OTHER_METHOD = "{} uses a compression method that raftviz can't read. Unpack it first"
 
 _LONGEST_HEADER = 1 << 20
 """The library keeps the headers of a tar archive in memory, such as those with long names."""
@@ -59,14 +59,14 @@ def zip_members(name: str, path: Path) -> Iterator[Member]:
     except ScriptError:
         raise
     except (*_ZIP_ERRORS, NotImplementedError, OSError) as error:
-        raise DamageError(name, "its list of files cannot be read") from error
+        raise DamageError(name, "its file list can't be read") from error
 
 
 class _ZipData(io.FileIO):
     def read(self, size: int | None = -1, /) -> bytes:
         """Read bytes, but not a huge list of files."""
         if size is not None and size > _LONGEST_LIST:
-            raise LimitError(f"a zip archive has a list of more than {_LONGEST_LIST:,} bytes")
+            raise LimitError(f"a zip archive's file list is larger than {_LONGEST_LIST:,} bytes")
         return super().read(size)
 
 
@@ -80,7 +80,7 @@ def _zip_chunks(name: str, archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> 
         with archive.open(entry) as file:
             yield from iter(partial(file.read, CHUNK), b"")
     except (*_ZIP_ERRORS, *UNPACKING_ERRORS, NotImplementedError) as error:
-        raise DamageError(name, "its data cannot be unpacked") from error
+        raise DamageError(name, "its data can't be unpacked") from error
 
 
 class _TarEntry(tarfile.TarInfo):
@@ -139,6 +139,6 @@ def tar_members(name: str, chunks: Iterator[bytes]) -> Iterator[Member]:
     except ScriptError:
         raise
     except _TAR_ERRORS as error:
-        raise DamageError(name, "its list of files cannot be read") from error
+        raise DamageError(name, "its file list can't be read") from error
     while data.read1(CHUNK):  # the checksum of compressed data is at its end
         pass

@@ -86,7 +86,7 @@ def check_replaceable(target: Path) -> None:
     except FileNotFoundError:
         return
     if not stat.S_ISREG(status.st_mode):
-        raise OSError(errno.EINVAL, "this is not a regular file")
+        raise OSError(errno.EINVAL, "it isn't a regular file")
     # The system lets an administrator write to all files, so also look at the permissions.
     if not (status.st_mode & 0o222 and os.access(target, os.W_OK)):
         raise PermissionError(errno.EACCES, "the file is read-only")

@@ -73,7 +73,7 @@ def check_length(text: str) -> None:
 def check_size(tree: ast.expr) -> None:
     """Raise ScriptError if a condition has so many parts that it would slow a simulation down."""
     if sum(1 for _ in ast.walk(tree)) >= _MAX_NODES:
-        raise ScriptError(f"the condition has more than {_MAX_NODES} names, numbers and operators")
+        raise ScriptError(f"the condition has more than {_MAX_NODES} names, numbers, and operators")
 
 
 def with_usual_spelling(text: str, spelling: Callable[[str], str]) -> str:
@@ -94,12 +94,12 @@ def text_of(node: ast.expr) -> str:
 
 def not_allowed(node: ast.expr) -> PartError:
     """Return the error for a part of Python that conditions do not have."""
-    return PartError(f"“{ast.unparse(node)}” is not allowed in a condition", node)
+    return PartError(f"“{ast.unparse(node)}” isn't allowed in a condition", node)
 
 
 def not_a_number(node: ast.expr) -> PartError:
     """Return the error for a part that stands in the place of a number."""
-    return PartError(f"“{text_of(node)}” is not a number", node)
+    return PartError(f"“{text_of(node)}” isn't a number", node)
 
 
 def not_a_condition(node: ast.expr) -> PartError:

@@ -15,7 +15,7 @@ try:
     from distributed import Client, KilledWorker
 except ImportError as error:
     raise WorkerPoolError(
-        f"searches on other machines need Dask. {installation_advice('distributed')}"
+        f"you need Dask to search on other computers. {installation_advice('distributed')}"
     ) from error
 
 CONNECT_S = 10
@@ -40,7 +40,7 @@ class DaskPool(WorkerPool):
         try:
             self._client = Client(address, timeout=CONNECT_S, set_as_default=False)
         except (OSError, ValueError, RuntimeError) as error:
-            raise WorkerPoolError(f"cannot connect to a Dask scheduler at {address}") from error
+            raise WorkerPoolError(f"can't connect to a Dask scheduler at {address}") from error
         self.jobs = sum(self._threads())
         if not self.jobs:
             self.close()
@@ -70,7 +70,7 @@ class DaskPool(WorkerPool):
         now = time.monotonic()
         self._alone_since = self._alone_since or now
         if now - self._alone_since >= CONNECT_S:
-            raise WorkerPoolError(f"the Dask scheduler at {self._address} has lost all its workers")
+            raise WorkerPoolError(f"the Dask scheduler at {self._address} lost all its workers")
 
     def translate_error(self, error: Exception) -> Exception:
         """Convert an error of Dask to a WorkerPoolError that explains the error to the user."""
@@ -80,12 +80,12 @@ class DaskPool(WorkerPool):
             return BrokenExecutor()
         why = " ".join(str(error).split()).partition(". ")[0][:_LONGEST]
         return WorkerPoolError(
-            "the workers cannot run the search. Install this version of raftviz on all workers and "
-            f"on the scheduler. Dask reports: {why}"
+            "the workers can't run the search. Install this version of raftviz on the scheduler and every "
+            f"worker. Dask says: {why}"
         )
 
     def _lost_scheduler(self) -> WorkerPoolError:
-        return WorkerPoolError(f"the connection to the Dask scheduler at {self._address} is lost")
+        return WorkerPoolError(f"lost the connection to the Dask scheduler at {self._address}")
 
     def close(self, *, wait: bool = True) -> None:  # noqa: ARG002 - the workers are not stopped
         """Cancel all tasks and disconnect from the scheduler."""

@@ -39,7 +39,7 @@ class InputCopy:
         with Path(self).open("wb") as file:
             for chunk in chunks:
                 if file.tell() + len(chunk) > MAX_COPY:
-                    limit = f"a pipe can have at most {MAX_COPY:,} bytes. Save the data as a file"
+                    limit = f"piped input is limited to {MAX_COPY:,} bytes. Save the data to a file first"
                     raise OSError(errno.EFBIG, limit, name)
                 file.write(chunk)
 
@@ -67,7 +67,7 @@ def copied_if_stream(name: str) -> InputName:
         return name
     if name == "-":
         if sys.stdin is None:
-            raise OSError(errno.EBADF, "the standard input is closed", name)
+            raise OSError(errno.EBADF, "standard input is closed", name)
         return InputCopy(STANDARD_INPUT, iter(lambda: sys.stdin.buffer.read(_AT_A_TIME), b""))
     with Path(name).open("rb") as stream:
         shown = STANDARD_INPUT if name == "/dev/stdin" else name

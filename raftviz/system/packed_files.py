@@ -21,10 +21,10 @@ ANY_RATIO = 250_000_000
 
 DAMAGED_FILE = "{} is damaged or incomplete: {}"
 TOO_DENSE = (
-    f"{{}} becomes more than {MAX_RATIO} times as large when it is unpacked, which is the limit. If it is "
-    "a log, unpack it first"
+    f"{{}} would grow to more than {MAX_RATIO} times its size when unpacked, which is over the limit. If it's "
+    "a log, unpack it yourself first"
 )
-TOO_LARGE = "{} has more than {:,} bytes, which is the limit. Open only the time that interests you"
+TOO_LARGE = "{} is over the limit of {:,} bytes. Open only the time period you're interested in"
 
 UNPACKING_ERRORS = (zlib.error, lzma.LZMAError, OSError)
 """What the standard library raises for damaged data."""

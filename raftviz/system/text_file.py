@@ -13,12 +13,9 @@ from pathlib import Path
 
 from raftviz.system.input_errors import ScriptError
 
-NOT_TEXT = "it contains data that is not text"
+NOT_TEXT = "it contains binary data"
 
-NOT_UTF_8 = (
-    "this line isn't valid UTF-8. Open the file in the program that saved it, and save it again as "
-    "UTF-8 (“CSV UTF-8” in a spreadsheet)."
-)
+NOT_UTF_8 = "this line isn't valid UTF-8. Open the file in the program that created it, and save it as UTF-8"
 
 MAX_SIZE = 1 << 22
 """The maximum size of a ``.raft`` file, in bytes."""
@@ -30,7 +27,7 @@ RTF = b"{\\rtf"
 def read_start(path: Path, size: int) -> bytes:
     """Return at most ``size`` bytes of a file. Raises OSError, also for a named pipe, which could block forever."""
     if not stat.S_ISREG(path.stat().st_mode):
-        raise OSError("this is not a regular file")
+        raise OSError("it isn't a regular file")
     with path.open("rb") as file:
         return file.read(size)
 
@@ -40,23 +37,26 @@ def searchable_text(data: bytes) -> str:
     return data.decode(json.detect_encoding(data), "replace")
 
 
-def decode_text(data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario") -> str:
+def decode_text(
+    data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario", advice: str = ""
+) -> str:
     """Decode a file's content. Raises ScriptError if it's too large, or isn't UTF-8 or UTF-16 text.
 
     ``kind`` is the word that the error message uses for the expected file, such as “scenario”.
+    ``advice`` says how to save this kind of file as UTF-8.
     """
     if len(data) > max_size:
-        raise ScriptError(f"the file is too large for a {kind}: the maximum is {max_size:,} bytes")
+        raise ScriptError(f"the file is too large for a {kind} (the limit is {max_size:,} bytes)")
     if data.startswith(RTF):
-        message = "this file contains formatted text (RTF). Save the file as plain text."
+        message = "this file contains formatted text (RTF). Save it as plain text."
         raise ScriptError(message, 1, 1)
     if "\0" in searchable_text(data):
-        raise ScriptError(f"this file is not a {kind}: {NOT_TEXT}", 1, 1)
+        raise ScriptError(f"this file isn't a {kind}: {NOT_TEXT}", 1, 1)
     try:
         return data.decode(json.detect_encoding(data))
     except UnicodeDecodeError as error:
         lines = re.split(r"\r\n?|\n", error.object[: error.start].decode(error.encoding))
-        raise ScriptError(NOT_UTF_8, len(lines), len(lines[-1]) + 1) from error
+        raise ScriptError(NOT_UTF_8, len(lines), len(lines[-1]) + 1, advice) from error
 
 
 def encoded_lines(path: Path, longest: int) -> Iterator[bytes]:

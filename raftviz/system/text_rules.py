@@ -58,10 +58,10 @@ def name_fault(name: str, what: str = "the name", longest: int = LONGEST_NAME) -
     if all(unicodedata.category(character) in _INVISIBLE for character in name):
         return f"{what} is empty"
     if len(name) > longest:
-        return f"{what} has {len(name):,} characters, but at most {longest} are allowed"
+        return f"{what} is {len(name):,} characters long, but the limit is {longest}"
     if found := _CONTROL.search(name):
         kind = unicodedata.name(found[0], "control character").lower()
-        return f"{what} contains the character U+{ord(found[0]):04X} ({kind}); delete it"
+        return f"{what} can't contain U+{ord(found[0]):04X} ({kind}), so delete that character"
     return ""
 
 
@@ -77,7 +77,7 @@ def spelling_key(text: str) -> str:
 
 def id_fault(student_id: str) -> str:
     """Return why a student id is not allowed. If the id is allowed, return an empty text."""
-    return name_fault(student_id, "the student id")
+    return name_fault(student_id, "the student ID")
 
 
 def words_in(text: str) -> list[str]:

@@ -183,7 +183,7 @@ class TaskDispatcher(Generic[P, R]):
         self._lost.append(part)
         if max(self._losses, self._lost.count(part)) > _LOSSES:
             raise WorkerPoolError(
-                f"{_LOSSES + 1} worker processes in a row stopped before they finished a task"
+                f"{_LOSSES + 1} worker processes in a row stopped before finishing a task"
             )
         self._pool.replace_workers()
         again = [part, *self._waiting.values()]

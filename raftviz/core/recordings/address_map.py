@@ -108,10 +108,10 @@ def read_names(value: Json) -> Names:
 def _server_name(value: Json, place: int, others: list[str]) -> str:
     found = valid.name(value)
     if found in others:
-        raise InvalidValue(f"two servers have the name {valid.shown(found)}")
+        raise InvalidValue(f"two servers are named {valid.shown(found)}")
     if is_reserved(found):
         raise InvalidValue(
-            f"server {place} cannot have the name {valid.shown(found)}, because this name is reserved"
+            f"{valid.shown(found)} is a reserved name, so server {place} can't use it"
         )
     return found
 

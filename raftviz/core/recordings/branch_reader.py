@@ -79,7 +79,7 @@ class BranchBeingRead:
                 return place
             bound = min(bound, line.branch.fork)
             line = line.parent
-        raise InvalidValue(f"no previous line contains event {number}")
+        raise InvalidValue(f"no earlier line contains event {number}")
 
     # Append events to the branch
 
@@ -114,7 +114,7 @@ class BranchBeingRead:
         ``called`` is the id of the message in the recording.
         """
         if flight.id in self.flying and self.sent.get(called) != flight.id:
-            raise InvalidValue("this message is already in flight with another id", "id")
+            raise InvalidValue("this message is already in flight with a different ID", "id")
         self.flying[flight.id] = flight
         self.sent[called] = flight.id
         if called != self.recorded_ids.get(flight.id, flight.id):
@@ -149,6 +149,6 @@ class BranchBeingRead:
         flight_id = self.sent.get(called) if isinstance(called, int | str) else None
         if flight_id is None:
             raise InvalidValue(
-                f"no message with the id {shown(called)} is in flight at the time of this event"
+                f"no message with ID {shown(called)} is in flight when this event happens"
             )
         return self.flying[flight_id]

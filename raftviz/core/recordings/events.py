@@ -83,12 +83,12 @@ class EventReader:
         valid.known_keys(data, fields)
         number = get(data, "number", valid.integer, track.next_number)
         if number < track.next_number:
-            wrong = f"the event numbers must increase: expected at least {track.next_number}, but found {number}"
+            wrong = f"event numbers must increase: expected at least {track.next_number}, but found {number}"
             raise InvalidValue(wrong, "number")
         if time_us < track.time_us:
             previous = f"{track.time_us / ms(1):,.3f} ms"
             raise InvalidValue(
-                f"this time is before the previous event, which happened at {previous}", "time_us"
+                f"this time is earlier than the previous event's ({previous})", "time_us"
             )
         track.advance_to(time_us)
         event, part = self._event(track, data)
@@ -111,14 +111,14 @@ class EventReader:
     def _create_server(self, track: BranchBeingRead, server: int) -> None:
         if server != max(track.parts) + 1:
             raise InvalidValue(
-                "this action must create the first server that does not exist yet", "part"
+                "this action must create the first server that doesn't exist yet", "part"
             )
         track.parts[server] = unknown_host(server, self._context.blank)
 
     def _check_exists(self, track: BranchBeingRead, part: Address, field: str) -> None:
         if part > 0 and part not in track.parts:
             name = self._context.names.of(part)
-            raise InvalidValue(f"no previous action “new-server” has created {name}", field)
+            raise InvalidValue(f"{name} hasn't been created by a “new-server” action yet", field)
 
     def _cause(self, track: BranchBeingRead, value: Json) -> int:
         return -1 if value is None else track.event(valid.integer(value))

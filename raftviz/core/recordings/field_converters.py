@@ -73,7 +73,7 @@ def read_bytes(value: Json) -> bytes:
     try:
         return b64decode(valid.text(value), validate=True)
     except (NoBase64Error, ValueError):
-        raise InvalidValue("expected the contents of a disk, encoded in Base64") from None
+        raise InvalidValue("expected disk contents encoded in Base64") from None
 
 
 def _pair(value: Json) -> tuple[int, int]:
@@ -90,7 +90,7 @@ def _span(value: Json) -> tuple[int, int]:
         raise InvalidValue("expected a range of two numbers, such as [10000, 15000]")
     low, high = valid.each(ends, valid.duration)
     if low > high:
-        raise InvalidValue("the first number of the range must not be higher than the second")
+        raise InvalidValue("the first number in the range can't be higher than the second")
     return low, high
 
 
@@ -183,7 +183,7 @@ def object_of(kind: type, empty: Mapping[str, object] | None = None, **own: Conv
         values = defaults | read_fields(table, valid.mapping(value), old, context)
         missing = next((name for name in table if name not in values), None)
         if missing is not None:
-            raise InvalidValue(f"the field “{missing}” is missing")
+            raise InvalidValue(f"the “{missing}” field is missing")
         return kind(**values)
 
     def write(value: Any, old: Any, context: DecodeContext) -> JsonObject:

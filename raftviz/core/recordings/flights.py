@@ -90,7 +90,7 @@ class FlightReader:
 
     def _with_new_end(self, track: BranchBeingRead, flight: Flight, data: JsonObject) -> Flight:
         if any(key in _SENT - _END_KEYS - {"id"} for key in data):
-            raise InvalidValue("another message with this id is already in flight", "id")
+            raise InvalidValue("another message with this ID is already in flight", "id")
         free = flight.caught if isinstance(flight, HeldFlight) else flight
         way = self._read_end(data, track.time_us)
         if "held" not in data:
@@ -101,7 +101,7 @@ class FlightReader:
         caught = need(data, "held", lambda it: self._read_end(_end_fields_of(it), free.sent_us))
         if isinstance(free, PartlyKnownFlight):
             raise InvalidValue(
-                "this message cannot be marked as “held”, because the recording does not contain all of its fields",
+                "this message can't be marked “held” because some of its fields are missing from the recording",
                 "held",
             )
         free = replace(free, **caught._asdict())
@@ -120,12 +120,12 @@ class FlightReader:
         network = track.parts[NETWORK]
         if "held" in data and not (isinstance(network, Network) and network.is_whiteboard):
             raise InvalidValue(
-                "“held” is not allowed in the event that sends the message; add “held” to a later event",
+                "“held” isn't allowed in the event that sends the message. Add it to a later event.",
                 "held",
             )
         sent_us = get(data, "sent_us", self._context.clock.instant, track.time_us)
         if sent_us > track.time_us:
-            raise InvalidValue("“sent_us” must not be later than the time of this event", "sent_us")
+            raise InvalidValue("“sent_us” can't be later than this event", "sent_us")
         cause = place
         if "cause" in data:
             cause = need(data, "cause", lambda it: track.event(valid.integer(it)))
@@ -142,11 +142,11 @@ class FlightReader:
         lost_us = get(data, "lost_us", self._context.clock.instant, None)
         if arrives_us < since_us:
             raise InvalidValue(
-                f"the message cannot arrive before {instant_text(since_us)}", "arrives_us"
+                f"the message can't arrive before {instant_text(since_us)}", "arrives_us"
             )
         if lost_us is not None and lost_us < since_us:
             raise InvalidValue(
-                f"the message cannot be lost before {instant_text(since_us)}", "lost_us"
+                f"the message can't be lost before {instant_text(since_us)}", "lost_us"
             )
         why = get(data, "why", valid.sentence, "" if lost_us is None else "loss")
         way_from = get(data, "since_us", self._context.clock.instant, -1)
@@ -207,7 +207,7 @@ class FlightReader:
             if message.get(key, known) != known:
                 found = valid.shown(message[key])
                 raise InvalidValue(
-                    f"“{key}” is {found} in this line, but it was “{known}” when the message was sent",
+                    f"“{key}” is {found} on this line, but it was “{known}” when the message was sent",
                     key,
                 )
         if len(message) <= len(_ENDS) and _ENDS.issuperset(message):
@@ -216,7 +216,7 @@ class FlightReader:
             {"type": message_name(flight.message), **_fields(message)}, flight.source, self._context
         )
         if not unknown and not flight.unknown and again != flight.message:
-            raise InvalidValue("some fields of the message have changed since the message was sent")
+            raise InvalidValue("some of the message's fields have changed since it was sent")
 
     def _of_unknown_origin(self, track: BranchBeingRead, data: JsonObject) -> Flight:
         """Read a message that arrives, although no earlier line of the recording says that it was sent."""
@@ -250,13 +250,13 @@ def _check_ends(
 ) -> None:
     if source == target or (source <= 0 and target <= 0):
         raise InvalidValue(
-            "a message must go from one server to another server, or between a client and a server"
+            "a message must go between two different servers, or between a client and a server"
         )
     for end in (source, target):
         if end < 0 and end != speaker and end not in track.parts:
             raise InvalidValue(
-                f"no previous line describes the client {naming.name(end)}; add the client's state "
-                "before this line, or delete “complete” from the header"
+                f"no earlier line describes client {naming.name(end)}. Add its state before this line, or "
+                "delete “complete” from the header."
             )
 
 

@@ -91,15 +91,15 @@ def _parsed(text: str, number: int, *, whole: bool) -> dict[str, Json]:
         if not whole and text.lstrip().startswith("{"):
             message = "the file is incomplete: it ends in the middle of this line"
             raise ScriptError(message, number, len(text) + 1) from None
-        message = "the line is not valid JSON. Each line must contain one JSON object"
+        message = "this line isn't valid JSON. Each line must contain one JSON object."
         raise ScriptError(message, number, error.colno) from None
     except RecursionError:
         raise ScriptError(
-            "the lists or objects in this line are nested too deeply", number, 1
+            "the lists or objects on this line are nested too deeply", number, 1
         ) from None
     except ValueError as error:  # the line contains NaN, or a number with thousands of digits
         message = (
-            str(error) if isinstance(error, InvalidValue) else "a number in this line is too large"
+            str(error) if isinstance(error, InvalidValue) else "a number on this line is too large"
         )
         raise ScriptError(message, number, 1) from None
     try:
@@ -109,7 +109,7 @@ def _parsed(text: str, number: int, *, whole: bool) -> dict[str, Json]:
 
 
 def _no_constant(word: str) -> NoReturn:
-    raise InvalidValue(f"{word} is not a valid JSON number")
+    raise InvalidValue(f"{word} isn't a valid JSON number")
 
 
 _DECODER = json.JSONDecoder(parse_constant=_no_constant)

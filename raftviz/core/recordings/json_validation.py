@@ -101,7 +101,7 @@ class Clock:
         found = integer(value)
         if found < self._origin_us:
             raise InvalidValue(
-                "this time is before the start of the recording (“origin_us” in the first line)"
+                "this time is before the start of the recording (“origin_us” on the first line)"
             )
         return duration(found - self._origin_us + self.start_us)
 
@@ -195,7 +195,7 @@ def get(fields: Mapping[str, Json], key: str, read: Callable[[Json], T], default
 def need(fields: Mapping[str, Json], key: str, read: Callable[[Json], T]) -> T:
     """Read the value of ``key`` in a JSON object. If the key is missing, raise InvalidValue."""
     if key not in fields:
-        raise InvalidValue(f"the field “{key}” is missing")
+        raise InvalidValue(f"the “{key}” field is missing")
     with inside(key):
         return read(fields[key])
 

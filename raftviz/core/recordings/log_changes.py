@@ -107,7 +107,7 @@ def decode_log_changes(old: ReadLog | None, value: Json, entries: Entries) -> Re
         index = need(data, "snapshot_index", valid.integer)
         found = _compacted(found, index, get(data, "snapshot_term", valid.term, None))
     if found is None:
-        raise InvalidValue("the field “entries” is missing")
+        raise InvalidValue("the “entries” field is missing")
     if "configuration" in data:
         found = _with_members(found, data, entries.names)
     return found
@@ -117,7 +117,7 @@ def _with_members(read: ReadLog, data: Mapping[str, Json], names: Names) -> Read
     log = read.log
     if not log.snapshot_index:
         raise InvalidValue(
-            "“configuration” is allowed only if the log has a snapshot", "configuration"
+            "“configuration” is only allowed if the log has a snapshot", "configuration"
         )
     configuration = (
         None
@@ -152,7 +152,7 @@ def _spliced(old: ReadLog | None, data: Mapping[str, Json], entries: Entries) ->
     if before_term is not None:
         return ReadLog(Log(added, first - 1, before_term), hidden=True)
     if not added:
-        raise InvalidValue(f"add “before_term”, because the term of entry {first - 1} is unknown")
+        raise InvalidValue(f"the term of entry {first - 1} is unknown. Add “before_term”.")
     # A log needs the term of the entry before its first entry. For example, if the recording
     # contains the entries 5 to 7, but not the term of entry 4, the log begins with entry 6. Of
     # entry 5, only the term is used.
@@ -164,10 +164,10 @@ def _compacted(found: ReadLog | None, index: int, term: int | None) -> ReadLog:
     known = log.term_at(index)
     if index < log.snapshot_index:
         raise InvalidValue(
-            f"the log already has a newer snapshot, which ends with entry {log.snapshot_index}"
+            f"the log already has a newer snapshot, which ends at entry {log.snapshot_index}"
         )
     if term is None and known is None:
-        raise InvalidValue(f"add “snapshot_term”, because the term of entry {index} is unknown")
+        raise InvalidValue(f"the term of entry {index} is unknown. Add “snapshot_term”.")
     if term in (None, known):
         return ReadLog(log.compact(index), hidden=False)
     # The server has installed the leader's snapshot, and keeps the entries after the snapshot.

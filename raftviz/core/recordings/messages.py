@@ -78,9 +78,7 @@ def decode_message(
     known = ("type", *FIELDS[kind])
     stray = next((key for key in data if key in OF_MESSAGES and key not in known), None)
     if stray is not None:
-        raise InvalidValue(
-            f"the field “{stray}” is not allowed in a message of type {data['type']}", stray
-        )
+        raise InvalidValue(f"the “{stray}” field isn't allowed in {data['type']} messages", stray)
     values: dict[str, Any] = {}
     unknown = []
     for name, converter in _TABLES[kind].items():
@@ -112,7 +110,5 @@ def _command(data: JsonObject, sender: Address, names: Names) -> Command:
 def _check_entries(values: dict[str, Any]) -> None:
     entries = values.get("entries")
     if entries and entries[0].index != values["prev_log_index"] + 1:
-        message = (
-            f"entry {entries[0].index} cannot follow prev_log_index {values['prev_log_index']}"
-        )
+        message = f"entry {entries[0].index} can't follow prev_log_index {values['prev_log_index']}"
         raise InvalidValue(message, "entries", 0)

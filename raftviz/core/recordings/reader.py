@@ -134,7 +134,7 @@ class RecordingReader:
         self._begin()
         if self._expected is not None and self._events < self._expected:
             events = f"{self._events:,} of {counted(self._expected, 'event')}"
-            raise ScriptError(f"the file is incomplete: it contains only {events}", last + 1, 1)
+            raise ScriptError(f"the file is incomplete: it only contains {events}", last + 1, 1)
 
     def _read_line(self, data: JsonObject, line: int, *, first: bool) -> None:
         if first:
@@ -161,11 +161,14 @@ class RecordingReader:
         """Check the first line, read its names and settings, and give each part an unknown state."""
         if data.get("schema") != schema.SCHEMA:
             raise InvalidValue(
-                f"this file is not a recording: the first line must contain “schema”: “{schema.SCHEMA}”"
+                f"this file isn't a recording: the first line must contain “schema”: “{schema.SCHEMA}”"
             )
         version = need(data, "version", lambda it: valid.integer(it, 1))
         if version > schema.VERSION:
-            message = f"the recording has format version {version}, but this raftviz reads only version {schema.VERSION}. Install a newer version of raftviz to open it."
+            message = (
+                f"this recording uses format version {version}, but your raftviz only reads version "
+                f"{schema.VERSION}. Install a newer version of raftviz to open it."
+            )
             raise InvalidValue(message, "version")
         valid.known_keys(data, _HEADER)
         names = need(data, "servers", read_names)
@@ -200,7 +203,7 @@ class RecordingReader:
         address = need(data, "part", self._context.names.part)
         if address > self._settings.servers:
             raise InvalidValue(
-                "a new server has no “start” line, because an action creates it", "part"
+                "this server is created by an action, so it can't have a “start” line", "part"
             )
         before = self._states.get(address) or unknown_client(address)
         self._states[address] = need(
@@ -236,12 +239,12 @@ class RecordingReader:
 
     def _root(self, data: JsonObject) -> Branch:
         if "parent" in data or "fork" in data:
-            raise InvalidValue("branch 0 cannot have a “parent” or a “fork”", "branch")
+            raise InvalidValue("branch 0 can't have a “parent” or a “fork”", "branch")
         return self.history.root
 
     def _new_branch(self, data: JsonObject, number: int) -> Branch:
         if number in self._tracks:
-            raise InvalidValue(f"a previous line has already started branch {number}", "branch")
+            raise InvalidValue(f"an earlier line already started branch {number}", "branch")
         parent = need(data, "parent", self._track)
         fork = need(data, "fork", valid.integer)
         with inside("fork"):
@@ -249,7 +252,7 @@ class RecordingReader:
         forked_us = get(data, "time_us", self._clock.instant, parent.branch.time_at(count))
         if forked_us < parent.branch.time_at(count):
             raise InvalidValue(
-                "“time_us” is before the last event that this branch shares with its parent branch",
+                "“time_us” is earlier than the last event this branch shares with its parent",
                 "time_us",
             )
         branch = self.history.open_branch(parent.branch, count, forked_us)
@@ -277,5 +280,6 @@ class RecordingReader:
             raise InvalidValue(f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}")
         if self._expected is not None and self._events > self._expected:
             raise InvalidValue(
-                f"this is event {self._events:,}, but the first line says that the recording has only {counted(self._expected, 'event')}"
+                f"this is event {self._events:,}, but the first line says the recording only has "
+                f"{counted(self._expected, 'event')}"
             )

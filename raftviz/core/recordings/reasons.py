@@ -122,7 +122,7 @@ def _values(value: Json) -> dict[str, object]:
             found[key] = valid.text(item)
         else:
             raise InvalidValue(
-                f"expected a number, a string or a list of numbers, but found {valid.shown(item)}",
+                f"expected a number, a string, or a list of numbers, but found {valid.shown(item)}",
                 key,
             )
     return found

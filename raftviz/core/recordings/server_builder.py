@@ -52,7 +52,7 @@ class DecodeContext:
             machine = self.blank.machine.with_values(values)
         except (KeyError, ValueError) as error:
             raise InvalidValue(
-                "the values in “machine” are not valid for the state machine of this recording"
+                "the values in “machine” aren't valid for this recording's state machine"
             ) from error
         return Replica(machine, sessions, fails)
 

@@ -127,7 +127,7 @@ def _read_backlog(value: Json, old: tuple[Flight, ...], draft: HostBuilder) -> t
     def find(item: Json) -> Flight:
         if type(item) is not int or item not in waiting:
             raise InvalidValue(
-                f"“backlog” contains message {valid.shown(item)}, which did not arrive while the server was paused"
+                f"“backlog” contains message {valid.shown(item)}, which didn't arrive while the server was paused"
             )
         return waiting[item]
 
@@ -339,7 +339,7 @@ def _check_end_of_log(draft: HostBuilder, data: Mapping[str, Json]) -> None:
     """
     if "last_log_index" not in data:
         if "last_log_term" in data:
-            raise InvalidValue("the field “last_log_index” is missing")
+            raise InvalidValue("the “last_log_index” field is missing")
         return
     index = need(data, "last_log_index", valid.integer)
     term = need(data, "last_log_term", valid.term) if index else 0
@@ -347,10 +347,9 @@ def _check_end_of_log(draft: HostBuilder, data: Mapping[str, Json]) -> None:
     if "log" not in draft.unknown and (log.last_index, log.last_term) == (index, term):
         return
     if "log" in data and data["log"] is not None:
-        end = f"entry {log.last_index} of term {log.last_term}"
+        end = f"entry {log.last_index} from term {log.last_term}"
         raise InvalidValue(
-            "“last_log_index” and “last_log_term” do not match the log in this line, which ends with "
-            f"{end}",
+            f"“last_log_index” and “last_log_term” don't match the log on this line, which ends with {end}",
             "last_log_index",
         )
     if "log" not in draft.unknown and index < log.last_index and log.term_at(index) == term:

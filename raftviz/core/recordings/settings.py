@@ -67,7 +67,7 @@ def decode_changed_options(value: Json) -> dict[str, bool | int | str]:
 def _speed(value: Json) -> float:
     low, high = CLOCK_SPEEDS
     if isinstance(value, bool) or not isinstance(value, int | float) or not low <= value <= high:
-        raise InvalidValue(f"expected the speed of a clock, from {low:g} to {high:g}")
+        raise InvalidValue(f"expected a clock speed from {low:g} to {high:g}")
     return value
 
 

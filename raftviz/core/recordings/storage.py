@@ -148,7 +148,7 @@ def read_durable(value: Json, _: object, draft: HostBuilder) -> Persistent:
         return _read_persistent(draft, value)
     if not draft.before.disk.writes:
         raise InvalidValue(
-            "“oldest write” refers to an unfinished disk write, but this server has no unfinished disk write"
+            "“oldest write” refers to an unfinished disk write, but this server doesn't have one"
         )
     durable: Persistent = draft.before.disk.writes[0].persistent
     return durable
@@ -186,8 +186,7 @@ def _read_persistent(draft: HostBuilder, value: Json) -> Persistent:
     log = draft.log if same else Log()
     if same < log.snapshot_index:
         raise InvalidValue(
-            f"the log starts after entry {log.snapshot_index}, so “log_until” cannot be lower "
-            f"than {log.snapshot_index}",
+            f"the log starts after entry {log.snapshot_index}, so “log_until” must be at least {log.snapshot_index}",
             "log_until",
         )
     kept = ReadLog(log.truncate_from(same + 1) if same else log, hidden=False)

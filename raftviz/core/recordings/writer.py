@@ -84,7 +84,7 @@ def recording_lines(history: History, title: str = "", *, is_shared: bool = Fals
 
 
 def _too_large(reason: str) -> OSError:
-    return OSError(errno.EFBIG, f"raftviz could not open this recording, because {reason}")
+    return OSError(errno.EFBIG, f"raftviz wouldn't be able to open this recording because {reason}")
 
 
 def _objects(writer: "_Writer", title: str) -> Iterator[JsonObject]:

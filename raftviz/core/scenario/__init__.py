@@ -15,7 +15,7 @@ The runner notes this failure, and would go on with further lines. ``trace_text`
 >>> len(played.world.branch)
 7
 >>> [(failure.line, failure.sentence) for failure in played.failures]
-[(5, 'the condition “leader == S2” does not hold')]
+[(5, "the condition “leader == S2” isn't true")]
 >>> print(next(trace_text.trace_lines(played.world.branch, 6)).strip())
 28.168 deliver S2 -> S1 RequestVoteResponse term=1 yes
 

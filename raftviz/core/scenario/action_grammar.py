@@ -136,8 +136,8 @@ def _partition_words(groups: Groups, one_way: bool, naming: Naming) -> str:  # n
     if one_way:
         return f"block all messages from {sides[0]} to {sides[1]}"
     if len(sides) > 2:
-        return f"divide the servers into {len(sides)} groups: {'; '.join(sides)}"
-    return f"separate {sides[0]} from {sides[1] if len(sides) == 2 else 'all other servers'}"
+        return f"split the servers into {len(sides)} groups: {'; '.join(sides)}"
+    return f"separate {sides[0]} from {sides[1] if len(sides) == 2 else 'the other servers'}"
 
 
 def _message_words(choice: MessageSelector, naming: Naming) -> str:
@@ -155,10 +155,12 @@ def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, in
     """Read a range of durations for a setting of servers. ``what`` is the name of the setting."""
     line.join_values()
     word = line.take(f"{what}, such as 100ms")
-    limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
+    limits = (
+        f"{what} must be between {duration_text(least_us)} and {duration_text(LONGEST_SETTING_US)}"
+    )
     span = None if word.keyword.startswith("-") else line.span(word, math.inf)
     if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
-        raise line.error(f"{limits}, but it is {word}", word)
+        raise line.error(f"{limits}, not {word}", word)
     return span
 
 
@@ -166,18 +168,20 @@ def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
     word = line.peek()
     low, high = _read_times(line, what=what, least_us=least_us)
     if low != high:
-        raise line.error(f"{what} is one duration, such as {duration_text(low)}, not a range", word)
+        raise line.error(
+            f"{what} can't be a range. Use a single duration, such as {duration_text(low)}.", word
+        )
     return low
 
 
 def read_speed(line: TokenStream, word: Token | None = None) -> float:
     """Read the speed of a clock from ``word``, or else from the next word of the line."""
-    word = word or line.take("the speed of the clock, such as 120%")
+    word = word or line.take("a clock speed, such as 120%")
     match = re.fullmatch(r"([\d.]+)%", "".join(spellings(word.text)))
     if match is None or not CLOCK_SPEEDS[0] <= float(match[1]) / 100 <= CLOCK_SPEEDS[1]:
         low, high = map(percent_text, CLOCK_SPEEDS)
-        limits = f"the speed of a clock must be a percentage from {low} to {high}, such as 120%"
-        raise line.error(f"{limits}, but it is {word}", word)
+        limits = f"the clock speed must be a percentage between {low} and {high}"
+        raise line.error(f"{limits}, not {word}", word)
     return round(float(match[1]) / 100, 10)
 
 
@@ -185,7 +189,7 @@ def _read_interval(line: TokenStream) -> int:
     if line.accept("off"):
         return 0
     if not line.accept("every"):
-        raise line.error("expected “off”, or “every” and a duration, such as “every 100ms”")
+        raise line.error("expected “off” or an interval, such as “every 100ms”")
     return line.interval()
 
 
@@ -206,8 +210,8 @@ def _read_switch(line: TokenStream) -> bool:
 
 def _read_last_index(line: TokenStream) -> int:
     if not line.accept("to"):
-        raise line.error("expected “to” and the index of an entry, as in “up to 2”")
-    return line.count(0, _HIGHEST_RESEED, "the index of an entry")
+        raise line.error("expected “to” and an entry's index, as in “up to 2”")
+    return line.count(0, _HIGHEST_RESEED, "an entry's index")
 
 
 def _read_mishap(line: TokenStream) -> Mishap:
@@ -242,7 +246,7 @@ def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
     known = ", ".join(values)
     choice = line.take(f"one of: {known}")
     if choice.keyword not in values:
-        message = f"{option} cannot be “{choice.text}”. Choose one of: {known}."
+        message = f"{option} can't be “{choice.text}”. Choose one of: {known}."
         raise line.error(message, choice)
     return option, values[choice.keyword]
 
@@ -258,11 +262,11 @@ def _read_decision(line: TokenStream) -> tuple[str, int]:
         raise line.error(f"unknown decision {word}. Choose one of: {', '.join(DECISIONS)}.", word)
     if name in BY_INDEX:
         is_none = name == DELETE and line.accept("none")
-        least, expected = int(name == DELETE), "the index of an entry"
+        least, expected = int(name == DELETE), "an entry's index"
         return name, NO_ENTRY if is_none else line.count(least, _HIGHEST_RESEED, expected)
     answer = line.take("“yes” or “no”")
     if answer.keyword not in ("yes", "no"):
-        raise line.error(f"the answer to “{name}” is “yes” or “no”, but it is {answer}", answer)
+        raise line.error(f"the answer to “{name}” must be “yes” or “no”, not {answer}", answer)
     return name, int(answer.keyword == "yes")
 
 
@@ -364,7 +368,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.DiskRange,): FieldSyntax(
         "RANGE",
         "500ms",
-        partial(_read_times, what="the time of a disk write", least_us=0),
+        partial(_read_times, what="the disk write time", least_us=0),
         span_text,
         span_words,
     ),
@@ -382,9 +386,9 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         _read_interval,
         lambda every_us: f"every {duration_text(every_us)}" if every_us else "off",
         lambda every_us: (
-            f"make a client write every {ms_words(every_us)}"
+            f"have a client write every {ms_words(every_us)}"
             if every_us
-            else "stop the regular writes"
+            else "stop the periodic writes"
         ),
     ),
     (fields.Probability,): FieldSyntax(
@@ -396,7 +400,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         _read_reseed,
         lambda number, fresh: f"{number} fresh-timers" if fresh else str(number),
         lambda number, fresh: (
-            f"other random numbers (number {number}){' and new election timeouts' if fresh else ''}"
+            f"different random numbers (seed {number}){' and new election timeouts' if fresh else ''}"
         ),
     ),
     (fields.CommandText,): FieldSyntax(
@@ -577,5 +581,5 @@ def act_phrase(act: Action, naming: Naming, **said: str) -> str:
         text = said.get(part.names[0]) or part.text(act, say, part.said_after) or part.absent
         words[part.names[0]] = f" {text}" if text and part.is_optional else text
     if isinstance(act, Wake) and act.only_waits:
-        return f"let {words['client']} wait without asking again"
+        return f"have {words['client']} wait without retrying"
     return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -69,7 +69,8 @@ def _one_of(*known: str) -> Callable[[TokenStream, Token], str]:
     def read(line: TokenStream, word: Token) -> str:
         if word.text not in known:
             raise line.error(
-                f"{word} is not a value of this setting. Choose one of: {', '.join(known)}.", word
+                f"{word} isn't a valid value for this setting. Choose one of: {', '.join(known)}.",
+                word,
             )
         return word.text
 
@@ -83,7 +84,7 @@ def _switch(line: TokenStream, word: Token) -> bool:
 def _positive_span(line: TokenStream, word: Token) -> tuple[int, int]:
     span = line.span(word)
     if span[0] <= 0:
-        raise line.error("the duration must be longer than 0", word)
+        raise line.error("the duration must be greater than 0", word)
     return span
 
 
@@ -180,20 +181,20 @@ def read_settings(
         if setting is None:
             raise line.error(f"unknown setting “{key}”" + did_you_mean(key, _BY_KEY), word)
         if not equals or not value:
-            raise line.error(f"the setting “{key}” has no value. Write “{setting.example}”.", word)
+            raise line.error(f"the “{key}” setting needs a value, as in “{setting.example}”", word)
         into = options if setting.of_options else changes
         if setting.field in into:
-            raise line.error(f"the setting “{key}” appears twice", word)
+            raise line.error(f"the “{key}” setting appears twice", word)
         token = Token(value, word.column)
         into[setting.field] = setting.read(line, token)
         # Earlier releases have saved sessions with shorter timers.
         if setting.is_timer and not is_saved and line.span(token)[0] < SHORTEST_TIMER_US:
             least = duration_text(SHORTEST_TIMER_US)
-            raise line.error(f"“{key}” must be at least {least}, but it is {token}", word)
+            raise line.error(f"“{key}” must be at least {least}, not {token}", word)
     settings = attrs.evolve(usual, **changes, options=attrs.evolve(usual.options, **options))
     if settings.members > settings.servers:
         raise line.error(
-            f"the cluster has only {counted(settings.servers, 'server')}, so it cannot have "
+            f"the cluster only has {counted(settings.servers, 'server')}, so it can't have "
             f"{counted(settings.members, 'member')}",
             first,
         )
@@ -211,7 +212,7 @@ def read_server(
     """
     server = line.server()
     if not isinstance(server, int):
-        raise line.error("expected the name of a server, such as S3", first)
+        raise line.error("expected a server name, such as S3", first)
     line.join_values()
     begun = start.get(server)
     term, vote, log = (begun.current_term, begun.voted_for, begun.log) if begun else (0, 0, Log())
@@ -223,7 +224,7 @@ def read_server(
             log = _read_log(line, value_word, log)
         elif key in ("term", "vote") and begun:
             raise line.error(
-                f"“{key}” is only allowed in the first line for {standard_name(server)}. The next lines can only "
+                f"“{key}” is only allowed on the first line for {standard_name(server)}. Later lines can only "
                 "add log entries.",
                 word,
             )
@@ -235,14 +236,14 @@ def read_server(
         else:
             hint = (
                 did_you_mean(key, ("term", "vote", "log"))
-                or ". Write, for example, “term=3 log=1:x=1,3:”, without other spaces."
+                or ". Write something like “term=3 log=1:x=1,3:”, with no extra spaces."
             )
-            raise line.error(f"a server has no property “{key}”{hint}", word)
+            raise line.error(f"unknown server property “{key}”{hint}", word)
     if server not in with_term:
         term = max(term, log.last_term)
     if log.last_term > term:
         raise line.error(
-            f"the server's term is {term}, but its last log entry has the higher term {log.last_term}",
+            f"the server is in term {term}, but its last log entry has a higher term ({log.last_term})",
             first,
         )
     return server, Persistent(term, vote, log)
@@ -268,7 +269,7 @@ def _server_number(line: TokenStream, word: Token) -> int:
         return 0
     server = line.target(word)
     if not isinstance(server, int):
-        raise line.error("expected the name of a server, such as S3", word)
+        raise line.error("expected a server name, such as S3", word)
     return server
 
 
@@ -286,7 +287,7 @@ def _read_log(line: TokenStream, word: Token, log: Log) -> Log:
         if term is None:
             term = terms[term_text] = line.count(1, _MAX_TERM, word=Token(term_text, word.column))
         if term < last_term and line.machine:  # A saved session can have an impossible position.
-            raise line.error("the terms in a log must not decrease", word)
+            raise line.error("the terms in a log can't decrease", word)
         last_term = term
         text = command or ("" if colon else _default_command(index))
         if text and not line.warnings:

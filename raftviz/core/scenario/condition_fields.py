@@ -23,15 +23,15 @@ def _field(name: str, meaning: str, kind: ValueType = NUMBER) -> Name:
 
 
 ATTRIBUTES: dict[str, Name] = {
-    "term": _field("current_term", "the current term of the server"),
+    "term": _field("current_term", "the server's current term"),
     "current_term": _field("current_term", "the same as “term”"),
     "voted_for": _field(
         "voted_for",
-        "the number of the candidate that the server voted for in its current term, or 0",
+        "the number of the candidate it voted for in its current term, or 0 if it hasn't voted",
     ),
     "role": _field(
         "role",
-        'the role of the server: "follower", "pre-candidate", "candidate" or "leader"',
+        'the server\'s role: "follower", "pre-candidate", "candidate", or "leader"',
         one_of("follower", "pre-candidate", "candidate", "leader"),
     ),
     "is_voter": Name(
@@ -41,52 +41,52 @@ ATTRIBUTES: dict[str, Name] = {
     ),
     "is_learner": Name(
         lambda scene, host: host.id in current_members(scene).learners,
-        "whether the server receives all entries but does not vote yet",
+        "whether the server receives all entries but can't vote yet",
         SWITCH,
     ),
     "commit_index": _field(
-        "commit_index", "the index of the last entry that the server knows to be committed"
+        "commit_index", "the index of the last entry the server knows is committed"
     ),
-    "last_applied": _field(
-        "last_applied", "the index of the last entry that the server has applied"
-    ),
+    "last_applied": _field("last_applied", "the index of the last entry the server has applied"),
     "last_log_index": _field("last_log_index", "the index of the last entry in the server's log"),
     "last_log_term": _field("last_log_term", "the term of the last entry in the server's log"),
     "snapshot_index": _field(
         "snapshot_index",
-        "the index of the last entry in the server's snapshot, or 0 without a snapshot",
+        "the index of the last entry in the server's snapshot, or 0 if there's no snapshot",
     ),
-    "id": Name(lambda _, host: host.id, "the number of the server: 3 for S3"),
+    "id": Name(lambda _, host: host.id, "the server's number, such as 3 for S3"),
 }
 """The fields of a server that a condition can use, such as ``term`` in ``leader.term``."""
 
 ENTRY_FIELDS: dict[str, Name] = {
-    "index": Name(lambda _, entry: entry.index, "the index of the entry"),
-    "term": Name(lambda _, entry: entry.term, "the term of the entry"),
+    "index": Name(lambda _, entry: entry.index, "the entry's index"),
+    "term": Name(lambda _, entry: entry.term, "the entry's term"),
     "server": Name(
-        lambda scene, entry: scene.hosts[entry.server], "the server with this entry", SERVER
+        lambda scene, entry: scene.hosts[entry.server], "the server that has this entry", SERVER
     ),
-    "copies": Name(facts.copies, "the number of servers that store the entry"),
+    "copies": Name(facts.copies, "how many servers store the entry"),
     "on_majority": Name(facts.is_on_majority, "whether a majority stores the entry", SWITCH),
     "is_committed": Name(
         facts.is_committed,
-        "whether the entry is committed, even if its server does not know this",
+        "whether the entry is committed, even if its server doesn't know it",
         SWITCH,
     ),
     "can_be_lost": Name(
         facts.can_be_lost,
-        "whether some future removes the entry from all logs, also after several elections",
+        "whether the entry could still disappear from every log, even if that takes several elections",
         SWITCH,
     ),
     "conflicts": Name(
-        facts.conflicts, "whether the leader has an entry of another term at this index", SWITCH
+        facts.conflicts,
+        "whether the leader has an entry from a different term at this index",
+        SWITCH,
     ),
     "is_repeated": Name(
-        facts.is_repeated, "whether an earlier entry contains the same request of a client", SWITCH
+        facts.is_repeated, "whether an earlier entry contains the same client request", SWITCH
     ),
     "on_disk": Name(
         lambda scene, entry: facts.is_in(scene, scene.hosts[entry.server].disk.durable.log, entry),
-        "whether the entry is on the disk of its server",
+        "whether the entry is on its server's disk",
         SWITCH,
     ),
     "in_snapshot": Name(
@@ -94,12 +94,12 @@ ENTRY_FIELDS: dict[str, Name] = {
             entry.index <= scene.hosts[entry.server].server.log.snapshot_index
             and facts.is_committed(scene, entry)
         ),
-        "in {point}: whether a snapshot of its server has replaced the entry since the question",
+        "in {point}: whether its server has replaced the entry with a snapshot since the question was asked",
         SWITCH,
     ),
     "is_deleted": Name(
         lambda scene, entry: not facts.is_in(scene, scene.hosts[entry.server].server.log, entry),
-        "in {point}: whether its server has deleted or lost the entry since the question",
+        "in {point}: whether its server has deleted or lost the entry since the question was asked",
         SWITCH,
     ),
 }
@@ -108,15 +108,15 @@ ENTRY_FIELDS: dict[str, Name] = {
 MESSAGE_FIELDS: dict[str, Name] = {
     "term": Name(
         lambda _, sent: sent.message.term if isinstance(sent.message, ServerMessage) else None,
-        "the term in the message",
+        "the message's term",
     ),
     "sender": Name(
         lambda scene, flight: scene.hosts.get(flight.source), "the server that sent it", SERVER
     ),
     "receiver": Name(
-        lambda scene, flight: scene.hosts.get(flight.target), "the server to which it goes", SERVER
+        lambda scene, flight: scene.hosts.get(flight.target), "the server it's going to", SERVER
     ),
-    "is_stale": Name(facts.is_stale, "whether its term is lower than the receiver's term", SWITCH),
+    "is_stale": Name(facts.is_stale, "whether its term is lower than the receiver's", SWITCH),
     "is_rejected": Name(
         facts.is_rejected, "whether the receiver would reject it if it arrived now", SWITCH
     ),

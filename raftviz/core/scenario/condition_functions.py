@@ -179,16 +179,16 @@ class Function:
 
 
 FUNCTIONS: dict[str, Function] = {
-    "crashed": Function(_status_is(Status.CRASHED), "crashed(S1)", "whether S1 is crashed", SWITCH),
+    "crashed": Function(
+        _status_is(Status.CRASHED), "crashed(S1)", "whether S1 is down after a crash", SWITCH
+    ),
     "paused": Function(_status_is(Status.PAUSED), "paused(S1)", "whether S1 is paused", SWITCH),
     "up": Function(_status_is(Status.UP), "up(S1)", "whether S1 is running", SWITCH),
-    "votes": Function(
-        votes_of, "votes(S3)", "the number of votes that the candidate S3 has received"
-    ),
+    "votes": Function(votes_of, "votes(S3)", "how many votes S3 has received as a candidate"),
     "refusals": Function(
         _refusals,
         "refusals(S3)",
-        "how often a voter has refused S3 because of its log; in a lesson, since the step began",
+        "how many times a server has voted no because of S3's log (in a lesson, during this step)",
         needs_cache=True,
     ),
     "voted": Function(
@@ -201,14 +201,14 @@ FUNCTIONS: dict[str, Function] = {
     "up_to_date": Function(
         facts.is_up_to_date,
         "up_to_date(S2, S3)",
-        "whether the log of S2 is at least as up-to-date as the log of S3",
+        "whether S2's log is at least as up-to-date as S3's",
         SWITCH,
         (SERVER, SERVER),
     ),
     "would_vote": Function(
         facts.would_vote,
         "would_vote(S2, S3)",
-        "whether S3 would receive the vote of S2 in a new term; both must run and reach each other",
+        "whether S2 would vote for S3 in a new term (both must be running and able to reach each other)",
         SWITCH,
         (SERVER, SERVER),
     ),
@@ -218,19 +218,19 @@ FUNCTIONS: dict[str, Function] = {
     "reaches_majority": Function(
         facts.reaches_majority,
         "reaches_majority(S1)",
-        "whether S1 and the running servers that it reaches are a majority",
+        "whether S1 and the running servers it can reach form a majority",
         SWITCH,
     ),
     "can_commit": Function(
         facts.can_commit,
         "can_commit(S1)",
-        "whether S1 is a leader, and a majority would accept its entries",
+        "whether S1 is a leader and a majority would accept its entries",
         SWITCH,
     ),
     "entry": Function(
         facts.entry_at,
         "entry(S2, 3)",
-        "entry 3 in the log of S2, if the log contains it",
+        "entry 3 in S2's log, if there is one",
         ENTRY,
         (SERVER, NUMBER),
     ),
@@ -244,14 +244,14 @@ FUNCTIONS: dict[str, Function] = {
     "copies": Function(
         _holders,
         'copies("x=1")',
-        "the number of servers that have this command in their log",
+        "how many servers have this command in their log",
         arguments=(COMMAND,),
         needs_cache=True,
     ),
     "has": Function(
         _has,
         'has(S2, "x=1")',
-        "whether this command is in the log of S2",
+        "whether this command is in S2's log",
         SWITCH,
         (SERVER, COMMAND),
         needs_cache=True,
@@ -259,13 +259,13 @@ FUNCTIONS: dict[str, Function] = {
     "term_at": Function(
         _log_term,
         "term_at(S2, 3)",
-        "the term of entry 3 in the log of S2",
+        "the term of entry 3 in S2's log",
         arguments=(SERVER, NUMBER),
     ),
     "value": Function(
         _holds_value,
         'value(S2, "x")',
-        'the value of x in the state machine of S2, as text such as "1"',
+        'the value of x in S2\'s state machine, as text such as "1"',
         TEXT,
         (SERVER, None),
     ),
@@ -274,14 +274,14 @@ FUNCTIONS: dict[str, Function] = {
             client.last_result == str(text) for client in scene.clients.values()
         ),
         'received("15")',
-        "whether this text is the last result that a client has received",
+        "whether any client's most recent result is this text",
         SWITCH,
         (None,),
     ),
     "next_index": Function(
         _seen_by_leader("next_index"),
         "next_index(S2)",
-        "the index of the next entry that the leader sends to S2",
+        "the index of the next entry the leader will send to S2",
     ),
     "prev_index": Function(
         _prev_index,
@@ -291,31 +291,29 @@ FUNCTIONS: dict[str, Function] = {
     "match_index": Function(
         _seen_by_leader("match_index"),
         "match_index(S2)",
-        "the index of the last entry that S2 has in common with the leader, as far "
-        "as the leader knows",
+        "the highest index where the leader knows S2's log matches its own",
     ),
     "acknowledged": Function(
         _acknowledged,
         "acknowledged(3)",
-        "the number of followers that have confirmed entry 3 to the leader",
+        "how many followers have acknowledged entry 3 to the leader",
         arguments=(NUMBER,),
     ),
     "durable": Function(
-        _durable, "durable(S1)", "whether the term, vote and log of S1 are on its disk", SWITCH
+        _durable, "durable(S1)", "whether S1's term, vote, and log are on disk", SWITCH
     ),
     "disk_time": Function(
-        _disk_time, "disk_time(S1)", "the longest time in ms that a write takes on the disk of S1"
+        _disk_time, "disk_time(S1)", "the longest a write to S1's disk can take, in ms"
     ),
     "clock_speed": Function(
         _clock_speed,
         "clock_speed(S1)",
-        "the speed of the clock of S1 in percent, without its drift",
+        "S1's clock speed as a percentage, not counting drift",
     ),
     "overwritten": Function(
         _overwritten,
         "overwritten(3)",
-        "the number of commands that were on at least 3 disks at the same time, but "
-        "are now on fewer than 3",
+        "how many commands were once on at least 3 disks at the same time but are now on fewer",
         arguments=(NUMBER,),
         needs_cache=True,
     ),
@@ -329,46 +327,46 @@ FUNCTIONS: dict[str, Function] = {
     "in_flight": Function(
         _in_flight,
         "in_flight(RequestVote)",
-        "the number of messages of this type in flight",
+        "how many messages of this type are in flight",
         takes=MESSAGE_KINDS,
     ),
     "requests_with_entries": Function(
         _requests_with_entries,
         "requests_with_entries(S2)",
-        "the number of AppendEntries requests in flight to S2, without heartbeats and repetitions",
+        "how many AppendEntries requests are in flight to S2, not counting heartbeats and duplicates",
     ),
     "did": Function(
         _was_done,
         "did(crash)",
-        "how often this action was performed; in a lesson, since the step began",
+        "how many times this action has happened (in a lesson, during this step)",
         takes=tuple(BY_WORD),
         needs_cache=True,
     ),
     "time_since": Function(
         _time_since,
         "time_since(crash)",
-        "the time in ms since this action was performed for the last time",
+        "the time since this action last happened, in ms",
         takes=tuple(BY_WORD),
         needs_cache=True,
     ),
     "violated": Function(
         is_violated,
         "violated(election_safety)",
-        "whether this property was violated; in a lesson, since the step began",
+        "whether this property has been violated (in a lesson, during this step)",
         SWITCH,
         takes=tuple(raft_property.name for raft_property in PROPERTIES),
     ),
     "plays": Function(
         lambda scene, variant: variant in scene.network.all_variants,
         "plays(no_sessions)",
-        "whether at least one server runs the algorithm with this bug",
+        "whether at least one server is running with this bug",
         SWITCH,
         takes=tuple(VARIANTS),
     ),
     "option": Function(
         _option,
         "option(pre_vote)",
-        'the current value of this option for all servers, such as True, or "lease" for reads',
+        'this option\'s current value for all servers, such as True, or "lease" for reads',
         takes=tuple(CHANGEABLE),
         results={
             "pre_vote": SWITCH,

@@ -129,7 +129,7 @@ class Name:
 NAMES: dict[str, Name] = {
     "leader": Name(
         lambda scene: leader_of(scene.hosts),
-        "the current leader; if several servers are leaders, the one with the highest term",
+        "the current leader (if there's more than one, the one with the highest term)",
         SERVER,
     ),
     "any_leader": Name(
@@ -137,100 +137,101 @@ NAMES: dict[str, Name] = {
     ),
     "leaders": Name(
         lambda scene: len(_leaders(scene)),
-        "the number of running servers that are leaders; during a partition, it can be above 1",
+        "how many running servers are leaders (during a partition, there can be more than one)",
     ),
-    "candidates": Name(_count_role(Candidate), "the number of running servers that are candidates"),
+    "candidates": Name(_count_role(Candidate), "how many running servers are candidates"),
     "most_votes": Name(
         lambda scene: max((votes_of(scene, host) for host in scene.hosts.values()), default=0),
-        "the highest number of votes that any candidate has received",
+        "the most votes any candidate has received",
     ),
-    "servers": Name(lambda scene: len(scene.hosts), "the number of servers in the cluster"),
+    "servers": Name(lambda scene: len(scene.hosts), "how many servers are in the cluster"),
     "voters": Name(
         lambda scene: sum(current_members(scene).has_vote(server) for server in scene.hosts),
-        "the number of servers that are voting members",
+        "how many servers are voting members",
     ),
     "learners": Name(
         lambda scene: len(current_members(scene).learners),
-        "the number of servers that receive all entries but do not vote yet",
+        "how many servers receive all entries but can't vote yet",
     ),
     "joint_consensus": Name(
         lambda scene: bool(current_members(scene).outgoing),
-        "whether majorities of both the old and the new voting members are needed now",
+        "whether decisions currently need a majority of both the old voters and the new ones",
         SWITCH,
     ),
     "majority": Name(
         lambda scene: majority(len(current_members(scene).voters)),
-        "the number of voting members that form a majority",
+        "how many voting members it takes to form a majority",
     ),
-    "followers": Name(_count_role(Follower), "the number of running servers that are followers"),
-    "following": Name(_following, "the number of running followers that know the current leader"),
+    "followers": Name(_count_role(Follower), "how many running servers are followers"),
+    "following": Name(_following, "how many running followers know who the current leader is"),
     "term": Name(
         lambda scene: max(host.server.current_term for host in scene.hosts.values()),
         "the highest term of any server",
     ),
     "time": Name(lambda scene: in_ms(scene.time_us), "the simulated time in ms"),
-    "messages": Name(lambda scene: len(scene.flights), "the number of messages in flight"),
+    "messages": Name(lambda scene: len(scene.flights), "how many messages are in flight"),
     "partitioned": Name(
         lambda scene: bool(scene.network.groups), "whether the network is partitioned", SWITCH
     ),
     "answered": Name(
         lambda scene: sum(client.answered for client in scene.clients.values()),
-        "the number of client requests that have received a response",
+        "how many client requests have been answered",
     ),
     "attempts": Name(
         lambda cache, scene: cache.statistics(scene).last_attempts,
-        "how often the last answered request was sent; in a lesson, 0 until the step's first response",
+        "how many times the last answered request was sent (in a lesson, 0 until the step's first response)",
         needs_cache=True,
     ),
     "waiting": Name(
         lambda scene: sum(client.operation is not None for client in scene.clients.values()),
-        "the number of client requests that wait for a response",
+        "how many client requests are waiting for a response",
     ),
     "logs_agree": Name(
         _logs_agree,
-        "whether all running members have the same log and have committed all of it",
+        "whether all running members have identical logs and have committed every entry",
         SWITCH,
         needs_cache=True,
     ),
     "split_votes": Name(
         lambda cache, scene: cache.statistics(scene).count_split_votes(scene),
-        "the number of split votes in a row; in a lesson, since the step began",
+        "the number of split votes in a row (in a lesson, during this step)",
         needs_cache=True,
     ),
     "vote_is_split": Name(
         lambda scene: bool(split_votes(scene.history, *scene.place)),
-        "whether the vote is split now; unlike split_votes, it expects no vote from a crashed or cut-off server",
+        "whether the vote is split right now (unlike split_votes, this assumes crashed or cut-off servers won't vote)",
         SWITCH,
     ),
     "leaderless": Name(
         lambda cache, scene: cache.statistics(scene).leaderless_ms(scene),
-        "for how many ms the cluster has had no leader; in a lesson, since the step began",
+        "how long the cluster has been without a leader, in ms (in a lesson, during this step)",
         needs_cache=True,
     ),
     "any_violation": Name(
         lambda scene: any(is_violated(scene, raft_property.name) for raft_property in PROPERTIES),
-        "whether any property was violated; in a lesson, since the step began",
+        "whether any property has been violated (in a lesson, during this step)",
         SWITCH,
     ),
     "linearizable": Name(
         _is_linearizable,
-        "false if the check of linearizability has rejected a response on this branch, otherwise true",
+        "true unless a response on this branch has failed the linearizability check",
         SWITCH,
         needs_cache=True,
     ),
     "lost_answers": Name(
         lambda cache, scene: len(cache.statistics(scene).lost_commands),
-        "the number of commands that were confirmed to a client but are no longer on any disk",
+        "how many commands were confirmed to a client but are no longer on any disk",
         needs_cache=True,
     ),
     "ticket_is_lost": Name(
         _is_ticket_lost,
-        "whether a ticket is torn: for example, a server has deleted its committed booking, or the leader of a later term lacks it",
+        "whether a ticket is torn, for example because a server deleted its committed booking or a later "
+        "term's leader is missing it",
         SWITCH,
     ),
     "connected": Name(
         lambda cache, scene: len(cache.statistics(scene).connected_servers),
-        "the number of servers that have exchanged a message with another server; in a lesson, since the step began",
+        "how many servers have exchanged a message with another server (in a lesson, during this step)",
         needs_cache=True,
     ),
 }

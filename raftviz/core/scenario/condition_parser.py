@@ -117,8 +117,8 @@ def _checked_tree(text: str, servers: int, it: Variable | None) -> ast.expr:
         tree = _parse(text)
     except syntax.SYNTAX_ERRORS as error:
         form = _corrected(text, servers, it)
-        hint = f" “{form}”" if form else ", for example, “leader.term >= 3”"
-        raise ScriptError(f"cannot read the condition “{text}”. Write{hint}.") from error
+        hint = f" “{form}”" if form else " something like “leader.term >= 3”"
+        raise ScriptError(f"can't read the condition “{text}”. Write{hint}.") from error
     syntax.check_size(tree)
     if _is_calculation(tree) or (isinstance(tree, ast.Constant) and isinstance(tree.value, str)):
         _check_truth(tree)
@@ -183,8 +183,7 @@ def _check_comparison(a: ast.expr, b: ast.expr, it: Variable | None) -> None:
     type_of_a, type_of_b = _type_of(a, it), _type_of(b, it)
     if not isinstance(a, ast.Constant) and not type_of_a.can_equal(type_of_b):
         raise ScriptError(
-            f"“{text_of(a)}” can never be equal to {type_of_b.description}: its value is "
-            f"{type_of_a.description}"
+            f"“{text_of(a)}” can never equal {type_of_b.description}. It's always {type_of_a.description}."
         )
 
 
@@ -194,8 +193,8 @@ def _check_truth(node: ast.expr) -> None:
         raise syntax.not_a_condition(node)
     if isinstance(node, ast.Constant) and not isinstance(node.value, bool):
         raise ScriptError(
-            f"{text_of(node)} is not a condition. Write a whole comparison, such as "
-            "“leader.term >= 3”, without quotation marks around it."
+            f"{text_of(node)} isn't a condition. Write a full comparison, such as “leader.term >= 3”, with no "
+            "quotation marks around it."
         )
 
 
@@ -268,14 +267,14 @@ class _Compiler:
             number = int(match[1])
             if not 1 <= number <= self.servers:
                 raise ScriptError(
-                    f"unknown server {node.id}: the cluster has {counted(self.servers, 'server')}"
+                    f"unknown server {node.id}: the cluster only has {counted(self.servers, 'server')}"
                 )
             return lambda scene: scene.hosts.get(number)
         if node.id == "it" and self.it is not None:
             return self.it.evaluate
         if node.id not in NAMES:
             is_role = node.id in ATTRIBUTES["role"].type.values
-            hint = ". Write quotation marks around a role." if is_role else ""
+            hint = ". Put the role in quotation marks." if is_role else ""
             raise ScriptError(f"unknown name “{node.id}”" + (hint or did_you_mean(node.id, NAMES)))
         name = NAMES[node.id]
         return partial(name.read, self.cache) if name.needs_cache else name.read
@@ -286,7 +285,7 @@ class _Compiler:
         fields = FIELDS[assumed]
         if node.attr not in fields:
             raise ScriptError(
-                f"unknown field “{node.attr}” of {assumed.noun}" + did_you_mean(node.attr, fields)
+                f"{assumed.noun} has no field named “{node.attr}”" + did_you_mean(node.attr, fields)
             )
         if type_ != assumed:
             raise ScriptError(f"“.{node.attr}” needs a server, such as S1 or leader")
@@ -306,7 +305,7 @@ class _Compiler:
         call = partial(function.call, self.cache) if function.needs_cache else function.call
         if len(node.args) != len(function.arguments) or node.keywords:
             expected = counted(len(function.arguments), "argument")
-            raise ScriptError(f"“{called}” needs {expected}, such as {function.example}")
+            raise ScriptError(f"“{called}” takes {expected}, as in {function.example}")
         if function.takes:
             word = _word_of(node.args[0], called, function.takes)
             return lambda scene: call(scene, word)
@@ -333,7 +332,7 @@ def _word_of(node: ast.expr, called: str, known: tuple[str, ...]) -> str:
     if found is None:
         said = ast.unparse(node)
         raise ScriptError(
-            f"“{said}” is not a valid argument of “{called}”" + did_you_mean(said, known)
+            f"“{said}” isn't a valid argument for “{called}”" + did_you_mean(said, known)
         )
     return found
 

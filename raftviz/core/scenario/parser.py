@@ -24,7 +24,7 @@ from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_file import MAX_SIZE
 
-END_IS_MISSING = "the end of the file is missing: a saved run ends with “end”"
+END_IS_MISSING = "the file is incomplete: a saved run must finish with an “end” line"
 
 VERSION = 1
 """The version of the file format. Files with another version are rejected."""
@@ -67,8 +67,8 @@ def read_statements(
         form = STATEMENTS.get(words[0].keyword) if words else None
         if form is not None and form.is_heading:
             message = (
-                f"“{words[0].text}” is not allowed here. Write actions, such as “crash S1”, or "
-                "statements such as “run 200ms”."
+                f"“{words[0].text}” isn't allowed here. Use an action like “crash S1” or a statement like “run "
+                "200ms”."
             )
             raise ScriptError(message, number, words[0].column)
         reader.read_line(source, number)
@@ -167,9 +167,7 @@ class ScenarioParser:
         word = line.peek()
         version = line.count(0)
         if version != VERSION:
-            message = (
-                f"this file has format version {version}, but this raftviz reads version {VERSION}"
-            )
+            message = f"this file uses format version {version}, but your raftviz only reads version {VERSION}"
             hint = ". Install a newer version of raftviz to open it." if version > VERSION else ""
             raise line.error(message + hint, word)
         self._versioned = True
@@ -210,18 +208,18 @@ class ScenarioParser:
         names = self._draft.names
         for target in act.targets:
             if isinstance(target, str) and target not in (*acts.ROLES, "*", *names):
-                raise line.error(f"no previous line gives a server the name “{target}”", word)
+                raise line.error(f"no earlier line names a server “{target}”", word)
         name = ""
         if line.accept("as"):
             if not isinstance(act, acts.ServerAction):
                 raise line.error(
-                    '“as” must follow an action on one server, as in “crash leader as "old leader"”',
+                    '“as” must follow an action on a single server, as in “crash leader as "old leader"”',
                     word,
                 )
             word = line.peek()
             name = line.quoted("a name")
             if name in (*acts.ROLES, "*"):
-                raise line.error(f"“{name}” is a reserved word. Choose another name.", word)
+                raise line.error(f"“{name}” is a reserved word. Choose a different name.", word)
             names.add(name)
         self._draft.new_servers += act.creates_server
         self._draft.add(syntax_tree.ActionStatement(act, name), line)

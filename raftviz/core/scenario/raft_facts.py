@@ -160,7 +160,7 @@ def can_be_lost(scene: StateView, entry: StoredEntry) -> bool:
     if is_committed(scene, entry) or all(is_in(scene, disk.log, entry) for disk in disks):
         return False
     raise UnknownAnswerError(
-        f"raftviz does not know whether entry {entry.index} of S{entry.server} can be lost"
+        f"raftviz doesn't know whether entry {entry.index} on S{entry.server} can be lost"
     )
 
 

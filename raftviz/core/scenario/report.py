@@ -18,7 +18,7 @@ from raftviz.core.sim.units import in_ms
 from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
 
-NO_VIOLATION = "No property was violated."
+NO_VIOLATION = "No properties were violated."
 
 
 @attrs.frozen
@@ -184,8 +184,7 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
     history, root = outcome.history, outcome.history.root
     title = outcome.title or "A cluster"
     yield (
-        f"{title}: {in_ms(outcome.end_us):,.1f} ms, {counted(len(root), 'event')}, checksum of the "
-        f"events: {trace_hash(history)[:16]}"
+        f"{title}: {in_ms(outcome.end_us):,.1f} ms, {counted(len(root), 'event')}, checksum {trace_hash(history)[:16]}"
     )
     if history.settings.variants:
         yield f"  enabled bugs: {', '.join(history.settings.variants)}"
@@ -195,10 +194,10 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
         yield f"  branch “{branch.name}”: {counted(len(branch) - branch.fork, 'event')}"
     yield from _remarks(outcome)
     for failure in outcome.failures:
-        yield f"  FAILED in line {failure.line}, at {in_ms(failure.time_us):,.1f} ms: {failure.sentence}"
+        yield f"  FAILED on line {failure.line} at {in_ms(failure.time_us):,.1f} ms: {failure.sentence}"
     for violation in violations:
         branch = history.branches[violation.branch]
-        of = f" in the branch “{branch.name}”" if branch is not root else ""
+        of = f" on branch “{branch.name}”" if branch is not root else ""
         yield (
             f"  VIOLATED at {in_ms(violation.time_us):,.1f} ms{of}: {violation.property.title}: "
             f"{violation.explanation}"
@@ -212,7 +211,7 @@ def _remarks(outcome: ScenarioResult) -> Iterator[str]:
     for note in outcome.notes:
         yield f"  line {note.line} had no effect: {note.sentence}"
     for warning in outcome.warnings:
-        yield f"  Warning in line {warning.line}: {warning.sentence}"
+        yield f"  Warning on line {warning.line}: {warning.sentence}"
     if outcome.replay_difference:
         yield f"  Note: {outcome.replay_difference}."
     if blocked := blocked_election(outcome.end):

@@ -20,7 +20,7 @@ from raftviz.core.sim.world import Watcher, World, new_history
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 
-REPLAYS_DIFFERENTLY = "this run replays differently than when it was saved"
+REPLAYS_DIFFERENTLY = "this run doesn't replay the way it did when it was saved"
 
 MAX_EVENTS = 1_000_000
 """The maximum number of events in all branches of a scenario.
@@ -213,8 +213,8 @@ class ScenarioRunner:
             case syntax_tree.RunUntilTime(time_us):
                 if time_us < world.time_us:
                     raise ScriptError(
-                        f"the time {instant_text(time_us)} is in the past: the cluster has "
-                        f"already run until {instant_text(world.time_us)}",
+                        f"{instant_text(time_us)} is in the past: the cluster has already reached "
+                        f"{instant_text(world.time_us)}",
                         placed.line,
                         1,
                     )
@@ -233,7 +233,7 @@ class ScenarioRunner:
                 yield from self._until(statement, placed)
             case syntax_tree.Expect(condition):
                 if not condition.evaluate(world):
-                    self._fail(placed, f"the condition “{condition.text}” does not hold")
+                    self._fail(placed, f"the condition “{condition.text}” isn't true")
             case syntax_tree.BookmarkStatement(name, note):
                 count = (
                     len(world.branch)
@@ -262,9 +262,7 @@ class ScenarioRunner:
             try:
                 self._names[do.name] = resolve(self.world, act.target)
             except NoEffect as reason:
-                raise ScriptError(
-                    f"the name “{do.name}” cannot be given to a server: {reason}"
-                ) from reason
+                raise ScriptError(f"can't give a server the name “{do.name}”: {reason}") from reason
         network = self.world.network
         record = perform(self.world, act)
         if isinstance(act, acts.TimingAction):
@@ -314,7 +312,8 @@ class ScenarioRunner:
                 world.run_until(limit)
                 within = duration_text(until.within_us)
                 self._fail(
-                    placed, f"the condition “{until.condition.text}” did not hold within {within}"
+                    placed,
+                    f"the condition “{until.condition.text}” didn't become true within {within}",
                 )
                 return
             world.step()
@@ -369,8 +368,8 @@ class ScenarioRunner:
         end_us = self.worlds[branch.number].time_us
         if at.time_us > end_us:
             raise ScriptError(
-                f"the branch “{place.branch}” already ends at {instant_text(end_us)}, so it does not "
-                f"contain the time {instant_text(at.time_us)}",
+                f"branch “{place.branch}” ends at {instant_text(end_us)}, so it never reaches "
+                f"{instant_text(at.time_us)}",
                 line,
                 1,
             )
@@ -392,10 +391,7 @@ class ScenarioRunner:
         self._differs = True
         if not self.replay_difference:
             same_until = instant_text(branch.time_at(branch.fork + known))
-            self.replay_difference = (
-                f"{REPLAYS_DIFFERENTLY}: the branch "
-                f"“{branch.name}” has different events after {same_until}"
-            )
+            self.replay_difference = f"{REPLAYS_DIFFERENTLY}: branch “{branch.name}” has different events after {same_until}"
 
     def _fail(self, placed: syntax_tree.NumberedStatement, sentence: str) -> None:
         self.failures.append(Failure(placed.line, self.world.time_us, sentence))
@@ -414,7 +410,7 @@ def _event_limit(scenario: syntax_tree.Scenario) -> int:
 
 
 def _too_long(most: int) -> str:
-    return f"the scenario has more than {counted(most, 'event')}; let it run for a shorter time"
+    return f"the scenario has more than {counted(most, 'event')}. Run it for a shorter time."
 
 
 def _check_durations(scenario: syntax_tree.Scenario, most: int) -> None:

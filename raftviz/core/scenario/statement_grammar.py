@@ -30,7 +30,7 @@ FIRST_BRANCH = "main"
 _UNTIL_WITHIN_US = 60 * US_PER_S
 """The time limit of an ``until`` statement without ``within``: one minute."""
 
-_BRANCH_NAME = "the name of a branch"
+_BRANCH_NAME = "a branch name"
 
 _FINGERPRINT = re.compile("[0-9a-f]{16}")
 _EXAMPLE = "0f1e2d3c4b5a6978"
@@ -139,13 +139,13 @@ def syntax(usage: str, example: str, *, is_heading: bool = False) -> Callable[[_
 
 @syntax('title "NAME"', 'title "A split vote"', is_heading=True)
 def _title(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Set the title of the scenario."""
+    """Set the scenario's title."""
     draft.title = without_control_characters(line.quoted("a title"))
 
 
 @syntax("cluster SERVERS [SETTING=VALUE …]", "cluster 5 seed=7 latency=10..15ms", is_heading=True)
 def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Set the number of servers, and the settings of the servers, the network and the disks."""
+    """Set the number of servers, along with server, network, and disk settings."""
     _check_single(draft.settings, line)
     draft.settings = read_cluster(line, line.words[0], is_saved=draft.is_saved)
     if warning := heartbeat_warning(draft.settings, draft.settings.network):
@@ -155,7 +155,7 @@ def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
 def _check_single(known: object, line: TokenStream) -> None:
     if known is not None:
         first = line.words[0]
-        message = f"this is the second “{first.keyword}” line, but only one is allowed"
+        message = f"only one “{first.keyword}” line is allowed, and this is the second"
         raise line.error(message, first)
 
 
@@ -164,7 +164,7 @@ def _initial_settings(draft: ScenarioDraft, line: TokenStream, hint: str = "") -
     assert draft.settings is not None  # the parser has checked that there is a “cluster” line
     if draft.statements:
         first = line.words[0]
-        message = f"“{first.keyword}” lines must come before the first action or other statement"
+        message = f"“{first.keyword}” lines must come before any actions or other statements"
         raise line.error(message + hint, first)
     return draft.settings
 
@@ -175,10 +175,10 @@ def _initial_settings(draft: ScenarioDraft, line: TokenStream, hint: str = "") -
     is_heading=True,
 )
 def _server(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Set the initial content of a server's disk.
+    """Set what's on a server's disk at the start.
 
-    “1:” is an empty log entry, and “1,1” contains the commands x=1 and x=2. Another line for the same
-    server adds entries to its log. The default term is the term of the last entry.
+    “1:” is an empty log entry, and “1,1” holds the commands x=1 and x=2. To add more entries, write another
+    line for the same server. The term defaults to the last entry's term.
     """
     settings = _initial_settings(draft, line)
     server, disk = read_server(line, line.words[0], settings.start, draft.servers_with_term)
@@ -187,8 +187,8 @@ def _server(draft: ScenarioDraft, line: TokenStream) -> None:
 
 @syntax("variant VARIANT", "variant commit_any_term", is_heading=True)
 def _variant(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Enable a bug in the algorithm from the start. Each line enables one more bug."""
-    settings = _initial_settings(draft, line, ". To enable a bug later, use “variant-on”.")
+    """Turn on a bug from the start. Use one line for each bug."""
+    settings = _initial_settings(draft, line, ". To turn on a bug later, use “variant-on”.")
     draft.settings = attrs.evolve(settings, variants=read_variant(line, settings.variants))
 
 
@@ -198,7 +198,11 @@ def _variant(draft: ScenarioDraft, line: TokenStream) -> None:
     is_heading=True,
 )
 def _look(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Open the file at this time. (In the window, a shipped scenario opens at its beginning, and a shipped comparison at its end.) With “left of” or “right of”, compare two branches."""
+    """Open the file at this time.
+
+    In the app, built-in scenarios open at the start, and built-in comparisons at the end. Add “left of” or
+    “right of” to compare two branches.
+    """
     _check_single(draft.look, line)
     branch = line.quoted(_BRANCH_NAME)
     if not line.accept("at"):
@@ -211,7 +215,7 @@ def _look(draft: ScenarioDraft, line: TokenStream) -> None:
         word = line.peek()
         compared = line.quoted(_BRANCH_NAME)
         if compared == branch:
-            raise line.error("a branch cannot be compared with itself", word)
+            raise line.error("you can't compare a branch with itself", word)
     draft.look = syntax_tree.SavedCursor(place, line.number, compared, side == "right")
 
 
@@ -220,7 +224,7 @@ def _look(draft: ScenarioDraft, line: TokenStream) -> None:
 
 @syntax('bookmark "NAME"   (or bookmark caption)', 'bookmark "before healing"')
 def _bookmark(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Add a bookmark at the current time. With “caption”, only its note is shown, below the picture."""
+    """Add a bookmark at the current time. With “caption”, only its note appears, below the picture."""
     if line.accept("caption"):
         return syntax_tree.BookmarkStatement("")
     return syntax_tree.BookmarkStatement(_new_name(line, "bookmark", draft.bookmarks))
@@ -231,19 +235,19 @@ def _bookmark(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     'branch "what if" from "before healing"',
 )
 def _branch(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Start a new branch at a bookmark, or at a time in another branch.
+    """Start a new branch from a bookmark, or from a time in another branch.
 
-    The next lines run in the new branch. To give the first branch a name, write “branch” without
-    “from” before all other statements.
+    The lines that follow run in the new branch. To name the first branch, write “branch” without “from” before
+    any other statement.
     """
     if not draft.statements and len(line.words) <= 2:
         draft.branches.clear()
         return syntax_tree.OpenBranch(_new_name(line, "branch", draft.branches), None)
     name = _new_name(line, "branch", draft.branches)
     if not line.accept("from"):
-        raise line.error('expected “from” and the name of a bookmark, such as “from "start"”')
+        raise line.error('expected “from” and a bookmark name, such as “from "start"”')
     word = line.peek()
-    start = line.quoted("the name of a bookmark or branch")
+    start = line.quoted("a bookmark or branch name")
     # A new branch can begin at an earlier time than the last action of the previous branch.
     draft.last_at_us = -1
     if not line.accept("at"):
@@ -257,7 +261,7 @@ def _branch(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
 
 def _check_known(line: TokenStream, word: Token | None, what: str, known: Collection[str]) -> None:
     if word is not None and word.text not in known:
-        message = f"no previous line defines the {what} “{word.text}”"
+        message = f"no earlier line defines a {what} named “{word.text}”"
         raise line.error(message + did_you_mean(word.text, known), word)
 
 
@@ -265,7 +269,7 @@ def _new_name(line: TokenStream, what: str, taken: set[str]) -> str:
     word = line.peek()
     name = line.quoted("a name")
     if name in taken:
-        raise line.error(f"another {what} has the name “{name}”. Choose a different name.", word)
+        raise line.error(f"there's already a {what} named “{name}”. Choose a different name.", word)
     if fault := name_fault(name):
         raise line.error(fault, word)
     if len(taken) >= MAX_BRANCHES:
@@ -276,7 +280,7 @@ def _new_name(line: TokenStream, what: str, taken: set[str]) -> str:
 
 @syntax("note TEXT", "note S1 is the first leader.")
 def _note(_: ScenarioDraft, line: TokenStream) -> None:
-    """Add a note to the branch or bookmark in the previous line. The note is the rest of this line."""
+    """Add the rest of this line as a note to the branch or bookmark on the line above."""
     # The parser reads notes itself, because they can contain any characters.
     raise line.error(NOTE_PLACE, line.words[0])
 
@@ -286,7 +290,7 @@ NOTE_PLACE = "a “note” line must be directly below a “branch” or “book
 
 @syntax("colour NUMBER", "colour 3", is_heading=True)
 def _color(draft: ScenarioDraft, line: TokenStream) -> None:
-    """Set the color of the branch in the previous line: a number from 0 to 4.
+    """Set the color of the branch on the line above, as a number from 0 to 4.
 
     Only the British spelling “colour” works.
     """
@@ -310,15 +314,13 @@ def read_at(line: TokenStream) -> syntax_tree.RunUntilTime:
 def _at(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     """Run the cluster until this time.
 
-    With “after 2”, run only two of the events at exactly this time.
+    With “after 2”, only two of the events at that exact time are run.
     """
     word = line.peek()
     at = read_at(line)
     if at.time_us < draft.last_at_us:
         last = instant_text(draft.last_at_us)
-        message = (
-            f"this time is before the time in a previous line ({last}). Sort the lines by time."
-        )
+        message = f"this time is earlier than one above it ({last}). Sort the lines by time."
         raise line.error(message, word)
     draft.last_at_us = at.time_us
     return at
@@ -326,22 +328,21 @@ def _at(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
 
 @syntax("run DURATION", "run 200ms")
 def _run(_: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Run the cluster for this duration."""
+    """Run the cluster for this long."""
     return syntax_tree.RunFor(line.duration())
 
 
 @syntax("step [COUNT]", "step 3")
 def _step(_: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Run this number of events. Without a number, run one event."""
+    """Run this many events. The default is one."""
     return syntax_tree.RunEvents(line.count() if line.peek() else 1)
 
 
 @syntax("until CONDITION [within DURATION]", "until candidates >= 1 within 2s")
 def _until(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Run the cluster until the condition holds.
+    """Run the cluster until the condition is true.
 
-    If the condition does not hold within this duration, the scenario fails. Without “within”, the
-    limit is one minute.
+    The scenario fails if that doesn't happen in time. Without “within”, the limit is one minute.
     """
     condition = _condition(draft, line, stop="within")
     within_us = line.duration() if line.accept("within") else _UNTIL_WITHIN_US
@@ -350,7 +351,7 @@ def _until(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
 
 @syntax("expect CONDITION", 'expect committed("x=1")')
 def _expect(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Check a condition. The scenario fails if the condition does not hold."""
+    """Check a condition. The scenario fails if it isn't true."""
     return syntax_tree.Expect(_condition(draft, line))
 
 
@@ -370,20 +371,19 @@ def _condition(draft: ScenarioDraft, line: TokenStream, stop: str | None = None)
 
 @syntax("trace COUNT events FINGERPRINT", f"trace 412 events {_EXAMPLE}")
 def _trace(_: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Check that the first events of this branch are the same as when the run was saved.
+    """Check that this branch starts with the same events as when the run was saved.
 
-    FINGERPRINT is a checksum of these events. If an event differs, the scenario fails.
+    FINGERPRINT is a checksum of those events. If any of them differ, the scenario fails.
     """
     events = line.count()
     if not line.accept("events"):
         raise line.error(
-            f"expected “events” and a fingerprint of 16 hexadecimal digits, such as “events {_EXAMPLE}”"
+            f"expected “events” and a 16-digit hexadecimal fingerprint, such as “events {_EXAMPLE}”"
         )
     word = line.take(f"a fingerprint, such as {_EXAMPLE}")
     if not _FINGERPRINT.fullmatch(word.keyword):
         raise line.error(
-            f"expected a fingerprint of 16 hexadecimal digits, such as {_EXAMPLE}, but found "
-            f"“{word.text}”",
+            f"expected a 16-digit hexadecimal fingerprint, such as {_EXAMPLE}, but found “{word.text}”",
             word,
         )
     return syntax_tree.Trace(events, word.keyword)
@@ -391,5 +391,5 @@ def _trace(_: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
 
 @syntax("end", "end", is_heading=True)
 def _end(draft: ScenarioDraft, _: TokenStream) -> None:
-    """End the file of a saved run. Without this line, the file is incomplete."""
+    """Mark the end of a saved run. Without this line, the file counts as incomplete."""
     draft.has_ended = True

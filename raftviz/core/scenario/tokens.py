@@ -40,7 +40,7 @@ _CLIENT = re.compile(r"c(\d{1,6})")
 _LINK_PART = re.compile(r"<->|->|[|,]|(?:(?!<?->)[^|,])+")
 _RANGE_SIGN = re.compile(r"\.\.|-(?!>)")
 _LEADING_UNIT = re.compile(rf"(?:{typed_text.UNITS})(?:$|,|{_RANGE_SIGN.pattern})")
-_ONE_WAY = "a one-way partition has exactly two sides, such as “S1 S2 -> S3 S4 S5”"
+_ONE_WAY = "a one-way partition needs exactly two sides, as in “S1 S2 -> S3 S4 S5”"
 
 MOST_CLIENTS = 999_999
 """The highest number of a client."""
@@ -169,7 +169,7 @@ class TokenStream:
         """Raise ScriptError if the line has more words."""
         word = self.peek()
         if word is not None:
-            raise self.error(f"unexpected “{word.text}” after the end of the statement")
+            raise self.error(f"unexpected “{word.text}” at the end of the statement")
 
     def split_links(self) -> int:
         """Split words such as “S1->S2” at their arrows and bars. Remove commas, and return their number."""
@@ -190,7 +190,7 @@ class TokenStream:
         commas = self.split_links()
         rest = self.words[self.at :]
         if 0 < commas < len(rest) - 1 and not {"|", "->"} & {word.keyword for word in rest}:
-            raise self.error("write “|” between the sides of a partition, such as “S1 S2 | S3”")
+            raise self.error("put “|” between the sides of a partition, as in “S1 S2 | S3”")
 
     def join_values(self) -> None:
         """Join words such as “seed”, “=” and “7”, or “10”, “..” and “15ms”. Remove commas between settings."""
@@ -238,7 +238,8 @@ class TokenStream:
         number = int(match[1])
         if not 1 <= number <= self.servers:
             raise self.error(
-                f"unknown server S{number}: the cluster has {counted(self.servers, 'server')}", word
+                f"unknown server S{number}: the cluster only has {counted(self.servers, 'server')}",
+                word,
             )
         return number
 
@@ -286,7 +287,7 @@ class TokenStream:
             raise self.error(f"expected a duration, such as 200ms or 1.5s, but found {word}", word)
         if duration > most_us:
             days = counted(int(most_us // MAX_DURATION_US), "day")
-            raise self.error(f"{word} is longer than the maximum of {days}", word)
+            raise self.error(f"{word} is too long: the limit is {days}", word)
         return duration
 
     def interval(self, word: Token | None = None) -> int:
@@ -302,7 +303,7 @@ class TokenStream:
         """Raise ScriptError if a number contains a comma, because a comma separates values."""
         if "," in word.text and (found := typed_text.spellings(word.text)):
             numbers = "” or “".join(found)
-            raise self.error(f"{word} contains a comma. Write “{numbers}”.", word)
+            raise self.error(f"{word} can't contain a comma. Write “{numbers}”.", word)
 
     def span(self, word: Token | None = None, most_us: float = MAX_DURATION_US) -> tuple[int, int]:
         """Read a range of durations in µs, such as ``10..15ms``. ``10ms`` means ``10..10ms``."""
@@ -317,7 +318,7 @@ class TokenStream:
             for end in ends or (word.text, word.text)
         )
         if low > high:
-            raise self.error(f"wrong range {word}. Write the shorter duration first.", word)
+            raise self.error(f"the range {word} is backward. Put the shorter duration first.", word)
         return low, high
 
     def probability(self, word: Token | None = None) -> float:
@@ -330,9 +331,9 @@ class TokenStream:
         value = float(match[1]) / (100 if match[2] else 1)
         if match[0] == "1" or (not match[2] and 1 < value <= 100):
             other = " or “100%”" if value == 1 else ""  # a person can mean 1% or 100%
-            raise self.error(f"{word} has no unit. Write “{match[1]}%”{other}.", word)
+            raise self.error(f"{word} needs a percent sign. Write “{match[1]}%”{other}.", word)
         if value > 1:
-            raise self.error(f"{word} is too high: a probability is at most 100%", word)
+            raise self.error(f"{word} is too high: a probability can't be more than 100%", word)
         return round(value, 10)  # remove the rounding error of the division by 100
 
     def count(
@@ -358,7 +359,7 @@ class TokenStream:
 
     def count_or_off(self, word: Token | None = None) -> int:
         """Read a number that is at least 1. ``off`` means 0."""
-        word = word or self.take("a number, or “off”")
+        word = word or self.take("a number or “off”")
         return 0 if word.keyword == "off" else self.count(word=word)
 
     def quoted(self, what: str) -> str:
@@ -369,9 +370,9 @@ class TokenStream:
         word = self.take(f"{what} in quotation marks")
         if not word.quoted:
             example = word.text.strip(f"{QUOTES}‘’'")
-            raise self.error(f'{what} must be in quotation marks, such as "{example}"', word)
+            raise self.error(f'{what} must be in quotation marks, as in "{example}"', word)
         if not word.text:
-            raise self.error(f"{what} must not be empty", word)
+            raise self.error(f"{what} can't be empty", word)
         return word.text
 
     def variant(self) -> str:
@@ -382,9 +383,7 @@ class TokenStream:
         if hidden := variant_of(word.keyword):
             return hidden
         if word.keyword.endswith(":") and self.peek():
-            raise self.error(
-                'write a condition in quotation marks, such as "wins: votes >= 3"', word
-            )
+            raise self.error('put the condition in quotation marks, as in "wins: votes >= 3"', word)
         is_condition = ":" in word.text
         try:
             variant = variant_named(word.text if is_condition else word.keyword)
@@ -393,7 +392,7 @@ class TokenStream:
                 raise self.error(str(error), word) from error
             message = f"unknown variant “{word.text}”"
             if not word.quoted and not did_you_mean(word.text, VARIANTS):
-                message += f". “{terminal_command('variants')}” lists all variants."
+                message += f". Run “{terminal_command('variants')}” to see the list."
             raise self.unknown(message, word, VARIANTS) from error
         if is_condition:
             self._warn_of_doubt(word)
@@ -495,11 +494,11 @@ class TokenStream:
         if machine.knows(text):
             if not _MISTYPED.match(text):
                 return
-            cause, errors = f"the command “{text}” looks mistyped", self.typing_errors
+            cause, errors = f"the command “{text}” seems to have a typo", self.typing_errors
         elif machine.execute(text)[1] == INVALID_COMMAND:
-            cause = f"the state machine does not know the command “{text}”"
+            cause = f"the state machine doesn't recognize the command “{text}”"
         else:
-            cause = f"the command “{text}” changes nothing, because the state machine treats it as “get”"
+            cause = f"the state machine treats “{text}” as “get”, so this command doesn't change anything"
         errors.append(ScriptError(cause, self.number, word.column, commands_text(self.machine)))
 
 

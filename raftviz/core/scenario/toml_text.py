@@ -20,5 +20,5 @@ def read_toml(text: str) -> dict[str, Any]:
     except ValueError as error:
         found = _POSITION.fullmatch(str(error))
         reason, line, column = found.groups() if found else (error, 0, 0)
-        message = f"this is not a valid TOML file: {reason}"
+        message = f"this isn't a valid TOML file: {reason}"
         raise ScriptError(message, int(line), int(column)) from None

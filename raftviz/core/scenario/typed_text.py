@@ -122,7 +122,7 @@ def number_text(text: str) -> str:
     """
     found = spellings(text)
     if len(found) > 1:
-        raise TypedTextError(f"“{text}” can mean {' or '.join(found)}. Write one of these forms.")
+        raise TypedTextError(f"“{text}” could mean {' or '.join(found)}. Write the one you meant.")
     return "".join(found)
 
 
@@ -142,7 +142,7 @@ def duration_us(text: str, unit: str = "") -> int | None:
         return None
     number, unit = float(match[1]), match[2] or unit
     if number and not unit:
-        raise TypedTextError(f"“{text}” has no unit. Write “{match[1]}ms” or “{match[1]}s”.")
+        raise TypedTextError(f"“{text}” needs a unit. Write “{match[1]}ms” or “{match[1]}s”.")
     return round(number * _UNITS_US[unit or "ms"])
 
 

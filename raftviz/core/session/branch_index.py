@@ -16,7 +16,6 @@ from typing import Generic, Self, TypeVar
 
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.units import NEVER
-from raftviz.system.plurals import counted
 
 SLICE = 8_000
 """The number of events that a panel reads at once. This takes less than 0.1 s."""
@@ -128,7 +127,7 @@ class Indexes(Generic[Index]):
     def progress_text(self, branch: Branch) -> str:
         """Return a text that says how many events of a branch have been read."""
         read = max(0, len(branch) - self.unread(branch))
-        return f"Reading the events: {read:,} of {counted(len(branch), 'event')} …"
+        return f"Reading event {read:,} of {len(branch):,}…"
 
     def _existing(self, branch: Branch) -> Index | None:
         index = self._known.get(branch.number)

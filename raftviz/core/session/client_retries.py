@@ -78,4 +78,4 @@ def waiting_sentence(moment: Moment, omitted: Collection[int]) -> str:
     ]
     if not names:
         return ""
-    return f"{listed(names)} {'wait' if names[1:] else 'waits'} until you choose “Ask again”."
+    return f"{listed(names)} will keep waiting until you choose “Retry”."

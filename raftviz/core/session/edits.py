@@ -79,7 +79,7 @@ def delete_branch(session: Session, branch: Branch, title: str = "") -> None:
     ``title`` is what the window calls the branch.
     """
     if session.history.visible == [branch]:
-        raise EditError("this is the only branch, so it cannot be deleted")
+        raise EditError("you can't delete the only branch")
     before = session.cursor
 
     def redo() -> None:

@@ -119,7 +119,7 @@ def _is_of_flight(record: Record, flight_id: int) -> bool:
 
 
 EVENT_FILTERS: tuple[EventFilter, ...] = (
-    EventFilter("role", "change of role", _of_record(changes_role)),
+    EventFilter("role", "role change", _of_record(changes_role)),
     EventFilter("commit", "commit", _of_record(commits)),
     EventFilter("apply", "applied entry", _of_record(applies)),
     EventFilter(
@@ -130,7 +130,7 @@ EVENT_FILTERS: tuple[EventFilter, ...] = (
     EventFilter(
         "act", "action", _of_record(lambda record: isinstance(record.event, ActionPerformed))
     ),
-    EventFilter("selected", "event of the selected object", _concerns),
+    EventFilter("selected", "event for the selected item", _concerns),
 )
 """The kinds of events that have commands for the next and the previous event."""
 
@@ -185,7 +185,7 @@ def parse_position(text: str, times: TimeDisplay = SINCE_START) -> EventPosition
     found = whole_number(event[1]) if event else duration_us(text, "ms")
     if found is None:
         raise TypedTextError(
-            "Enter a time, such as 1284.2ms or 1.2s, or an event number, such as #412."
+            "Enter a time (such as 1284.2ms or 1.2s) or an event number (such as #412)."
         )
     if event:
         if not found:
@@ -193,7 +193,7 @@ def parse_position(text: str, times: TimeDisplay = SINCE_START) -> EventPosition
         return EventPosition(found - 1)
     found = max(0, found - times.start_us)
     if found > LONGEST_US:
-        raise TypedTextError("Enter a time of at most 24 hours.")
+        raise TypedTextError("Enter a time of 24 hours or less.")
     return TimePosition(found)
 
 

@@ -42,15 +42,15 @@ from raftviz.core.sim.world import World
 from raftviz.raft.reasons import BACK_OFF
 from raftviz.raft.server import Candidate, Leader, Server
 
-QUIET = "Nothing more happens until you act."
-ONLY_ROUTINE = "Only routine messages follow until you act."
-NO_TIMEOUT = "Heartbeats still arrive, so no server times out. Nothing more happens."
-NO_ELECTION = "No server starts an election, so nothing more happens."
+QUIET = "Nothing else will happen until you do something."
+ONLY_ROUTINE = "There will only be routine messages until you do something."
+NO_TIMEOUT = "Heartbeats keep arriving, so no server times out. Nothing else happens."
+NO_ELECTION = "No server starts an election, so nothing else happens."
 RECORDING_ENDS = "The recording ends here."
-ELECTIONS_REPEAT = "The next elections fail, too. Nothing else happens."
-ELECTIONS_IGNORED = "Servers with a leader ignore these elections. Nothing else happens."
-REQUESTS_REPEAT = "The next requests get no result, either. Nothing else happens."
-MESSAGES_REPEAT = "The leader only repeats its requests. Nothing else happens."
+ELECTIONS_REPEAT = "The elections keep failing, and nothing else happens."
+ELECTIONS_IGNORED = "Servers that have a leader ignore these elections, and nothing else happens."
+REQUESTS_REPEAT = "Later requests don't get a result either, and nothing else happens."
+MESSAGES_REPEAT = "The leader just keeps retrying, and nothing else happens."
 
 _FUTILE_ELECTIONS = 20
 """Attempts only repeat if the cluster makes no progress for the time of this number of elections."""

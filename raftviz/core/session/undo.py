@@ -41,9 +41,9 @@ def checked_name(name: str, taken: set[str]) -> str:
     if fault := name_fault(name):
         raise EditError(fault)
     if '"' in name:
-        raise EditError("the name must not contain quotation marks")
+        raise EditError("the name can't contain quotation marks")
     if name in taken:
-        raise EditError(f"the name “{name}” is already used")
+        raise EditError(f"the name “{name}” is already taken")
     return name
 
 
@@ -51,7 +51,7 @@ def checked_note(note: str) -> str:
     """Return a note without extra spaces. Raises EditError if the note is too long."""
     if len(note) > LONGEST_NOTE:
         raise EditError(
-            f"the note has {len(note):,} characters, but at most {LONGEST_NOTE:,} are allowed"
+            f"the note is {len(note):,} characters long, but the limit is {LONGEST_NOTE:,}"
         )
     return note.strip()
 

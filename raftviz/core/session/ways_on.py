@@ -19,10 +19,10 @@ from raftviz.core.sim.world import World
 from raftviz.raft.log import Log
 from raftviz.system.word_lists import listed
 
-NEXT_WRITE = "With the next write, {leader} would {results}."
+NEXT_WRITE = "On the next write, {leader} would {results}."
 WITH_OPTION = {
-    "check_quorum": "With CheckQuorum, the leader would step down, and another server would win.",
-    "campaign": "If all servers could start elections, one of them would win.",
+    "check_quorum": "With CheckQuorum, the leader would step down and another server would win.",
+    "campaign": "If every server could start an election, one of them would win.",
 }
 
 _WRITE_TIMEOUTS, _ELECTION_TIMEOUTS = 2, 8

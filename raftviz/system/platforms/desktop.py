@@ -22,12 +22,12 @@ class NoFontError(Exception):
 
     def __init__(self) -> None:
         if IS_LINUX:
-            advice = "install one, such as the package fonts-dejavu-core"
+            advice = "Install one, such as the fonts-dejavu-core package."
         elif IS_MACOS:
-            advice = "restore the standard fonts in the app Font Book"
+            advice = "Restore the standard fonts in Font Book."
         else:
-            advice = "set the environment variable QT_QPA_FONTDIR to a folder with .ttf files"
-        super().__init__(f"no font was found, so text cannot be drawn; {advice}")
+            advice = "Set the QT_QPA_FONTDIR environment variable to a folder with .ttf files."
+        super().__init__(f"can't draw text because no font was found. {advice}")
 
 
 def font_folder() -> Path | None:

@@ -55,7 +55,9 @@ def replace(source: Path, target: Path) -> None:
                 time.sleep(0.01)
                 continue
             if IS_WINDOWS:
-                error.strerror = "another program has opened it, or you may not change it"
+                error.strerror = (
+                    "it's open in another program, or you don't have permission to change it"
+                )
             raise
         return
 

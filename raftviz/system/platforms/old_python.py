@@ -13,10 +13,13 @@ def advice() -> str:
             return f"This computer also has Python 3.{minor}. Run `{name} -m raftviz`."
     download = "Install Python from https://www.python.org/downloads/"
     if IS_WINDOWS:
-        return f"{download}, and then run `py -3 -m raftviz`."
+        return f"{download}, then run `py -3 -m raftviz`."
     if IS_MACOS:
         return (
-            f"Updates of macOS do not bring a newer Python. {download} or with `brew install python`."
-            " Then open a new terminal, and run `python3 -m raftviz` again."
+            f"Updating macOS won't give you a newer Python. {download} or with `brew install python`. Then "
+            "open a new terminal and run `python3 -m raftviz` again."
         )
-    return "Install a newer Python with your package manager. Then run it, as in `python3.11 -m raftviz`."
+    return (
+        "Install a newer Python with your package manager. Then use it to start raftviz, as in `python3.11 -m "
+        "raftviz`."
+    )

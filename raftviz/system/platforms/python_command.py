@@ -50,6 +50,6 @@ def console_flags() -> int:
 def installation_advice(requirement: str) -> str:
     """Return a sentence that says how to get an optional package, such as ``distributed``."""
     if IS_APP:
-        return "The app does not contain it. Start raftviz from a clone of its repository instead"
+        return "It isn't included in the packaged app, so start raftviz from a clone of its repository instead"
     program = f'"{sys.executable}"' if " " in sys.executable else sys.executable
     return f"Install it with: {program} -m pip install {requirement}"

@@ -45,7 +45,9 @@ def split_command(line: str) -> list[str]:
     try:
         return [os.path.expanduser(word) for word in words]  # noqa: PTH111 - not all words are paths
     except ValueError as error:
-        raise ValueError("The command is incomplete. Close each quotation mark.") from error
+        raise ValueError(
+            "The command is incomplete. Check for a missing quotation mark."
+        ) from error
 
 
 def _in_double_quotes(text: str) -> str:
@@ -98,7 +100,7 @@ def file_name_fault(name: str) -> str:
         return ""
     # After a colon, Windows would write to a hidden part of another file.
     if found := re.search(r'[<>:"|?*]', name):
-        return f"Windows does not allow “{found[0]}” in the name of a file"
+        return f"Windows doesn't allow “{found[0]}” in file names"
     stem, _, extension = name.partition(".")
     if extension and is_device_name(stem):
         return f"Windows reserves the name “{stem}” for a device"

@@ -136,7 +136,7 @@ def read_roster(path: Path) -> Roster:
             "raftviz reads a roster only as CSV. Export it from your course as CSV or plain text, "
             "or save it in your spreadsheet as “CSV UTF-8”"
         )
-    text = decode_text(data, kind="roster")
+    text = decode_text(data, kind="roster", advice="In a spreadsheet, choose “CSV UTF-8”")
     if (header := _header(text)) is None:
         raise ScriptError(
             "no row has the titles of the columns. Call the column with the ids “ID number”, and the "
