@@ -85,6 +85,10 @@ REWORDED = (
     ("confirmed #{index}, but its snapshot differs", "acked #{index}, but its snapshot differs"),
     ("confirmed #{index} before saving it", "acked #{index} before saving it"),
     ("must refuse", "must vote no"),
+    ("Next change of role", "Next role change"),
+    ("Previous change of role", "Previous role change"),
+    ("Next event of the selected object", "Next event for the selected item"),
+    ("Previous event of the selected object", "Previous event for the selected item"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 
