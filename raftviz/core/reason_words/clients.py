@@ -6,43 +6,43 @@ from raftviz.raft import reasons as why
 
 ROWS: Rows = {
     why.SEND_TO_LEADER: ReasonWords(
-        "{me} rejected the request of a <client>, <because> it was not the <leader>. {known_leader}.",
+        "{me} wasn't the <leader>, <so> it rejected a <client>'s request. {known_leader}.",
         cases={
-            "move": "{me} did not answer the read, but sent {client} to the <leader> {leader}.",
-            "move_without_leader": "{me} did not answer the read, and knew no <leader> to send {client} to.",
+            "move": "{me} didn't answer the read. It redirected {client} to the <leader>, {leader}.",
+            "move_without_leader": "{me} didn't answer the read, and it didn't know of a <leader> to redirect "
+            "{client} to.",
         },
     ),
-    clients.SESSION_LOST: "{me} lost the session, and cannot find out whether the last command was executed. The "
-    "<servers> store only a limited number of sessions.",
-    clients.REGISTERED_CLIENT: "{me} has a session now, and sent {the_request}. The <servers> create a session for "
-    "each client before it can send commands.",
+    clients.SESSION_LOST: "{me} lost its session and can't tell whether its last command was executed. The "
+    "<servers> only keep a limited number of sessions.",
+    clients.REGISTERED_CLIENT: "{me} got a session and sent {the_request}. Every client needs a session with "
+    "the <servers> before it can send commands.",
     clients.DONE: ReasonWords(
-        "{me} learned <that> {the_request} is <committed> and executed.",
+        "{me} learned <that> {the_request} was <committed> and executed.",
         fact="{me} received a response to {the_request}.",
     ),
     clients.ASK: "{me} sent {the_request} to {other}.",
-    clients.FOLLOW_HINT: "{me} was told <that> {other} is the <leader>, and sent {the_request} to {other}.",
+    clients.FOLLOW_HINT: "{me} was told <that> {other} is the <leader>, so it sent {the_request} there.",
     clients.WAIT_FOR_LEADER: ReasonWords(
-        "{me} does not know of a <leader> yet. {me} waits for a short time and then sends the "
-        "request to another server.",
-        exception="{me} does not know of a <leader>. {me} asks again when you say so.",
+        "{me} doesn't know of a <leader> yet. It will wait a moment and then try another server.",
+        exception="{me} doesn't know of a <leader>. It will retry when you tell it to.",
     ),
     clients.IGNORE_HINT: ReasonWords(
-        "The response names {leader} as the <leader>, but {me} has already tried {leader} without success. {me} "
-        "waits for a short time and then tries the next server.",
-        exception="The response names {leader} as the <leader>, but {me} has already tried {leader} without "
-        "success. {me} asks again when you say so.",
+        "The response says {leader} is the <leader>, but {me} already tried {leader} without success. {me} "
+        "will wait a moment and then try the next server.",
+        exception="The response says {leader} is the <leader>, but {me} already tried {leader} without "
+        "success. {me} will retry when you tell it to.",
     ),
     clients.LEADER_LEARNED: "{me} was told <that> {leader} is the <leader>.",
     clients.COPY_ARRIVED: ReasonWords(
-        "{other} received another copy of {the_request} from {me}. All copies have the same serial number, so the "
-        "<servers> execute the command only once.",
-        plain="{other} received another copy of {the_request} from {me}.",
+        "{other} received a duplicate of {the_request} from {me}. Duplicates have the same serial number, so "
+        "the <servers> only execute the command once.",
+        plain="{other} received a duplicate of {the_request} from {me}.",
     ),
     clients.RETRY: ReasonWords(
-        "{me} still had no result, and sent {the_request} again, to {other}. {effect_of_repetition}.",
-        plain="{me} still had no result, and sent {the_request} again, to {other}.",
+        "{me} still had no result, so it retried {the_request} on {other}. {effect_of_repetition}.",
+        plain="{me} still had no result, so it retried {the_request} on {other}.",
     ),
-    clients.OLD_ANSWER: "{me} ignored a response, <because> another response to the same request had already arrived.",
-    clients.SKIP: "{me} sent no new request, <because> the response to the last request has not arrived yet.",
+    clients.OLD_ANSWER: "{me} ignored a response <because> it already had one for that request.",
+    clients.SKIP: "{me} didn't send a new request <because> it was still waiting for a response to the last one.",
 }

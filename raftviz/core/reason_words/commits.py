@@ -6,47 +6,48 @@ from raftviz.raft import reasons as why
 
 ROWS: Rows = {
     why.LEADER_COMMITS: ReasonWords(
-        "{me} <committed> {up_to}, <because> a majority ({holders}) stores {index:entry}. This is enough, because "
-        "{index:entry} is from the current <term> {term}.",
-        exception="{me} <committed> {index:entry}, although Raft does not allow this. The entry must be from the "
-        "current <term> {term}, and a majority must store it. But it is[ from <term> {entry_term}], and {stored_by}.",
-        alone="{me} <committed> {up_to}. It is the only server, so its own copy of an entry is enough.",
+        "{me} <committed> {up_to} <because> a majority ({holders}) had stored {index:entry}. That's enough "
+        "because {index:entry} is from the current <term>, {term}.",
+        exception="{me} <committed> {index:entry}, even though Raft doesn't allow it. The entry has to be "
+        "from the current <term> ({term}) and stored on a majority. This one is[ from <term> {entry_term}], "
+        "and {stored_by}.",
+        alone="{me} <committed> {up_to}. It's the only server, so its own copy is enough.",
         fact="{me} <committed> {up_to}.",
-        changed_rule="{me} <committed> {up_to} by its changed rule. It knows that {index:entry} is on {holders}.",
-        corrected="{me} <committed> {up_to}. It counted {holders}, but not all of them store {index:entry}.",
-        cause="it counted a <majority> ({old})",
+        changed_rule="{me} <committed> {up_to} under its changed rule. It knows that {index:entry} is stored "
+        "on {holders}.",
+        corrected="{me} <committed> {up_to}. It counted {holders}, but not all of them have {index:entry}.",
+        cause="it knew a <majority> ({old}) had it",
         result="commits up to #{index}",
         cases={
-            "joint": "of the old list and a majority ({new}) of the new list",
-            "other_quorum": "it counted {last} on {servers}, and a <commit> needs {needed} {copies}",
+            "joint": "it knew a <majority> of the old members ({old}) and a majority of the new ones ({new}) had it",
+            "other_quorum": "it knew {servers} had {last}, and a <commit> takes {needed} {copies}",
             "doubted": "it counted {last} as stored on {servers}",
-            "own_term": "This entry is from the current <term> {term}",
+            "own_term": "That entry is from the current <term> ({term})",
         },
         forbidden=("exception",),
     ),
-    why.COMMIT_WITHOUT_OWN_COPY: "{index:Entry} is not on the disk of {me} yet, so {me} counted only the disks of the "
-    "other <servers>. It had sent the entry without waiting for its own disk.",
+    why.COMMIT_WITHOUT_OWN_COPY: "{index:Entry} isn't on {me}'s disk yet, so {me} only counted the copies on "
+    "the other <servers>. It had sent the entry without waiting for its own disk.",
     why.HOLD_COMMIT: ReasonWords(
-        "{me} did not move its <commit> index to {index:entry}[, <because> this entry is from the earlier <term> "
-        "{entry_term}]. A majority stores it, but {me} counts copies only for entries from the current <term> "
-        "{term}.",
-        exception="{me} did not <commit> {index:entry}, <because> its changed rule does not allow this. A majority "
-        "stores the entry.",
-        plain="{me} did not move its <commit> index to {index:entry}.",
-        label="no commit",
+        "{me} didn't advance its <commit> index to {index:entry}[ <because> that entry is from an earlier "
+        "<term> ({entry_term})]. A majority has it, but {me} only counts copies of entries from the current "
+        "<term>, {term}.",
+        exception="{me} didn't <commit> {index:entry} <because> its changed rule doesn't allow it. The entry "
+        "is stored on a majority.",
+        plain="{me} didn't advance its <commit> index to {index:entry}.",
+        label="doesn't commit",
         result="commits nothing new",
-        cases={"counted": "{copies}, but old term"},
+        cases={"counted": "{copies}, but earlier term"},
     ),
     why.FOLLOWER_COMMITS: ReasonWords(
         "{me} learned <that> {index:entry} is <committed>. {leader} has committed {up_to}, so {me} can apply "
-        "{these}, too.",
+        "{these} too.",
         plain="{me} marked {index:entry} as <committed> after a request from {leader}.",
-        result="may apply up to #{index}",
+        result="can apply up to #{index}",
     ),
     why.APPLY_LATE: ReasonWords(
-        "{me} applied {up_to} to its slow state machine. Until now, responses to <clients> and reads had to wait "
-        "for it.",
-        exception="{me} could not apply {index:entry} yet, and will try again.",
+        "{me} applied {up_to} to its slow state machine. Reads and responses to <clients> had to wait for that.",
+        exception="{me} couldn't apply {index:entry} yet and will try again.",
     ),
-    faults.FAIL_APPLY: "When {me} executes its next command, the first attempt will fail. {me} will then try again.",
+    faults.FAIL_APPLY: "The next time {me} executes a command, its first attempt will fail. Then it will try again.",
 }

@@ -5,8 +5,8 @@ from raftviz.core.sim import fault_reasons as faults
 
 ROWS: Rows = {
     faults.PANIC: ReasonWords(
-        "{me} stopped <because> of a bug: {why}. This cannot happen if all <servers> follow the rules of Raft.",
-        exception="{me} stopped with an error: {why}. This cannot happen if all disks keep their data.",
+        "{me} stopped <because> of a bug: {why}. This can't happen if all <servers> follow Raft's rules.",
+        exception="{me} stopped with an error: {why}. This can't happen unless a disk loses data.",
         decision_in_story="{me} {stops|stop} with an error",
         result="stops with an error",
     ),
@@ -15,7 +15,7 @@ ROWS: Rows = {
         plain="{me} followed your decision to {did}.",
         cases={"suspect": "your decision for {me} to {did}, where Raft would {raft}"},
     ),
-    faults.OWN_RULE: "{me} used your function {rule}, which returned {result} instead of {expected}.",
+    faults.OWN_RULE: "{me} used your {rule} function, which returned {result} instead of {expected}.",
     faults.BREAK_RULE: ReasonWords(
         "This change is now enabled: {why}.", exception="This change is now enabled on {me}: {why}."
     ),
@@ -23,20 +23,19 @@ ROWS: Rows = {
         "This change is now disabled: {why}.",
         exception="This change is now disabled on {me}: {why}.",
     ),
-    faults.CREATED: "{me} started with an empty log. It is not a member until a leader adds it.",
-    faults.PAUSE: "{me} was paused, so it sends nothing and processes no messages. To the other <servers>, {me} seems "
-    "to have crashed.",
-    faults.RESUME: "{me} was resumed, with the same state as before the pause. Even a long pause cannot make Raft "
-    "lose a committed entry.",
-    faults.CLOCK_RUNS: "The clock runs again: all <timers> begin, held messages continue, and waiting <clients> try "
-    "again.",
-    faults.HOLD: "A message was stopped on its way. It arrives only after it is released. Even a long delay cannot "
-    "make Raft lose a committed entry.",
+    faults.CREATED: "{me} started with an empty log. It won't be a member until a leader adds it.",
+    faults.PAUSE: "{me} was paused, so it isn't sending or processing any messages. To the other <servers>, "
+    "it looks as if {me} crashed.",
+    faults.RESUME: "{me} resumed right where it was paused. Even a long pause can't make Raft lose a committed entry.",
+    faults.CLOCK_RUNS: "The clock is running again: <timers> start, held messages move on, and waiting "
+    "<clients> retry.",
+    faults.HOLD: "A message is being held in flight. It won't arrive until it's released. Even a long delay "
+    "can't make Raft lose a committed entry.",
     faults.PARTITION: ReasonWords(
         "The network is partitioned[, so only a group with a <majority> <can commit> entries]. Messages between the "
         "groups are lost.",
-        exception="The network is partitioned in only one direction: messages from one group of <servers> to the "
-        "other group are lost. Messages in the opposite direction arrive.",
+        exception="The network is partitioned in one direction only. Messages from one group of <servers> to "
+        "the other are lost, but messages going the other way still arrive.",
         plain="The network is partitioned.",
         cases={
             "question": "Why is the network partitioned?",
@@ -44,39 +43,40 @@ ROWS: Rows = {
             "{copies} to <commit>].",
         },
     ),
-    faults.HEAL: "The network is no longer partitioned: all running <servers> can reach each other. If the cluster "
-    "has two leaders now, the leader with the lower <term> becomes a follower when it receives a message with the "
-    "higher term.",
+    faults.HEAL: "The partition healed, so all running <servers> can reach each other. If there are two "
+    "leaders now, the one with the lower <term> will step down as soon as it sees the higher term.",
     faults.SET_OPTION: ReasonWords(
-        "All <servers> use the new value of the option “{option}” from now on.",
-        exception="{me} uses the new value of the option “{option}” from now on.",
+        "All <servers> now use the new value of the “{option}” option.",
+        exception="{me} now uses the new value of the “{option}” option.",
     ),
     faults.SET_TIMING: ReasonWords(
-        "All <servers> use the setting “{why}” from now on. Running <timers> and disk writes end as planned.",
-        exception="{me} uses the setting “{why}” from now on. Running <timers> and disk writes end as planned.",
+        "All <servers> now use the setting “{why}”. <Timers> and disk writes that have already started aren't "
+        "affected.",
+        exception="{me} now uses the setting “{why}”. <Timers> and disk writes that have already started "
+        "aren't affected.",
     ),
-    faults.BAD_TIMING: "{why}. Elections can then fail or replace a working leader, but timing alone never loses a "
-    "committed entry.",
+    faults.BAD_TIMING: "{why}. That can make elections fail or replace a working leader, but timing alone can "
+    "never lose a committed entry.",
     faults.LOST["loss"]: ReasonWords(
-        "The network lost this message. Raft still works correctly if messages are lost.",
+        "The network lost this message. Raft still works correctly when messages get lost.",
         cases={"fate": "was lost in the network"},
     ),
     faults.LOST["dropped"]: ReasonWords(
-        "This message was dropped on purpose. To the <servers>, it seems that the network lost the message.",
+        "This message was dropped on purpose. To the <servers>, it looks as if the network lost it.",
         cases={"fate": "was dropped"},
     ),
     faults.LOST["cut"]: ReasonWords(
-        "The link between the sender and the receiver was cut, so this message was lost. Raft still works as long "
-        "as a majority of the <servers> can reach each other.",
-        cases={"fate": "was lost, because the link was cut"},
+        "This message was lost because the link to its receiver was cut. Raft keeps working as long as a "
+        "majority of the <servers> can reach each other.",
+        cases={"fate": "was lost because the link was cut"},
     ),
     faults.LOST["crashed"]: ReasonWords(
-        "This message was lost, because {me} had crashed. If {me} restarts, the leader sends {me} the missing "
-        "log entries.",
-        cases={"fate": "was lost, because {receiver} had crashed"},
+        "This message was lost because {me} had crashed. If {me} restarts, the leader will send it any "
+        "entries it missed.",
+        cases={"fate": "was lost because {receiver} had crashed"},
     ),
     faults.LOST["untold"]: ReasonWords(
-        "The recording does not say whether this message arrived.",
-        cases={"fate": "does not appear again in the recording"},
+        "The recording doesn't say whether this message arrived.",
+        cases={"fate": "doesn't appear again in the recording"},
     ),
 }

@@ -40,7 +40,7 @@ def _their_log(values: Values) -> Text:
 def _end_of_log(index: int, term: int | None) -> Text:
     if not index:
         return "was empty"
-    template = "ended" + ("" if term is None else "[ in <term> {term}]") + " with {index:entry}"
+    template = "ended with {index:entry}" + ("" if term is None else "[ from <term> {term}]")
     return say(template, index=index, term=term)
 
 
@@ -65,7 +65,7 @@ def _needed_votes(values: Values) -> Text:
 @_phrase
 def _wrongly(values: Values) -> Text:
     if "their_term" in values:
-        return values.say("in <term> {term}, although this <vote> is from term {their_term}")
+        return values.say("in <term> {term}, even though the <vote> is from term {their_term}")
     return values.say("twice[ in <term> {term}]")
 
 
@@ -85,8 +85,8 @@ def _working_leader(values: Values) -> Text:
     if leader == values["me"]:
         return say("it was the <leader> itself")
     if leader:
-        return values.say("it had recently received a message from the <leader> {leader}")
-    return say("a <leader> could still be working")
+        return values.say("it had recently heard from the <leader>, {leader}")
+    return say("there might still be a working <leader>")
 
 
 # Entries
@@ -110,10 +110,8 @@ def _new_entries(values: Values) -> Text:
 @_phrase
 def _matching_logs(values: Values) -> Text:
     if last := _first_new(values) - 1:
-        return values.say(
-            "The logs of {me} and {leader} already matched up to entry {last}", last=last
-        )
-    return values.say("The log of {me} was still empty")
+        return values.say("Its log already matched {leader}'s up to entry {last}", last=last)
+    return values.say("Its log was empty until then")
 
 
 def _first_new(values: Values) -> int:
@@ -125,8 +123,8 @@ def _first_new(values: Values) -> int:
 def _stored_by(values: Values) -> Text:
     holders = values["holders"]
     if not holders:
-        return "no server stores it"
-    return values.say("only {holders} stores it" if len(holders) == 1 else "{holders} store it")
+        return "no server has it"
+    return values.say("only {holders} has it" if len(holders) == 1 else "{holders} have it")
 
 
 @_phrase
@@ -140,17 +138,17 @@ def _deleted_change(values: Values) -> Text:
     if not values.get("members"):
         return ""
     return values.say(
-        "The deleted entries contained a change of the members. So {me} now uses these members: {members}"
+        "The deleted entries included a membership change, so {me}'s member list is now {members}"
     )
 
 
 @_phrase
 def _why_not_on_disk(values: Values) -> str:
     if "was_writing" not in values:
-        return "this data was not on its disk"
+        return "that data wasn't on disk"
     if values["was_writing"]:
-        return "it had not finished writing this data to its disk"
-    return "a changed rule had kept it from writing this data to its disk"
+        return "it hadn't finished writing that data to disk"
+    return "a changed rule had kept it from writing that data to disk"
 
 
 # Snapshots, clients and extensions
@@ -158,7 +156,7 @@ def _why_not_on_disk(values: Values) -> str:
 
 @_phrase
 def _received_part(values: Values) -> str:
-    return f"the first {counted(values['offset'], 'byte')}" if values["offset"] else "no part"
+    return f"the first {counted(values['offset'], 'byte')}" if values["offset"] else "none"
 
 
 @_phrase
@@ -174,17 +172,17 @@ def _the_request(values: Values) -> str:
 @_phrase
 def _set_members(values: Values) -> str:
     old, *_ = read_members(values["members"])
-    return "began joint consensus of" if old else "set the members to"
+    return "started joint consensus between" if old else "set the membership to"
 
 
 @_phrase
 def _plan_for_learners(values: Values) -> Text:
     if learners := values.get("promoted"):
-        template = "began to promote {learners}, which must catch up to get a <vote>"
+        template = "started promoting {learners}, who must catch up before getting a <vote>"
     else:
         learners = values["learners"]
         template = "recorded that {learners} " + (
-            "stay learners" if len(learners) > 1 else "stays a learner"
+            "are still learners" if len(learners) > 1 else "is still a learner"
         )
     return needing("roles", say(template, learners=values.naming.mentions(learners)))
 
@@ -215,16 +213,16 @@ def _answered(values: Values) -> Text:
 @_phrase
 def _known_leader(values: Values) -> Text:
     if values["leader"]:
-        return values.say("In its response, {me} named {leader} as the <leader>")
-    return values.say("{me} did not know which server was the <leader>")
+        return values.say("Its response said that {leader} is the <leader>")
+    return values.say("It didn't know who the <leader> was")
 
 
 @_phrase
 def _effect_of_repetition(values: Values) -> Text:
     return values.say(
-        "If several of these requests arrive, the <servers> open several sessions, but {me} uses only one"
+        "If more than one of these requests arrives, the <servers> open several sessions, but {me} only uses one"
         if session_limit(values["command"])
-        else "The request has the same serial number as before, so the <servers> execute its command only once"
+        else "The retry has the same serial number, so the <servers> only execute the command once"
     )
 
 

@@ -5,139 +5,140 @@ from raftviz.raft import reasons as why
 
 ROWS: Rows = {
     why.LEADER_APPENDS: ReasonWords(
-        "{me} appended the command as {index:entry} and sends this entry to its <followers>. As the leader of "
-        "<term> {term}, it adds this term to the entry.",
-        exception="{me} appended the command as {index:entry} and will send it when its <followers> have responded. "
-        "They have not responded to earlier requests yet. The entry is from the current <term> {term}.",
-        alone="{me} appended the command as {index:entry}. As the leader of <term> {term}, it adds this term to the "
-        "entry.",
-        fact="{me} appended the command as {index:entry}, with the <term> {term}.",
+        "{me} appended the command as {index:entry} and is sending it to its <followers>. It's the leader of "
+        "<term> {term}, so the entry gets that term.",
+        exception="{me} appended the command as {index:entry} and will send it once its <followers> respond. "
+        "They haven't answered its earlier requests yet. The entry is from the current <term>, {term}.",
+        alone="{me} appended the command as {index:entry}. It's the leader of <term> {term}, so the entry "
+        "gets that term.",
+        fact="{me} appended the command as {index:entry} in <term> {term}.",
         result="appends #{index}",
     ),
     why.GATHER: ReasonWords(
-        "{me} appended the command as {index:entry} and will send it together with the next commands. To send fewer "
-        "messages, it waits until it has {batch} new entries, but only for a short time.",
-        alone="{me} appended the command as {index:entry}. It is the leader[ of <term> {term}].",
+        "{me} appended the command as {index:entry} and will send it in a batch with the next ones. To save "
+        "messages, it waits a short time for up to {batch} new entries.",
+        alone="{me} appended the command as {index:entry}. It's the leader[ of <term> {term}].",
         result="appends #{index}",
     ),
     why.SEND_BATCH: ReasonWords(
-        "{me} sent {new_entries_count} to its <followers>. It had waited a short time for more commands.",
-        alone="{me} sent no new entries, <because> it is the only server.",
-        unsent="{me} must wait for its disk before it can send {new_entries_count} to each <follower>.",
+        "{me} sent {new_entries_count} to its <followers>. It had waited a moment in case more commands arrived.",
+        alone="{me} didn't send any entries <because> it's the only server.",
+        unsent="{me} has to wait for its disk before it can send {new_entries_count} to its <followers>.",
     ),
     why.NOTHING_GATHERED: ReasonWords(
-        why.NOTHING_GATHERED.statement, alone="{me} sent nothing, <because> it is the only server."
+        why.NOTHING_GATHERED.statement,
+        alone="{me} didn't send anything <because> it's the only server.",
     ),
     why.RESEND_ENTRIES: ReasonWords(
-        "{me} sent a request to each <follower>. The network decides which requests and entries arrive. A request "
-        "without entries is a <heartbeat>.",
-        unsent="{me} must wait for its disk before it can send a request to each <follower>.",
-        plain="{me} sent its next requests as the <leader>. The network decides which requests and entries arrive.",
+        "{me} sent a request to each <follower>. The network decides which requests and entries arrive. A "
+        "request with no entries is a <heartbeat>.",
+        unsent="{me} has to wait for its disk before it can send requests to its <followers>.",
+        plain="{me} sent its next requests as <leader>. The network decides which requests and entries arrive.",
     ),
     why.STORE_ENTRIES: ReasonWords(
         "{me} appended {new_entries} from {leader}. {matching_logs}.",
-        exception="{me} appended {new_entries} from {leader}, although earlier entries in their logs did not match. "
-        "Raft does not allow this.",
+        exception="{me} appended {new_entries} from {leader}, even though their earlier entries didn't match. "
+        "Raft doesn't allow this.",
         fact="{me} appended {new_entries} from {leader}.",
-        note="has entry {index} of term {term}",
+        note="has entry {index} from term {term}",
         result="accepts",
         cases={"narrow": "#{index} matches"},
         forbidden=("exception",),
     ),
     why.REPLACE_ENTRIES: ReasonWords(
-        "{me} replaced {conflict:entry} and all later entries with the entries of {leader}. {conflict:Entry} had "
-        "different <terms> in their logs. {deleted_change}. The log of {me} now ends with the new {index:entry}.",
-        plain="{me} changed its log after a request from {leader}. {conflict:Entry} had different <terms> in their "
-        "logs.",
-        cause="the log of {other} was different",
+        "{me} replaced {conflict:entry} and everything after it with {leader}'s entries. The two logs had "
+        "different <terms> for {conflict:entry}. {deleted_change}. {me}'s log now ends with the new "
+        "{index:entry}.",
+        plain="{me} changed its log after a request from {leader}. The two logs had different <terms> for "
+        "{conflict:entry}.",
+        cause="{its} log{s} conflicted with {other}'s",
         result="accepts",
     ),
     why.DELETE_ENTRIES: ReasonWords(
-        "{me} deleted {index:entry} and all later entries, although the message from {leader} contained no "
-        "conflicting entry. Raft does not allow this.",
-        exception="{me} deleted {index:entry} and all later entries when it became the <leader>. Raft does not "
+        "{me} deleted {index:entry} and everything after it, even though nothing in {leader}'s message "
+        "conflicted with its log. Raft doesn't allow this.",
+        exception="{me} deleted {index:entry} and everything after it when it became <leader>. Raft doesn't "
         "allow this.",
         fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
-        plain="{me} deleted {index:entry} and all later entries.",
+        plain="{me} deleted {index:entry} and everything after it.",
         result="accepts",
         forbidden=("usual", "exception"),
     ),
     why.DELETE_BEFORE_CONFLICT: ReasonWords(
-        "{me} deleted {index:entry} and all later entries, although its first conflict with {leader} was at "
-        "{conflict:entry}. Raft does not allow this.",
+        "{me} deleted {index:entry} and everything after it, even though its first conflict with {leader} was "
+        "at {conflict:entry}. Raft doesn't allow this.",
         fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
         result="deletes from #{index} on",
         forbidden=("usual",),
     ),
     why.REJECT_STALE_LEADER: ReasonWords(
-        "{me} rejected a message from {other}, the <leader> of the old <term> {their_term}. {me} was already[ in "
-        "<term> {term}].",
-        exception="{me} rejected a message from {other}, although the <term> {their_term} of this <leader> was not "
-        "old. Raft accepts such a message.",
-        cause="the request had the old <term> {their_term}",
-        reply="the term is old\nI am in term {term}",
+        "{me} rejected a message from {other}, a stale <leader> from <term> {their_term}. {me} was already[ "
+        "in <term> {term}].",
+        exception="{me} rejected a message from <leader> {other}, even though {other}'s <term> ({their_term}) "
+        "wasn't stale. Raft would accept that message.",
+        cause="the request was stale (<term> {their_term})",
+        reply="your term is stale\nI'm in term {term}",
         result="rejects",
     ),
     why.REJECT_SECOND_LEADER: ReasonWords(
-        "{me} rejected a message from another <leader>, <because> it was the leader[ of <term> {term}] itself. In "
-        "Raft, a <term> has at most one leader.",
-        reply="I am the leader",
-        result="rejects, because it leads this term",
+        "{me} was the leader[ of <term> {term}] itself, <so> it rejected a message from another <leader>. In "
+        "Raft, each <term> has at most one leader.",
+        reply="I'm the leader",
+        result="rejects it because it leads this term",
     ),
     why.REJECT_MISSING: ReasonWords(
-        "{me} rejected a request from {leader}, <because> {cause}. Its log {my_log}. {me} needs {up_to} before it "
-        "can append later entries.",
-        changed_rule="{me} rejected a request from {leader} by its changed rule. The log of {me} lacked "
-        "{index:entry}.",
-        corrected="{me} rejected a request from {leader}, <because> its log now lacks {index:entry}.",
-        plain="{me} rejected a request from {leader}. The log of {me} lacked {index:entry}.",
-        cause="{it} lacked {index:entry}",
-        note="lacks entry {index}",
-        reply="I lack #{index}",
+        "{me} was missing {index:entry}, <so> it rejected {leader}'s request. Its log {my_log}. {me} needs "
+        "{up_to} before it can append later ones.",
+        changed_rule="{me} rejected {leader}'s request under its changed rule. {me} was missing {index:entry}.",
+        corrected="{me} rejected {leader}'s request <because> its log is now missing {index:entry}.",
+        plain="{me} rejected {leader}'s request. {me} was missing {index:entry}.",
+        cause="{it} {was|were} missing {index:entry}",
+        note="missing entry {index}",
+        reply="I'm missing #{index}",
         result="rejects",
-        cases={"narrow": "lacks #{index}"},
+        cases={"narrow": "missing #{index}"},
     ),
     why.REJECT_MISMATCH: ReasonWords(
-        "{me} rejected a request from {leader}, <because> {cause}. It was[ from <term> {my_term}] in the log of "
-        "{me}, but[ from <term> {their_term}] in the log of {leader}.",
-        exception="{me} rejected a request from {leader}, although their logs matched before the new entries. Raft "
-        "accepts such a request.",
-        changed_rule="{me} rejected a request from {leader} by its changed rule. The request named <term> "
-        "{their_term} for {index:entry}, and the log of {me} had term {my_term}.",
-        plain="{me} rejected a request from {leader}. The request named <term> {their_term} for {index:entry}, and "
-        "the log of {me} had term {my_term}.",
-        cause="{its} {index:entry} was different",
+        "{me} had a different {index:entry}, <so> it rejected {leader}'s request. That entry was[ from <term> "
+        "{my_term}] in {me}'s log but[ from <term> {their_term}] in {leader}'s.",
+        exception="{me} rejected {leader}'s request, even though their logs matched up to the new entries. "
+        "Raft would accept that request.",
+        changed_rule="{me} rejected {leader}'s request under its changed rule. The request expected <term> "
+        "{their_term} for {index:entry}, and {me}'s log had term {my_term}.",
+        plain="{me} rejected {leader}'s request. The request expected <term> {their_term} for {index:entry}, "
+        "and {me}'s log had term {my_term}.",
+        cause="{it} had a different {index:entry}",
         note="entry {index} has term {found}, not {term}",
         reply="my #{index} differs",
-        doubted_reply="my #{index} does not fit",
+        doubted_reply="my #{index} doesn't fit",
         result="rejects",
         cases={"narrow": "#{index} differs"},
     ),
     why.REJECT_COMMITTED: ReasonWords(
-        "{me} rejected a request <that> would have replaced the <committed> {index:entry}.",
+        "{me} rejected a request <that> would have replaced {index:entry}, which is <committed>.",
         reply="#{index} is committed",
         result="rejects",
     ),
     why.BACK_OFF: ReasonWords(
-        "{me} went back to {index:entry}, <because> the logs of {me} and {other} did not match. {other} had "
-        "rejected a request, so {me} tries earlier entries until both logs match.",
-        plain="{me} went back to {index:entry}, <because> {other} had rejected a request.",
+        "{other}'s log didn't match, <so> {me} is retrying from {index:entry}. {other} rejected a request, "
+        "and {me} will try earlier entries until the two logs match.",
+        plain="{other} rejected a request, <so> {me} is retrying from {index:entry}.",
         result="goes back to #{index}",
     ),
     why.COUNT_COPY: ReasonWords(
-        "{other} confirmed <that> it stores {up_to}.",
-        fact="{other} has the match index {index} now.",
+        "{other} acknowledged <that> it has {up_to}.",
+        fact="{other} now has a match index of {index}.",
         result="commits nothing new",
     ),
     why.IGNORE_REJECTION: ReasonWords(
-        "{me} ignored a rejection from {other}, <because> the match index of {other} was already {index}. This "
-        "means that {other} stores {up_to}, so the rejection may be an old message.",
-        plain="{me} ignored a rejection from {other}, <because> the match index of {other} was already {index}.",
-        label="ignored: confirmed before",
+        "{me} ignored a rejection from {other} <because> {other}'s match index was already {index}. That "
+        "means {other} has {up_to}, so the rejection may be an old message.",
+        plain="{me} ignored a rejection from {other} <because> {other}'s match index was already {index}.",
+        label="ignored: already acked",
         result="ignores it",
     ),
     why.NOTHING_NEW: ReasonWords(
-        "{me} learned nothing new about the log of {other} from its response.",
-        decision="{other} received the response{s} of {me}",
+        "{me} didn't learn anything new about {other}'s log from the response.",
+        decision="{other} received {a response|responses|a response} from {me}",
     ),
 }

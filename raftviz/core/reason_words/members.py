@@ -5,18 +5,18 @@ from raftviz.raft.extensions import reasons as extensions
 
 ROWS: Rows = {
     extensions.LEAVE_CLUSTER: ReasonWords(
-        "{me} stepped down as the <leader>, <because> {cause}. The new list of members is committed now.",
-        cause="it is no longer a voting member",
+        "{me} stepped down as <leader> <because> {cause}. The new membership is now committed.",
+        cause="it's no longer a voting member",
         label="steps down: not a voter",
         result="steps down",
     ),
     extensions.LEARNER_TOO_SLOW: ReasonWords(
-        "{me} canceled the change of the members, <because> {slow_learners} received the log too slowly.",
+        "{me} canceled the membership change <because> {slow_learners} took too long to catch up.",
         result="cancels the change",
     ),
     extensions.APPEND_CONFIGURATION: ReasonWords(
-        "{me} {set_members} {members}. This list is in {index:entry}. Each server uses it as soon as this entry is "
-        "in its log.",
+        "{me} {set_members} {members}. The new member list is in {index:entry}. Each server starts using it "
+        "as soon as that entry is in its log.",
         exception="{me} {plan_for_learners}. In {index:entry}, the members are {members}.",
         result="appends #{index}",
     ),
@@ -32,51 +32,50 @@ ROWS: Rows = {
     extensions.LEARNERS_DURING_CHANGE: extensions.LEARNERS_DURING_CHANGE.statement,
     extensions.NO_VOTER_LEFT: extensions.NO_VOTER_LEFT.statement,
     extensions.CONTINUE_CHANGE: ReasonWords(
-        "{me} will continue to add {learners} to the voting members. An earlier leader had begun this change, and "
-        "it is in the log of {me}. But {me} must first commit an entry of its own <term>.",
-        exception="{me} continues to add {learners} to the voting members. An earlier leader had begun this change, "
-        "and it is in the log of {me}.",
+        "{me} will finish adding {learners} to the voting members. An earlier leader started this change, and "
+        "it's in {me}'s log. But first, {me} has to commit an entry from its own <term>.",
+        exception="{me} is continuing to add {learners} to the voting members. An earlier leader started this "
+        "change, and it's in {me}'s log.",
     ),
     extensions.LEARNER_CAUGHT_UP: ReasonWords(
-        "{learners} received the latest entries in less than an <election> <timeout>. This was fast enough, so {me} "
-        "adds {learners} to the voting members.",
+        "{learners} received the latest entries in less than an <election> <timeout>. That's fast enough, so "
+        "{me} is adding {learners} to the voting members.",
         plain="{me} decided to give {learners} a <vote>.",
     ),
     extensions.NEXT_ROUND: ReasonWords(
-        "{learners} cannot <vote> yet, <because> copying the missing entries took longer than an election "
-        "<timeout>. {me} now sends the entries that it has appended in the meantime.",
+        "{learners} can't <vote> yet <because> catching up took longer than an election <timeout>. {me} is "
+        "now sending the entries it appended in the meantime.",
         result="starts another round",
     ),
     extensions.IGNORE_REMOVED: ReasonWords(
-        "{me} ignored a response, <because> {other} was no longer a member of the cluster.",
+        "{me} ignored a response <because> {other} was no longer a member of the cluster.",
         label="ignored: not a member",
     ),
     extensions.TAKE_OVER: ReasonWords(
-        "{me} started an <election>[ in <term> {term}], <because> the leader {other} told it to take over the "
-        "leadership. {me} became a candidate and voted for itself.",
+        "{me} started an <election>[ for <term> {term}] <because> the leader, {other}, told it to take over. "
+        "{me} became a candidate and voted for itself.",
         result="candidate in term {term}",
     ),
     extensions.START_TRANSFER: ReasonWords(
-        "{me} started to hand the <leadership> to {other}. Until {other} is the leader, {me} does not process new "
-        "commands.",
-        label="hands over",
+        "{me} started transferring <leadership> to {other}. {me} won't process new commands during the transfer.",
+        label="starts transfer",
     ),
     extensions.TRANSFER_FAILED: ReasonWords(
-        "{me} remains the <leader>, <because> {other} did not take over the leadership in time. {me} waited for an "
-        "election <timeout>. Now it accepts commands again.",
-        label="handover fails",
+        "{me} is still the <leader> <because> {other} didn't take over in time. {me} waited for one election "
+        "<timeout> and is now accepting commands again.",
+        label="transfer fails",
     ),
     extensions.ASK_SUCCESSOR: ReasonWords(
-        "{me} told {other} to start an <election> at once, <because> {other} now has all log entries of {me}. In "
-        "this way, {me} hands the leadership to {other}.",
-        fact="{me} told {other} to start an <election> at once.",
-        result="hands over to {other}",
+        "{me} told {other} to start an <election> right away <because> {other} now has all of {me}'s entries. "
+        "That's how {me} transfers leadership to {other}.",
+        fact="{me} told {other} to start an <election> right away.",
+        result="transfers to {other}",
     ),
-    extensions.HOLD_COMMAND: "{me} does not process {the_request} yet, <because> it is handing the <leadership> to "
-    "{other}.",
+    extensions.HOLD_COMMAND: "{me} isn't processing {the_request} yet <because> it's transferring "
+    "<leadership> to {other}.",
     extensions.TRANSFER_PENDING: extensions.TRANSFER_PENDING.statement,
     extensions.TRANSFER_REFUSED: extensions.TRANSFER_REFUSED.statement,
     extensions.TRANSFER_WITHOUT_LEADER: extensions.TRANSFER_WITHOUT_LEADER.statement,
-    extensions.IGNORE_TIMEOUT_NOW: "{me} ignored the request of {other} to start an <election>, <because> an election "
-    "had already begun.",
+    extensions.IGNORE_TIMEOUT_NOW: "{me} ignored {other}'s request to start an <election> <because> one had "
+    "already started.",
 }

@@ -342,7 +342,7 @@ def state_caption(moment: Moment) -> Caption:
     elif moment.history.is_recording:
         phrase = say("No running server is known to be the <leader>.")
     else:
-        phrase = say("The cluster has no <leader>.")
+        phrase = say("The cluster doesn't have a <leader>.")
     return Caption(shown_headline(Headline(phrase, ""), moment), NO_SUBJECT)
 
 

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
 
-_UNTOLD_HARM = "A guarantee is violated."
+_UNTOLD_HARM = "A guarantee was violated."
 
 
 def shown_headline(told: Headline, moment: Moment) -> Headline:

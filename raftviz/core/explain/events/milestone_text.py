@@ -110,7 +110,7 @@ def _restart(number: int, moment: Moment) -> Text:
         templates["some_lost"],
         me=me,
         term=kept.current_term,
-        vote=say("a <vote> for {whom}", whom=whom) if kept.voted_for else say("no <vote>"),
+        vote=say("its <vote> for {whom}", whom=whom) if kept.voted_for else say("no <vote>"),
         entries=log_size(kept.log),
     )
     return paragraph(left, again)

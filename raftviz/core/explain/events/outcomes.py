@@ -3,6 +3,7 @@
 Both consist of the first sentences of the reasons for the event (``reason_title``).
 """
 
+import re
 from collections.abc import Iterable
 
 import attrs
@@ -79,6 +80,8 @@ from raftviz.system.plurals import counted
 _MOST_WORDS = 15
 """A longer headline loses its reason to the quiet line below it."""
 
+_OWN_START = re.compile(r"\{(?!me\}'s disk)")
+
 _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
 
@@ -128,7 +131,9 @@ def outcome(record: Record, naming: Naming) -> Phrase:
 
 def own_reasons(record: Record) -> list[Explanation]:
     """Return the main reasons of an event whose sentences begin with a value, such as the server."""
-    return [because for because in _without_minor(record) if reason_template(because)[:1] == "{"]
+    return [
+        because for because in _without_minor(record) if _OWN_START.match(reason_template(because))
+    ]
 
 
 def is_minor(record: Record) -> bool:
@@ -181,10 +186,7 @@ def _sent_requests(record: Record, naming: Naming) -> Headline | None:
     with_entries, empty = set[int](), set[int]()
     for flight in record.flights:
         if isinstance(flight.message, InstallSnapshotRequest):
-            template = (
-                "{leader} sent its snapshot to {follower}, because it no longer has the entries that "
-                "{follower} needs."
-            )
+            template = "{leader} sent its snapshot to {follower} because it no longer has the entries {follower} needs."
             return Headline(
                 say(template, leader=leader, follower=naming.mention(flight.target)), "§7"
             )
@@ -192,7 +194,7 @@ def _sent_requests(record: Record, naming: Naming) -> Headline | None:
             (with_entries if flight.message.entries else empty).add(flight.target)
     if with_entries:
         template = "{leader} sent entries to {with_entries}"
-        template += "[, and a <heartbeat> to {empty}]." if empty else "."
+        template += "[ and a <heartbeat> to {empty}]." if empty else "."
     elif empty and record.has(why.RESEND_ENTRIES):
         template = "{leader} sent a <heartbeat> to {empty}."
     else:
@@ -277,8 +279,8 @@ def single_event_headline(moment: Moment, violations: Iterable[Violation]) -> He
         return milestone_headline(moment, milestone)
     recording = moment.history.recording
     if recording is not None and not recording.complete:
-        return Headline("The history begins here. Earlier events are unknown.", "")
-    return Headline(say("Every server waits for a <heartbeat> from a <leader>."), "§5.2")
+        return Headline("The history starts here. Earlier events are unknown.", "")
+    return Headline(say("Every server is waiting for a <heartbeat> from a <leader>."), "§5.2")
 
 
 def violation_headline(moment: Moment, violation: Violation) -> Headline:
@@ -296,7 +298,9 @@ def _arrival(moment: Moment, viewpoint: Viewpoint) -> Text:
     if flight := asked_flight(moment):
         receiver = moment.state.hosts[flight.target].server
         return message_text(flight, viewpoint.decision, receiver, moment.secrecy.untaught)
-    return say("You see only what {server} knows.", server=moment.naming.mention(viewpoint.server))
+    return say(
+        "You can only see what {server} knows.", server=moment.naming.mention(viewpoint.server)
+    )
 
 
 def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
@@ -480,6 +484,6 @@ def silence(moment: Moment) -> str:
     is_soon = expires - moment.time_us < _SOON_US
     is_secret = not moment.secrecy.shows_forecasts
     next_timer = (
-        f" {moment.naming.name(first)}'s timer runs out next." if is_soon and not is_secret else ""
+        f" {moment.naming.name(first)} will time out next." if is_soon and not is_secret else ""
     )
-    return f"No heartbeats from {moment.naming.name(leader)}.{next_timer}"
+    return f"{moment.naming.name(leader)}'s heartbeats have stopped.{next_timer}"

@@ -23,7 +23,7 @@ from raftviz.system.word_lists import listed
 
 _NAMES = STANDARD_NAMING
 
-UNCERTAIN_DEFEAT = "Earlier votes, late messages or a changed rule may still let it win."
+UNCERTAIN_DEFEAT = "It might still win because of earlier votes, late messages, or a changed rule."
 
 _MOST_PASSENGERS = 8
 
@@ -31,7 +31,7 @@ _MOST_PASSENGERS = 8
 def origin_word(origin: Possibility) -> str:
     """Return the short answer to “Can these logs occur?”."""
     if origin.apart_from:
-        return f"Yes, apart from {origin.apart_from}."
+        return f"Yes, except for {origin.apart_from}."
     return {True: "Yes.", False: "No.", None: "Unknown."}[origin.is_possible]
 
 
@@ -39,7 +39,7 @@ def winners_text(answers: PositionAnswers) -> Text:
     """Return the short answer to “Who can win the next election?”."""
     winners = [candidacy.server for candidacy in answers.candidacies if candidacy.can_win]
     unknown = [candidacy.server for candidacy in answers.candidacies if candidacy.is_uncertain]
-    template = "{winners}." if winners else "No server."
+    template = "{winners}." if winners else "Nobody."
     if unknown:
         template = "{winners}. Unknown for {unknown}." if winners else "Unknown for {unknown}."
     return say(template, winners=_NAMES.mentions(winners), unknown=_NAMES.mentions(unknown))
@@ -51,7 +51,7 @@ def election_forecast(answers: PositionAnswers, moment: Moment) -> Text:
     if late := [
         found.server for found in answers.candidacies if found.can_win and found.later_term
     ]:
-        template = "{servers} must time out more than once, because the next <term> is taken."
+        template = "{servers} would have to time out more than once because the next <term> is already taken."
         sentences.append(say(template, servers=_NAMES.mentions(late)))
     if returning := winners_after_restart(moment):
         sentences.append(say("After a restart: {servers}.", servers=_NAMES.mentions(returning)))
@@ -61,10 +61,12 @@ def election_forecast(answers: PositionAnswers, moment: Moment) -> Text:
 def safety_forecast(answers: PositionAnswers, moment: Moment | None = None) -> Text:
     """Say what is safe, briefly enough for a slide. The bookings of a ``moment`` have their passengers' names."""
     if answers.knows_only_elections:
-        return "What is safe is known only for the rules of Raft, with fixed members."
+        return (
+            "raftviz can only tell what's safe under Raft's own rules, with no membership changes."
+        )
     if answers.origin.is_possible is False:
         return paragraph(
-            "This position cannot occur. Suppose that it could.", *_safety_sentences(answers)
+            "This position can't happen, but suppose it could.", *_safety_sentences(answers)
         )
     bookings = _booking_sentences(answers, moment) if moment else []
     return paragraph(*(bookings or _safety_sentences(answers)))
@@ -91,7 +93,9 @@ def _booking_sentences(answers: PositionAnswers, moment: Moment) -> list[str]:
     if safe:
         sentences.append(f"{listed(safe)} {'bookings are' if safe[1:] else 'booking is'} safe.")
     if others:
-        sentences.append(f"{listed(others)} {'bookings' if others[1:] else 'booking'} can be lost.")
+        sentences.append(
+            f"{listed(others)} {'bookings' if others[1:] else 'booking'} could still be lost."
+        )
     return sentences
 
 
@@ -104,12 +108,16 @@ def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:
     if safe:
         last = max(safe, key=lambda fate: fate.index)
         verb = "is" if last.index == 1 else "and the entries before it are"
-        template = "Entry {index}[ of <term> {term}] {verb} safe."
+        template = "Entry {index}[ from <term> {term}] {verb} safe."
         yield say(template, index=last.index, term=last.entry[-1], verb=verb)
     if all(fate.lost.is_possible for fate in others):
-        yield "Each other entry can be lost." if safe else "Each entry can be lost."
+        yield (
+            "Any of the other entries could be lost."
+            if safe
+            else "Any of the entries could be lost."
+        )
     else:
-        yield "For some entries, raftviz does not know whether they can be lost."
+        yield "For some entries, raftviz can't tell whether they could be lost."
 
 
 def candidacy_groups(answers: PositionAnswers) -> list[list[Candidacy]]:
@@ -126,25 +134,27 @@ def candidacy_text(*group: Candidacy) -> Text:
     candidacy = group[0]
     members, server = candidacy.members, _NAMES.mentions([found.server for found in group])
     if not candidacy.may_run:
-        template = "{server} starts no <election>, because its log gives it no vote."
+        template = "{server} won't start an <election> because its own log says it isn't a voter."
         if group[1:]:
-            template = "{server} start no <election>, because their logs give them no vote."
+            template = (
+                "{server} won't start an <election> because their own logs say they aren't voters."
+            )
         return say(template, server=server)
-    template = f"In a new <term>, {'each of ' if group[1:] else ''}{{server}} gets {{votes}}"
+    template = f"In a new <term>, {{server}} would {'each ' if group[1:] else ''}get {{votes}}"
     if candidacy.voters:
         template += " ({voters})"
-    template += ", and needs {needed}."
+    template += " and would need {needed}."
     if members.outgoing:
         template += " The old voters are {old}, and the new voters are {new}."
     higher = [other for other in candidacy.refusing if other not in candidacy.longer]
     if candidacy.refusing and candidacy.by_changed_rule:
-        template += " By the changed rule, it gets no vote from {refusing}."
+        template += " Under the changed rule, {refusing} would vote no."
     elif candidacy.refusing:
         template += " Its last term is {last}." if candidacy.last_term else " Its log is empty."
         if higher:
-            template += " It gets no vote from {higher}, whose last term is higher."
+            template += " {higher}, with a higher last term, would vote no."
         if candidacy.longer:
-            template += " It gets no vote from {longer}, whose last term is the same, but whose log is longer."
+            template += " {longer}, with the same last term but a longer log, would vote no."
     votes = say(
         template,
         server=server,
@@ -169,14 +179,14 @@ def _first_steps(group: Sequence[Candidacy]) -> Iterator[Text]:
     for candidacy in group:
         if candidacy.is_leader:
             leader = _NAMES.mention(candidacy.server) if group[1:] else "it"
-            yield say("As a <leader>, {leader} must first step down.", leader=leader)
+            yield say("As a <leader>, {leader} would have to step down first.", leader=leader)
         elif candidacy.later_term:
             late.setdefault(candidacy.later_term, []).append(candidacy.server)
     for later, servers in late.items():
-        template = "The next <election> of {servers}" if group[1:] else "Its next <election>"
+        template = "For {servers}, the next <election>" if group[1:] else "Its next <election>"
         template += (
-            " fails, because too many servers have voted in that term or are beyond it."
-            " {they} must time out again, for term {later} or later."
+            " would fail because too many servers have already voted in that term or moved past it. {they} "
+            "would have to time out again to reach term {later} or later."
         )
         they = "They" if servers[1:] else "It"
         yield say(template, servers=_NAMES.mentions(servers), they=they, later=later)
@@ -188,18 +198,20 @@ def fate_text(*group: EntryFate) -> Text:
     first, last = group[0], group[-1]
     it, subject = ("it", "It") if first is last else ("them", "They")
     if first.word == "safe":
-        harmless = "" if first.is_imagined else ", so applying it does no harm"
-        safe = "It can never be lost" if first is last else "Each of them survives in every future"
+        harmless = "" if first.is_imagined else ", so it's safe to apply"
+        safe = "It can never be lost" if first is last else "None of them can ever be lost"
         return paragraph(f"{safe}{harmless}.", last.lost.reason)
     unapplied = "" if first.is_imagined else f", so no server can have applied {it}"
     if first.word == "doomed":
         never = say(f"{subject} can never be <committed>{unapplied}.")
         return paragraph(never, first.committed.reason)
     if not first.lost.is_possible:
-        return paragraph(f"Whether {subject.lower()} can be lost is unknown.", first.lost.reason)
+        return paragraph(
+            f"It's not known whether {subject.lower()} can be lost.", first.lost.reason
+        )
     loss = paragraph(f"{subject} can be lost{unapplied}.", *_example(first.steps_to_lose))
     if not last.committed.is_possible:
-        unknown = say(f"Whether {subject.lower()} can be <committed> is unknown.")
+        unknown = say(f"It's not known whether {subject.lower()} can be <committed>.")
         return paragraph(loss, unknown, last.committed.reason)
     commit = say(f"{subject} can also be <committed>.")
     return paragraph(loss, commit, *_example(last.steps_to_commit))
@@ -222,7 +234,7 @@ def _clauses(steps: LeaderSteps) -> Iterator[Text]:
     if steps.needs_election:
         actions.append(say("wins a new <election>"))
     if steps.appends:
-        actions.append(say("appends an entry of its own <term>"))
+        actions.append(say("appends an entry from its own <term>"))
     for last in sorted({*steps.copies.values()}, reverse=True):
         receivers = _NAMES.mentions([server for server, own in steps.copies.items() if own == last])
         part = "" if last == steps.last_index else " up to {last:entry}"
@@ -243,23 +255,21 @@ def commit_text(fate: EntryFate, moment: Moment | None) -> Text:
             if host.server.commit_index >= fate.index
         ]
         if not knowing:
-            return say("It is <committed>, but no server knows this now.")
-        return say(
-            "It is <committed>, which is known to {knowing}.", knowing=_NAMES.mentions(knowing)
-        )
+            return say("It's <committed>, but right now no server knows that.")
+        return say("It's known to be <committed> on {knowing}.", knowing=_NAMES.mentions(knowing))
     disks = moment.history.settings.start.values() if moment else ()
     if moment is None or any(disk.log.term_at(fate.index) == term for disk in disks):
-        return say("Logs alone do not tell whether a <leader> has already <committed> it.")
+        return say("The logs alone don't show whether a <leader> has already <committed> it.")
     servers = [
         host.server for host in moment.state.hosts.values() if host.server.leader_id == host.id
     ]
     if max((leader.current_term for leader in servers), default=0) == term:
         return say(
-            "It is not <committed> yet, because the <leader> has not learned that a <majority> has it."
+            "It isn't <committed> yet because the <leader> hasn't learned that a <majority> has it."
         )
     return say(
-        "It is not <committed> yet, because a <leader> counts only the copies of entries of its own <term>. "
-        "A leader of a later term must first commit such an entry."
+        "It isn't <committed> yet because a <leader> only counts copies of entries from its own <term>. A "
+        "later leader has to commit one of its own entries first."
     )
 
 
@@ -292,10 +302,10 @@ def group_name(group: list[EntryFate]) -> str:
     """Return “Entries 1–3 of term 1”."""
     first, last = group[0], group[-1]
     entries = f"Entry {first.index}" if first is last else f"Entries {first.index}–{last.index}"
-    return f"{entries} of term {first.entry[-1]}"
+    return f"{entries} from term {first.entry[-1]}"
 
 
 def group_title(group: list[EntryFate]) -> str:
     """Return “Entries 1–3 of term 1: safe”."""
-    caveat = ", if this position could occur" if group[0].is_imagined else ""
+    caveat = ", if this position were possible" if group[0].is_imagined else ""
     return f"{group_name(group)}: {group[0].word}{caveat}"

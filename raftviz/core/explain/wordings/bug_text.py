@@ -119,7 +119,7 @@ def badge_words(on: tuple[str, ...], *, are_named: bool) -> tuple[str, ...]:
     return (*dict.fromkeys([whole, *shorter]), number)
 
 
-WRONG_RULE, CHANGED_RULE = "Not Raft: a wrong rule", "Not Raft: a changed rule"
+WRONG_RULE, CHANGED_RULE = "Not Raft: a bad rule", "Not Raft: a changed rule"
 
 
 def lesson_badge(moment: Moment) -> str:

@@ -257,14 +257,14 @@ class ChangeText:
                 moment
             ):
                 if count_text.copy_count(change, moment, ()).needs_majority:
-                    return words.MAJORITY, {}
+                    return words.MAJORITY, {"them": "them" if change.entries[1:] else "it"}
             case Kind.COMMIT if repeats := count_text.skipped_repeats(change, moment):
                 if repeats[1:]:
                     return words.SKIPPED_REPEATS, {
-                        "repeats": f"{len(repeats)} repeats",
+                        "repeats": f"{len(repeats)} duplicates",
                         "them": "them",
                     }
-                repeat = f"#{repeats[0]} as a repeat" if change.entries[1:] else "the repeat"
+                repeat = f"the duplicate (#{repeats[0]})" if change.entries[1:] else "the duplicate"
                 return words.SKIPPED_REPEATS, {"repeats": repeat, "them": "it"}
             case Kind.KNOWN_COMMIT if (because and because.wording) or moment.network.is_overruled:
                 return words.DOUBTFUL_COMMIT, {}
@@ -312,13 +312,17 @@ class ChangeText:
         is_own = is_named_after(self._moment.naming.name(request.part), passenger)
         whose = "" if is_own else f" for {passenger}"
         if isinstance(client, Client) and client.operation is not None:
-            again = " again," if change.kind is Kind.RETRY else ""
-            template = "{me} sent {command}" + again + " to {server}."
-            asked = "tried again, and asked" if again else "asked"
+            again = change.kind is Kind.RETRY
+            template = (
+                "{me} retried {command} on {server}."
+                if again
+                else "{me} sent {command} to {server}."
+            )
+            asked = "tried again and asked" if again else "asked"
             if passenger:
                 template = "{me} " + asked + " {server} for a seat{whose}."
             if client.waiting:
-                template = "{me} " + asked + " {server} for a session, to send {command}."
+                template = "{me} " + asked + " {server} for a session so it could send {command}."
             server = self._voice.names(client.operation.asked)
             return self.worded(template, command=command, whose=whose, server=server)
         if change.record.has(SESSION_LOST):
@@ -328,7 +332,11 @@ class ChangeText:
         if result == "":
             template = "{me} got an empty response to {command} after {took}."
         if result and ticket_holder(text, result):
-            template = "{me} got the ticket{result}{whose} after {took}."
+            template = (
+                "{me} got a ticket{whose} ({seat}) after {took}."
+                if whose
+                else "{me} got a ticket for {seat} after {took}."
+            )
         machine = self._moment.history.settings.options.blank.machine
         if result and is_seat_count(text, result, machine):
             template = "{me}'s read returned{result} after {took}."
@@ -336,6 +344,7 @@ class ChangeText:
         return self.worded(
             template,
             result="" if result is None else f" “{for_display(result)}”",
+            seat=for_display(result or ""),
             command=command,
             whose=whose,
             took=duration_words(change.record.time_us - request.time_us),

@@ -32,7 +32,7 @@ WORDINGS = {
     Kind.RESTART: Wording("{me} restarted", "{me} {restarts|restart}"),
     Kind.PAUSE: Wording("{me} was paused"),
     Kind.RESUME: Wording("{me} was resumed"),
-    Kind.UNKNOWN_STATUS: Wording("the state of {me} is unknown from here on"),
+    Kind.UNKNOWN_STATUS: Wording("{me}'s state is unknown from here on"),
     Kind.LOST_TERM: Wording(
         "{me} went back to <term> {term}", "{me} {forgets|forget} {its} <term>"
     ),
@@ -43,14 +43,14 @@ WORDINGS = {
     Kind.LOST_ENTRIES: Wording("{me} lost {entries}", "{me} {loses|lose} {entries}"),
     # Elections
     Kind.PRE_ELECTION: Wording("{me} asked for pre-<votes>", gives_reason=True),
-    Kind.PRE_VOTE: Wording("{me} answered <that> {it} would <vote> for {other}"),
-    Kind.PRE_REFUSAL: Wording("{me} would not <vote> for {other}", gives_reason=True),
+    Kind.PRE_VOTE: Wording("{me} said <that> {it} would <vote> for {other}"),
+    Kind.PRE_REFUSAL: Wording("{me} said {it} wouldn't <vote> for {other}", gives_reason=True),
     Kind.STOP_ASKING: Wording("{me} stopped asking for pre-<votes>", gives_reason=True),
     Kind.ELECTION: Wording(
         "{me} started an <election>",
         "{me} {starts an|start|start an} <election>{s}",
         gives_reason=True,
-        detail=_IN_TERM,
+        detail="[ for <term> {term}]",
     ),
     Kind.TERM: Wording("{me} moved to <term> {term}"),
     Kind.OWN_VOTE: Wording("{me} <voted> for itself"),
@@ -62,26 +62,26 @@ WORDINGS = {
     Kind.REFUSAL: Wording(
         "{me} refused to <vote> for {other}", "{me} {refuses|refuse}", gives_reason=True
     ),
-    Kind.GIVE_UP: Wording("{me} gave up {its} <election>{s}", gives_reason=True),
+    Kind.GIVE_UP: Wording("{me} stopped being {a ||a }<candidate>{s}", gives_reason=True),
     Kind.WIN: Wording(
         "{me} won[ <term> {term}] with {votes}",
         "{me} {wins|win} <term> {term} {company}",
         section="§5.2",
     ),
     Kind.STEP_DOWN: Wording(
-        "{me} stepped down as the <leader>",
+        "{me} stepped down as <leader>",
         "{me} {steps|step} down",
         gives_reason=True,
         section="§5.1",
     ),
     # Logs
-    Kind.REDIRECT: Wording("{me} is not the <leader>, so it rejected {command}"),
+    Kind.REDIRECT: Wording("{me} isn't the <leader>, so it rejected {command}"),
     Kind.APPEND: Wording("{me} appended {entries} to its log", section="§5.3"),
     Kind.COPY: Wording(
         "{me} appended {entries}", "{me} {copies|copy} {entries} to {followers}", section="§5.3"
     ),
     Kind.REJECTION: Wording(
-        "{me} rejected the request of {other}",
+        "{me} rejected {other}'s request",
         "{me} {rejects|reject} the request",
         gives_reason=True,
     ),
@@ -104,7 +104,7 @@ WORDINGS = {
         "{me} took a snapshot up to {index:entry}", "{me} {takes|take} a snapshot"
     ),
     Kind.INSTALL: Wording(
-        "{me} installed the snapshot of {other}, which ends with the <committed> {index:entry}",
+        "{me} installed {other}'s snapshot, which covers the <committed> log up to {index:entry}",
         "{me} {installs|install} a snapshot",
     ),
     # Disks
@@ -112,10 +112,10 @@ WORDINGS = {
     Kind.SAVED_SNAPSHOT: Wording("{me} saved the snapshot"),
     Kind.SAVED_VOTE: Wording("{me} saved {its} <vote>{s}"),
     Kind.SAVED_TERM: Wording("{me} saved the new <term>"),
-    Kind.FINISHED_WRITE: Wording("{me} finished writing to {its} disk{s}"),
+    Kind.FINISHED_WRITE: Wording("{me} finished writing to disk"),
     # Responses: {me} has sent them to {other}, so that their senders can share a clause.
-    Kind.CONFIRMATION: Wording("{other} counted the confirmation{s} of {me} for {entries}"),
-    Kind.BACK_OFF: Wording("after the rejection{s} by {me}, {other} went back to {index:entry}"),
+    Kind.CONFIRMATION: Wording("{other} counted the acknowledgment{s} from {me} for {entries}"),
+    Kind.BACK_OFF: Wording("{me} said no, so {other} is retrying from {index:entry}"),
 }
 
 LABELS = {
@@ -172,15 +172,15 @@ LABELS_WITHOUT_ARROW = {
 """The words beside a tile, a “yes” or a “no” if the sender of the request has no lane."""
 
 MISSING_LABELS = {
-    Kind.WIN: "does not win",
+    Kind.WIN: "doesn't win",
     Kind.STEP_DOWN: "stays leader",
     Kind.DELETION: "deletes nothing",
-    Kind.COMMIT: "no commit",
+    Kind.COMMIT: "doesn't commit",
     Kind.ELECTION: "no election",
     Kind.VOTE: "no vote",
     Kind.APPEND: "appends nothing",
     Kind.COPY: "appends nothing",
-    Kind.KNOWN_COMMIT: "no commit",
+    Kind.KNOWN_COMMIT: "doesn't commit",
     Kind.LOST_VOTE: "keeps its vote",
     Kind.TERM: "keeps its term",
 }
@@ -191,22 +191,22 @@ UNSAVED_LABEL = "not saved"
 # These wordings replace the usual one in some events.
 UNCOUNTED_WIN = Wording("{me} became the <leader>[ of <term> {term}]")
 LATE_VOTE = Wording("", "{me} also {votes|vote} for {other}")
-REPEATED_APPEND = Wording("{me} appended {entries} again: the request was repeated")
+REPEATED_APPEND = Wording("{me} appended {entries} again because the request was a retry")
 NEW_MEMBERS = Wording(
     "{me} appended {index:entry}, which {members}",
-    "{me} {decides|decide} that the cluster consists of {members}",
+    "{me} {changes|change} the membership to {members}",
 )
-CATCH_UP = Wording("{me} appended missing entries")
-MAJORITY = Wording("{me} appended {entries}[, which thereby reached a <majority>]")
+CATCH_UP = Wording("{me} appended entries {it} had missed")
+MAJORITY = Wording("{me} appended {entries}[, so a <majority> now has {them}]")
 KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
 UNCOUNTED_COPY = Wording(
-    "{other} received the confirmation{s} of {me} for {entries}, but {me} {is not a voter|are not voters}"
+    "{other} received the acknowledgment{s} from {me} for {entries}, but {me} {isn't a voter|aren't voters}"
 )
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
-SKIPPED_REPEATS = Wording("{me} <committed> {entries}, but recognized {repeats} and skipped {them}")
+SKIPPED_REPEATS = Wording("{me} <committed> {entries} but detected {repeats} and skipped {them}")
 DOUBTFUL_COMMIT = Wording(
     "{me} marked {entries} as <committed>", "{me} {marks|mark} {entries} as <committed>"
 )
 LOST_REQUEST = Wording("the request{s} to {me} {was|were} lost")
-LOST_RESPONSE = Wording("the response{s} of {me} {was|were} lost")
-SAVED, SAVING, UNSAVED = "{me} saved ", "{me} {is|are} still saving ", "{me} did not save "
+LOST_RESPONSE = Wording("the response{s} from {me} {was|were} lost")
+SAVED, SAVING, UNSAVED = "{me} saved ", "{me} {is|are} still saving ", "{me} didn't save "

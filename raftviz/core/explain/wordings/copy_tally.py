@@ -61,31 +61,38 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
             quorum = f"{count.needed_text} {'server' if needed == [1] else 'servers'}"
         if self.is_old(index):
             template = (
-                "{name} {rule} commit {index:entry} by counting copies: it is[ from <term> {old}], not "
-                "{term}. First, {quorum} must confirm an entry of <term> {term}"
+                "{name} {rule} commit {index:entry} by counting copies because it's[ from <term> {old}], not "
+                "{term}. First, {quorum} must acknowledge an entry from <term> {term}"
             )
-            template += ", and {name} has none yet." if self.is_old(self.log.last_index) else "."
+            template += (
+                ", and {name} doesn't have one yet." if self.is_old(self.log.last_index) else "."
+            )
         elif len(copies) > 1:
-            template = "{name} knows of {count} old and {new} new members with {index:entry}, and {needs} {needed}."
+            template = (
+                "{name} knows that {count} of the old members and {new} of the new ones have {index:entry}, "
+                "and {needs} {needed}."
+            )
         elif copies[0]:
-            template = "{name} knows of {copies} of {index:entry}, and {needs} {needed}."
+            template = "{name} has counted {copies} of {index:entry}, and {needs} {needed}."
         else:
-            template = "{name} waits for the first copy of {index:entry}, and {needs} {needed}."
+            template = (
+                "{name} is waiting for the first copy of {index:entry}, and {needs} {needed}."
+            )
         stored = self.server.as_leader.match_index
         learners = {*count.members.members} - {*count.voters, self.leader}
         if not self.is_old(index) and any(stored.get(learner, 0) >= index for learner in learners):
-            template += " Learners do not count."
+            template += " Learners don't count."
         return say(
             template,
             name=naming.mention(self.leader),
             index=index,
-            rule="must not" if self.has_bug else "cannot",
+            rule="must not" if self.has_bug else "can't",
             old=self.log.term_at(index),
             term=self.server.current_term,
             count=copies[0],
             new=copies[-1],
             copies=counted(copies[0], "copy"),
-            needs="needs" if is_exact else "correct Raft needs",
+            needs="it needs" if is_exact else "correct Raft needs",
             quorum=quorum,
             needed=" and ".join(map(str, needed)),
         )
@@ -114,8 +121,8 @@ def tally_of(moment: Moment, committed: Committed, leader: Host) -> CopyTally | 
 def unknown_commit_words(leader: Text, index: int, term: int) -> Phrase:
     """Say that a leader does not know of the commit of an entry from an earlier term."""
     return say(
-        "{server} cannot tell yet that {index:entry} is <committed>[, because this entry is from the "
-        "earlier <term> {term}].",
+        "{server} can't tell yet that {index:entry} is <committed>[ because that entry is from an earlier "
+        "<term> ({term})].",
         server=leader,
         index=index,
         term=term,

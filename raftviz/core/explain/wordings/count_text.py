@@ -64,7 +64,7 @@ def split_vote_words(change: Change, moment: Moment) -> Phrase:
     """Say how many votes each candidate had. While the result is open, only name the candidates."""
     votes = split_votes(moment.history, moment.branch, change.number + 1)
     if not is_split_for_good(change, moment):
-        return say("{who} competed for the <votes>.", who=moment.naming.mentions(votes))
+        return say("{who} competed for <votes>.", who=moment.naming.mentions(votes))
     counts = joined(
         ", ",
         (
@@ -97,11 +97,11 @@ def voters_words(change: Change, moment: Moment) -> Phrase:
     template = "It got {votes}."
     if concludes(moment) and count.is_reached:
         if count.needs_majority:
-            template = "It got {votes}, a majority."
+            template = "It got {votes}, which is a majority."
         elif count.is_plain:
-            template = "It got {votes}, and needed {needed}."
+            template = "It got {votes} and needed {needed}."
     if change.server.id not in count.voters:
-        template += " Its own <vote> does not count."
+        template += " Its own <vote> doesn't count."
     votes = _votes_of(moment, {*count.agreed})
     return paragraph(
         say(template, votes=votes, needed=count.needed_text), late_votes(change, moment)
@@ -119,12 +119,12 @@ def late_votes(change: Change, moment: Moment) -> Phrase:
         if host.id in awaited and not host.unknown
     }
     return (
-        say("It did not wait for {votes}.", votes=_votes_of(moment, late)) if late else NOTHING_SAID
+        say("It didn't wait for {votes}.", votes=_votes_of(moment, late)) if late else NOTHING_SAID
     )
 
 
 def _votes_of(moment: Moment, voters: set[int]) -> Phrase:
-    template = "the <vote> of {voters}" if len(voters) == 1 else "the <votes> of {voters}"
+    template = "{voters}'s <vote>" if len(voters) == 1 else "<votes> from {voters}"
     return say(template, voters=moment.naming.mentions(voters))
 
 
@@ -140,7 +140,7 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     last = change.entries[-1]
     servers = holders(last, moment, moment.count)
     # The sentence stays below the stage while further copies arrive.
-    template = "By then, {servers} had"
+    template = "At that point, {servers} had"
     template += " the last one" if change.entries[1:] else " it"
     # A leader can send entries while it still writes them (dissertation §10.2.1).
     is_saving = concludes(moment) and saving_words(change, moment, change.source) == SAVING
@@ -152,10 +152,10 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     is_known = not (hides_rules(moment) or has_own_rule(moment, count.what))
     if concludes(moment) and is_counted and is_known:
         if kind is MilestoneKind.FIRST_COPY:
-            template += " A <commit> needs {needed}"
+            template += " A <commit> takes {needed}"
             template += ", not counting {uncounted}." if count.uncounted else "."
         elif kind is MilestoneKind.MAJORITY and isinstance(change.server.role, Follower):
-            template += " The <leader> knows only of confirmed copies."
+            template += " The <leader> only knows about acknowledged copies."
     return say(
         template,
         servers=moment.naming.mentions(servers),
@@ -202,7 +202,7 @@ def loss_words(change: Change, moment: Moment) -> Phrase:
         return NOTHING_SAID
     if is_uncounted_copy(first, change, moment):
         template = "The old {index:entry} was <committed> without this copy[, in a later <term>]"
-        template += ", and stays committed." if guarantees_hold(moment) else "."
+        template += ", and it stays committed." if guarantees_hold(moment) else "."
         return say(template, index=first.index)
     if moment.branch.committed(number).event_of(first.index, first.term) is not None:
         return say(COMMITTED_LOSS, first=entries_words([first]))
@@ -210,7 +210,7 @@ def loss_words(change: Change, moment: Moment) -> Phrase:
     template = "The old entries were" if later else "The old entry was"
     template += " never <committed>"
     if had.is_reached and had.agreed[1:]:
-        template += ", although {count} {noun} had " + ("the first one" if later else "it")
+        template += ", even though {count} {noun} had " + ("the first one" if later else "it")
     noun = "voters" if had.uncounted else "servers"
     return say(template + ".", count=len(had.agreed), noun=noun)
 
@@ -252,8 +252,9 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
     elif because.form != "usual" or has_secret_bug(_after(change, moment)):
         template = row.cases["doubted"]
     else:
-        template = f"{row.cause} {row.cases['joint']}" if count.members.outgoing else row.cause
-        template += "" if change.entries == last else " for {last}"
+        template = row.cases["joint"] if count.members.outgoing else row.cause
+        if change.entries != last:
+            template = template.removesuffix("it") + "{last}"
     is_ambiguous = (
         sum(entry.text == last[0].text for entry in {*change.entries, *last}) > 1 if last else True
     )
@@ -276,5 +277,5 @@ def commit_rule(change: Change, moment: Moment) -> Phrase:
     template = words_for(why.LEADER_COMMITS).cases["own_term"]
     template += ", so it is safe." if guarantees_hold(moment) else "."
     if change.entries[0].index < change.value:
-        template += " This commits the entries before it, too."
+        template += " That commits the entries before it too."
     return say(template, term=change.term)

@@ -38,7 +38,7 @@ def distinct_entries_words(
     namesakes = [other for other in others if other.text in commands and other not in few]
     if len(bookings) == len(entries) > 1 and not namesakes:
         names = (_naming(for_display(name), entry) for name, entry in bookings.items())
-        return say("the bookings of {passengers}", passengers=enumerated(names))
+        return say("the bookings for {passengers}", passengers=enumerated(names))
     is_ambiguous = len({*commands}) < len(commands) + len(namesakes)
     if len(entries) > MOST_NAMED and (is_ambiguous or not bookings):
         first, last = entries[0].index, entries[-1].index
@@ -61,9 +61,9 @@ def _naming(words: str, entry: Entry) -> Phrase:
 
 def _distinct_words(entry: Entry, term: int) -> str:
     if entry.configuration:
-        return f"the change of members (#{entry.index})"
+        return f"the membership change (#{entry.index})"
     is_old_no_op = entry.command is None and entry.term < term
-    return f"the no-op #{entry.index}" if is_old_no_op else _entry_words(entry)
+    return f"the no-op (#{entry.index})" if is_old_no_op else _entry_words(entry)
 
 
 def _entry_words(entry: Entry) -> str:

@@ -159,7 +159,7 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
     match event:
         case Delivered(flight=flight, waits=True):
             words = capitalized(flight_words(flight, naming))
-            return about(flight.target, "{flight} waits, because {me} is paused.", flight=words)
+            return about(flight.target, "{flight} is waiting because {me} is paused.", flight=words)
         case Delivered(flight=flight):
             received = about_message(_received_words(flight, naming), flight.id)
             return about(flight.target, "{me} received {received}.", received=received)
@@ -169,21 +169,19 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
         case TimedOut(server=server):
             return about(server, "{me}'s {timer} expired.", timer=timer_words(record.before))
         case Wrote(server=server, failed=failed):
-            did = "failed to write" if failed else "finished a write"
-            return about(server, "{me} {did} to its disk.", did=did)
+            did = "couldn't write" if failed else "finished writing"
+            return about(server, "{me} {did} to disk.", did=did)
         case Applied(server=server):
-            return about(server, "The state machine of {me} was ready for <committed> entries.")
+            return about(server, "{me}'s state machine was ready for <committed> entries.")
         case Woke(address=address) if address > 0:
             return about(
                 address,
-                "The time in which {me} collects commands for one AppendEntries request has ended.",
+                "{me} is done waiting for more commands to batch into one AppendEntries request.",
             )
         case Woke(address=client):
             return about(client, _client_timer_template(record.before))
         case UnexplainedChange(address=address, text=text):
-            return about(
-                address, "{me}: {text}.", text=text or "the recording contains a new state"
-            )
+            return about(address, "{me}: {text}.", text=text or "the recording shows a new state")
         case ActionPerformed():
             return act_sentence(event, record.part, naming=naming)
         case _:
@@ -203,11 +201,11 @@ def _received_words(flight: Flight, naming: Naming) -> Text:
     match flight.message:
         case messages.PreVoteRequest(term=term) if "term" not in flight.unknown:
             return tell(
-                "a pre-<vote> request: {source} asks whether {target} would vote for {source}[ in <term> {term}]",
+                "a pre-<vote> request: {source} is asking if {target} would vote for it[ in <term> {term}]",
                 term=term,
             )
         case messages.PreVoteResponse(vote_granted=granted) if "vote_granted" not in flight.unknown:
-            would = "would" if granted else "would not"
+            would = "would" if granted else "wouldn't"
             return tell("a pre-<vote> response: {source} {would} vote for {target}", would=would)
     if _is_own_booking(flight, naming):
         return message_description(flight.message)
@@ -229,7 +227,7 @@ def timer_words(before: object) -> Text:
 
 def _client_timer_template(before: object) -> str:
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
-        return "The <timer> of {me} expired."  # A recording does not say which timer expired.
+        return "{me}'s <timer> expired."  # A recording does not say which timer expired.
     if before.wake_us <= before.next_us:
         return "{me}'s retry <timer> expired."
     return "{me}'s <timer> for the next command expired."

@@ -185,7 +185,7 @@ def _other_words(moment: Moment, flight: Flight) -> MessageWords:
         and "last_included_index" not in flight.unknown
     ):
         is_whole = "done" in flight.unknown or (message.done and not message.offset)
-        text = f"snapshot to #{message.last_included_index}{'' if is_whole else ', a part'}"
+        text = f"snapshot to #{message.last_included_index}{'' if is_whole else ' (part)'}"
         return MessageWords(text, "snapshot")
     if isinstance(message, raft.InstallSnapshotResponse) and not flight.unknown:
         if _answers_stale_term(moment, flight):
@@ -204,7 +204,7 @@ _PLAIN: dict[type, MessageWords] = {
     raft.PreVoteRequest: MessageWords("would you vote?", "pre-vote?"),
     raft.PreVoteResponse: MessageWords("yes, I would", "would"),
     raft.TimeoutNowRequest: MessageWords("start an election", "time out"),
-    raft.ReadIndexRequest: MessageWords("what is committed?", "read index?"),
+    raft.ReadIndexRequest: MessageWords("what's committed?", "read index?"),
     raft.ReadIndexResponse: MessageWords("read index", "read index"),
     raft.InstallSnapshotRequest: MessageWords("snapshot", "snapshot"),
     raft.InstallSnapshotResponse: MessageWords("snapshot response", "response", is_uncertain=True),
@@ -269,7 +269,7 @@ def _plain_refusal(message: raft.Message) -> MessageWords:
 
 def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     plain, term = _plain_refusal(flight.message), raft.term_of(flight.message)
-    by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
+    by_term = MessageWords(f"no: I'm in term {term}", f"term {term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.hides_explanations else _decision(moment, flight)
     for because in decision.because if decision else ():
         row = words_about(because)
@@ -278,7 +278,7 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
             values = {**because.values}
             if isinstance(vote := values.get("voted_for"), int):
                 is_own = vote == values.get("me")
-                values["voted_for"] = "for itself" if is_own else _short(moment.naming.name(vote))
+                values["voted_for"] = "itself" if is_own else _short(moment.naming.name(vote))
             try:
                 text, *more = (line.format_map(values) for line in templates.splitlines())
             except KeyError:  # A recording can name a reason without its values.

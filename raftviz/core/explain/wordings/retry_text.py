@@ -28,7 +28,9 @@ def client_retry_sentence(move: PlayedMove) -> Text:
         client.operation.asked if isinstance(client, Client) and client.operation else 0
         for client in clients
     )
-    template = "{me} got no result, and asked {first}" + (" again." if first == earlier else ".")
+    template = "{me} didn't get a result, so it tried {first}" + (
+        " again." if first == earlier else "."
+    )
     if last != first:
         template += " {me} was redirected to {last}."
     name = move.end.naming.mention

@@ -35,7 +35,7 @@ def sent_clauses(moment: Moment) -> Iterator[EventClause]:
             resend = Change(Kind.RESEND, moment.count - 1, record, (record.part,))
             yield attrs.evolve(retry_clause(flight, moment), changes=(resend,))
         elif isinstance(request, InstallSnapshotRequest):
-            template = "{sender} sent {me} its snapshot, which has replaced the needed entries"
+            template = "{sender} no longer had the entries {me} needed, so it sent its snapshot"
             yield _sent(template, flight, moment)
         elif request.entries:
             yield _sent("{sender} sent {entries} to {me}", flight, moment)
@@ -52,13 +52,13 @@ def retry_clause(flight: Flight, moment: Moment) -> EventClause:
     """Return the clause for a request that repeats an earlier one."""
     match flight.message:
         case AppendEntriesRequest(entries=()):
-            template = "{sender} sent its next <heartbeat> to {me}, as it does at regular intervals"
+            template = "{sender} sent its next regular <heartbeat> to {me}"
         case AppendEntriesRequest():
-            template = "{sender} had no confirmation from {me}, so it sent {entries} again"
+            template = "{sender} had no acknowledgment from {me}, so it sent {entries} again"
         case InstallSnapshotRequest():
-            template = "{sender} had no confirmation from {me}, so it sent its snapshot again"
+            template = "{sender} had no acknowledgment from {me}, so it sent its snapshot again"
         case _:
-            template = "{sender} had no response from {me}, so it sent its <vote> request again"
+            template = "{sender} hadn't heard back from {me}, so it sent its <vote> request again"
     return _sent(template, flight, moment)
 
 
@@ -72,7 +72,7 @@ def announced_commit(flight: Flight, moment: Moment) -> EventClause | None:
     is_new = matches and request.term >= follower.current_term and index > follower.commit_index
     if not (is_new and moment.secrecy.shows("commits")):
         return None
-    template = "{sender} sent <heartbeats>, which tell {me} that {index:entry} is <committed>"
+    template = "{sender} sent <heartbeats> telling {me} that {index:entry} is <committed>"
     return _sent(template, flight, moment, index=index)
 
 

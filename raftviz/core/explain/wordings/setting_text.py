@@ -83,5 +83,5 @@ def _link_differences(moment: Moment, server: int) -> Iterator[SettingDifference
         yield SettingDifference("latency_us", f"latency {mine}", words)
     if own.loss != usual.loss:
         mine, other = map(speed_words, (own.loss, usual.loss))
-        words = f"its links lose {mine} of the messages instead of {other}"
+        words = f"its links lose {mine} of messages instead of {other}"
         yield SettingDifference("loss", f"loss {mine}", words)

@@ -23,10 +23,14 @@ def seen_server_text(moment: Moment, number: int) -> str:
         word = role_in_cluster(server, moment.history.settings.configuration)
         lines = [f"{name} (you), {word}, term {server.current_term}"]
         if moment.secrecy.shows_votes:
-            vote = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "not voted"
-            lines.append(f"You have {vote} in this term.")
+            vote = (
+                f"voted for {naming.name(server.voted_for)}"
+                if server.voted_for
+                else "haven't voted"
+            )
+            lines.append(f"You {vote} in this term.")
             lines += [
-                f"You have the {what.value}s of {naming.names(count.agreed)}."
+                f"You have {what.value}s from {naming.names(count.agreed)}."
                 for what, count in counts_at(moment, host).items()
                 if votes_of(server) and count.agreed
             ]
@@ -37,10 +41,10 @@ def seen_server_text(moment: Moment, number: int) -> str:
         return "\n".join(lines)
     lines = []
     if "current_term" not in host.unknown:
-        lines.append(f"Its message has term {server.current_term}.")
+        lines.append(f"Its message is from term {server.current_term}.")
     if has_confirmed(host):
-        lines.append(f"It has confirmed your log up to entry {server.log.last_index}.")
-    return "\n".join((name, *(lines or ["You do not know its state."])))
+        lines.append(f"It has acknowledged your log up to entry {server.log.last_index}.")
+    return "\n".join((name, *(lines or ["You don't know its state."])))
 
 
 def seen_entry_text(moment: Moment, number: int, index: int) -> str:
@@ -50,12 +54,12 @@ def seen_entry_text(moment: Moment, number: int, index: int) -> str:
     if index > log.last_index:
         coming = entries_of(flight.message) if flight and not host.unknown else ()
         terms = [entry.term for entry in coming if entry.index == index]
-        return f"The request brings entry {index}, term {terms[0]}." if terms else ""
+        return f"The request carries entry {index} from term {terms[0]}." if terms else ""
     if not host.unknown or index <= log.snapshot_index or log[index].command is UNKNOWN_COMMAND:
         return ""
     command = log[index].command
     if command is LAST or command is PREVIOUS:
-        return f"The request names it as the {'last' if command is LAST else 'previous'} entry."
+        return f"The request says this is the {'last' if command is LAST else 'previous'} entry."
     if has_confirmed(host):
-        return f"{moment.naming.name(number)} has confirmed this entry."
+        return f"{moment.naming.name(number)} has acknowledged this entry."
     return "The request contains this entry."

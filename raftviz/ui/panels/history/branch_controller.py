@@ -35,11 +35,11 @@ _LISTED = 20
 """The maximum number of bookmarks in a menu. *History* has no such limit."""
 
 ONLY_IN_SIMULATIONS = (
-    "Only simulations can have several branches. Real clusters and recordings cannot."
+    "Only simulations can have more than one branch. Real clusters and recordings can't."
 )
-ONLY_BRANCH = "You cannot delete the only branch."
-NO_NEXT_BOOKMARK = "There is no later bookmark on this branch."
-NO_PREVIOUS_BOOKMARK = "There is no earlier bookmark on this branch."
+ONLY_BRANCH = "You can't delete the only branch."
+NO_NEXT_BOOKMARK = "There are no later bookmarks on this branch."
+NO_PREVIOUS_BOOKMARK = "There are no earlier bookmarks on this branch."
 
 
 class BranchController(QObject):
@@ -83,7 +83,7 @@ class BranchController(QObject):
         """
         if branch is not self._here:
             self._controller.switch(branch)
-            self._controller.show_status(f"Current branch: “{self._title(branch)}”.")
+            self._controller.show_status(f"Switched to the branch “{self._title(branch)}”.")
 
     def look_further(self, step: int) -> None:
         """Show the next branch in the tree if ``step`` is 1, or the previous branch if it is -1."""
@@ -135,8 +135,8 @@ class BranchController(QObject):
         delete = partial(edits.delete_branch, session, branch, self._title(branch))
         dialog = ConfirmDialog(
             f"Delete the branch “{self._title(branch)}”?",
-            f"This deletes the branch and its {counted(len(branch) - branch.fork, 'event')}. "
-            "Branches that you created from this branch are kept. You can undo this.",
+            f"This deletes the branch and its {counted(len(branch) - branch.fork, 'event')}. Any branches you "
+            "created from it will stay. You can undo this.",
             [
                 ("confirm", "Delete", lambda: self._controller.edit(delete)),
                 ("cancel", "Cancel", lambda: None),
@@ -183,9 +183,7 @@ class BranchController(QObject):
         gone = bookmark or edits.bookmark_at_cursor(session)
         if gone is not None:
             self._controller.edit(lambda: edits.delete_bookmark(session, gone))
-            self._controller.show_status(
-                f"The bookmark “{gone.name}” was deleted. You can undo this."
-            )
+            self._controller.show_status(f"Deleted the bookmark “{gone.name}”. You can undo this.")
 
     def go_to(self, bookmark: Bookmark) -> None:
         """Go to the time of a bookmark.
@@ -216,11 +214,11 @@ class BranchController(QObject):
         """Yield the entries of a branch's context menu, such as *Rename* and *Delete*."""
         yield self._action(
             "compare-with",
-            "Compare with the current branch",
+            "Compare with current branch",
             lambda: self.compare_with(branch),
             can=branch is not self._here,
         )
-        yield self._action("describe", "Rename, or add a note…", lambda: self.describe(branch))
+        yield self._action("describe", "Rename or add a note…", lambda: self.describe(branch))
         several = len(self._session.history.visible) > 1
         yield self._action("delete", "Delete…", lambda: self.delete(branch), can=several)
 
@@ -237,18 +235,18 @@ class BranchController(QObject):
                 yield self.submenu(literal(bookmark.name), self.bookmark_actions([bookmark]))
             return
         for bookmark in bookmarks:
-            yield self._action("go-to", "Go to the bookmark", partial(self.go_to, bookmark))
+            yield self._action("go-to", "Go to bookmark", partial(self.go_to, bookmark))
             yield self._action("change", "Edit…", partial(self.change_bookmark, bookmark))
             yield self._action("delete", "Delete", partial(self.delete_bookmark, bookmark))
 
     def instant_actions(self, go: Callable[[], object]) -> Iterator[QAction]:
-        """Yield the menu entries for a time, such as *New branch at this time*.
+        """Yield the menu entries for a time, such as *New branch from here*.
 
         ``go`` is a function that moves to this time.
         """
         yield self._action("go-here", "Go to this time", go)
-        yield self._branch_action("branch-here", "New branch at this time", go)
-        yield self._action("bookmark-here", "Add a bookmark at this time…", go, self.bookmark)
+        yield self._branch_action("branch-here", "New branch from here", go)
+        yield self._action("bookmark-here", "Add bookmark here…", go, self.bookmark)
 
     def _branch_action(self, id_: str, words: str, go: Callable[[], object]) -> QAction:
         """Return a menu entry that calls ``go`` to move to another time, and creates a branch there."""
@@ -258,8 +256,8 @@ class BranchController(QObject):
     def sending_actions(self, flight_id: int) -> Iterator[QAction]:
         """Yield menu entries for the time when a message was sent, such as *New branch*."""
         go = partial(self._controller.seek_event, flight_id // FLIGHTS_PER_EVENT)
-        yield self._action("go-to-sending", "Go to the time when the message was sent", go)
-        words = "New branch at the time when the message was sent"
+        yield self._action("go-to-sending", "Go to when this message was sent", go)
+        words = "New branch from when this message was sent"
         yield self._branch_action("branch-at-sending", words, go)
 
     def submenu(self, title: str, actions: Iterable[QAction]) -> QAction:
@@ -347,7 +345,7 @@ class NameAndNoteDialog(ScrollingDialog):
         self.name.selectAll()
         self.note = QPlainTextEdit(label.note)
         self.note.setTabChangesFocus(True)
-        self.note.setPlaceholderText("Optional. Slides and shared pages leave it out.")
+        self.note.setPlaceholderText("Optional. It won't appear on slides or shared pages.")
         self.note.setFixedHeight(self.fontMetrics().lineSpacing() * 6)
         fields: dict[str, QWidget] = {"Name": self.name, "Note": self.note}
         self.color: ComboBox | None = None

@@ -148,7 +148,8 @@ class HistoryList(QListWidget):
         self.setAccessibleName("History")
         self.setAccessibleDescription(
             native_keys(
-                "Press Enter to go to a line, and again to ask why it happened. Shift+Enter unfolds or compares."
+                "Press Enter to go to a line, and press it again to ask why it happened. Press Shift+Enter to "
+                "expand or compare."
             )
         )
         self.setStyleSheet("QListView { border: none; outline: none; }")

@@ -34,9 +34,9 @@ from raftviz.ui.panels.history.rows import (
 )
 from raftviz.ui.stage.caption.widget import CaptionWidget
 
-EMPTY = "Nothing has happened yet. Press Space to play. Elections, writes and failures then appear here."
+EMPTY = "Nothing has happened yet. Press Space to play, and elections, writes, and failures will appear here."
 
-READING = "Reading the events…"
+READING = "Reading events…"
 
 
 class HistoryView(View):

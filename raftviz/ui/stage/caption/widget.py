@@ -101,7 +101,7 @@ class CaptionWidget(QFrame):
             words.word_wanted.connect(self.word_wanted)
         self._why = text_label("Why?", tone="accent", wraps=False)
         self.steps = DecisionLine()
-        self.steps.setToolTip("Show the rule and all steps of this decision")
+        self.steps.setToolTip("Show the rule and each step of this decision")
         self.hint = text_label(tone="accent")
         for part in (self.headline, self.rest, self.steps, self.hint):
             part.setParent(self)
@@ -109,7 +109,7 @@ class CaptionWidget(QFrame):
         self.age = text_label(tone="muted", wraps=False)
         """Says how old the event is. Its width is fixed, so that the sentence never wraps again for it."""
         # Without a fixed name, the label would send an event to screen readers in each frame.
-        self.age.setAccessibleName("Age of the event")
+        self.age.setAccessibleName("Time since the event")
         for label in (self._why, self.age):
             label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self._links = column_layout(None, None, self._why, self.age, None, margins=0, spacing=0)
@@ -344,7 +344,7 @@ class CaptionWidget(QFrame):
         what = (
             "Show the two events that contradict each other"
             if is_violation
-            else "Show the causes and the effects of this event"
+            else "Show this event's causes and effects"
         )
         self.setToolTip(f"{what}   {key}")
         set_style_property(self, "broken", is_violation)

@@ -66,7 +66,7 @@ def _note(state: StageState, answer: VoteAnswer, case: str = "") -> str:
     return row.cases.get(case, row.note).format(
         other=name(answer.request.candidate_id),
         term=answer.request.term,
-        voted_for="for itself" if vote == answer.voter.id else name(vote),
+        voted_for="itself" if vote == answer.voter.id else name(vote),
         leader=name(answer.voter.leader_id),
     )
 
