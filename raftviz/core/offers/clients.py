@@ -14,7 +14,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.members import members_at
 from raftviz.raft.server import Leader, Server
 
-NO_RUNNING_SERVER = "no server is running"
+NO_RUNNING_SERVER = "no servers are running"
 
 
 def leader_write_offer(moment: Moment, command: str) -> Offer:
@@ -81,7 +81,7 @@ def read_offer(moment: Moment, server: int) -> Offer:
         names,
         server,
         command,
-        "" if has_reads(moment) else "this state machine has no reads",
+        "" if has_reads(moment) else "this state machine doesn't support reads",
     )
 
 
@@ -101,7 +101,7 @@ def _request(
     hosts, secrecy = moment.state.hosts, moment.secrecy
     host = hosts[server]
     if moment.history.is_live and host is not leader_of(hosts):
-        obstacle = "the clients of a real cluster find the leader themselves"
+        obstacle = "in a real cluster, clients find the leader on their own"
     # Such a lesson could not explain why a follower rejects the request.
     needs_leader = secrecy.precedes_raft and secrecy.shows("other_servers")
     has_button = host.is_up and (isinstance(host.server.role, Leader) or not needs_leader)
@@ -120,19 +120,19 @@ def client_offers(moment: Moment, client: int) -> Iterator[Offer]:
     known = moment.state.clients.get(client)
     # “Send now” would let a waiting client search for the leader from then on.
     waits = moment.is_free_play and known and known.operation and known.operation.waits
-    names = "wake", "Send now", f"Let {moment.naming.name(client)} send now"
+    names = "wake", "Send now", f"Have {moment.naming.name(client)} send now"
     has_button = not (moment.network.is_whiteboard or waits)
     yield offer_of(moment, names, acts.Wake(-client), has_button=has_button)
     if moment.is_free_play:
         choices = partial(repetitions, moment, client)
-        yield group_of("ask-server", "Ask a server", choices, has_button=False)
+        yield group_of("ask-server", "Retry with", choices, has_button=False)
 
 
 def ask_again_offer(moment: Moment, client: int) -> Offer:
     """Return the repetition of a request. In free play it goes to the leader, and elsewhere the user chooses."""
     if not moment.is_free_play:
-        return group_of("ask-again", "Ask again", partial(repetitions, moment, client))
-    names = "ask-again", "Ask again", f"Let {moment.naming.name(client)} ask again at"
+        return group_of("ask-again", "Retry", partial(repetitions, moment, client))
+    names = "ask-again", "Retry", f"Have {moment.naming.name(client)} retry with"
     return _at_leader(moment, names, partial(acts.Wake, -client))
 
 
@@ -146,7 +146,7 @@ def repetition(moment: Moment, client: int, server: int) -> Offer:
     """Return the offer to let a waiting client ask a server again."""
     host, secrecy, name = moment.state.hosts[server], moment.secrecy, moment.naming.name
     shows_role = secrecy.shows("roles") and server not in secrecy.unmarked_servers
-    label = title = f"{name(client)} asks {name(server)}"
+    label = title = f"{name(client)} retries with {name(server)}"
     if not host.is_up:
         title += f" ({host.status_word})"
     elif shows_role and host.server.leader_id == server:

@@ -30,22 +30,22 @@ from raftviz.raft.server import Leader
 _WORDS: dict[type[acts.ServerAction], tuple[str, str, str]] = {
     acts.Crash: ("crash", "Crash", "Crash {}"),
     acts.Restart: ("restart", "Restart", "Restart {}"),
-    acts.Timeout: ("timeout", "Time out", "Time out {} now"),
+    acts.Timeout: ("timeout", "Time out", "Make {} time out now"),
     acts.Pause: ("pause-server", "Pause", "Pause {}"),
     acts.Resume: ("resume-server", "Resume", "Resume {}"),
     acts.Compact: ("compact", "Snapshot", "Take a snapshot on {}"),
-    acts.Wipe: ("wipe", "Wipe", "Wipe the disk of {}"),
-    acts.Damage: ("damage", "Damage", "Damage the disk of {}"),
+    acts.Wipe: ("wipe", "Wipe", "Wipe {}'s disk"),
+    acts.Damage: ("damage", "Damage", "Damage {}'s disk"),
     acts.Tear: ("tear", "Crash during a write", "Crash {} during a write"),
-    acts.FillDisk: ("fill-disk", "Fill", "Fill the disk of {}"),
-    acts.FreeDisk: ("fill-disk", "Free", "Free the disk of {}"),
-    acts.FailWrite: ("fail-write", "Fail a write", "Make the next write of {} fail"),
-    acts.FailApply: ("fail-apply", "Fail a command", "Make the next command of {} fail"),
-    acts.Backup: ("backup", "Back up", "Back up the disk of {}"),
-    acts.RestoreBackup: ("restore-backup", "Restore", "Restore the backup of {}"),
-    acts.FinishWrite: ("finish-write", "Finish the write", "Finish the write of {}"),
-    acts.SendBatch: ("send-batch", "Send the batch", "Send the batch of {}"),
-    acts.FinishApply: ("finish-apply", "Apply now", "Let {} apply now"),
+    acts.FillDisk: ("fill-disk", "Fill", "Fill {}'s disk"),
+    acts.FreeDisk: ("fill-disk", "Free", "Free up {}'s disk"),
+    acts.FailWrite: ("fail-write", "Fail a write", "Make {}'s next write fail"),
+    acts.FailApply: ("fail-apply", "Fail a command", "Make {}'s next command fail"),
+    acts.Backup: ("backup", "Back up", "Back up {}'s disk"),
+    acts.RestoreBackup: ("restore-backup", "Restore", "Restore {}'s backup"),
+    acts.FinishWrite: ("finish-write", "Finish the write", "Finish {}'s write"),
+    acts.SendBatch: ("send-batch", "Send the batch", "Send {}'s batch"),
+    acts.FinishApply: ("finish-apply", "Apply now", "Have {} apply now"),
 }
 """The id, the label and the title of each action that needs only a server."""
 
@@ -137,7 +137,13 @@ def _exchange_offers(moment: Moment, server: int) -> Iterator[Offer]:
         yield _mishaps(moment, server)
     else:
         for id_, title in (send, _RECEIVE, _MISHAPS):
-            yield Offer(id_, f"{title}…", title, "only the whiteboard has moves", has_button=False)
+            yield Offer(
+                id_,
+                f"{title}…",
+                title,
+                "moves are only available on the whiteboard",
+                has_button=False,
+            )
 
 
 def timer_offer(moment: Moment, server: int) -> Offer:
@@ -154,7 +160,7 @@ def timer_offer(moment: Moment, server: int) -> Offer:
     if state.network.is_whiteboard:
         return moves.move_offer(moment, "timeout", "Time out", acts.Elect(server))
     if is_leader and has_roles:
-        names = "timeout", "Heartbeat", f"Send the heartbeats of {moment.naming.name(server)}"
+        names = "timeout", "Heartbeat", f"Have {moment.naming.name(server)} send heartbeats"
         return offer_of(
             moment, names, acts.Timeout(server), has_button=secrecy.shows_heartbeat_button
         )
@@ -180,7 +186,7 @@ def _mishaps(moment: Moment, server: int) -> Offer:
     )
     actions = [offer.action for offer in possible(offers)]
     can_fail = any(any(failing_moves(action, moment)) for action in actions)
-    obstacle = "" if can_fail else "this server can neither send nor receive a request now"
+    obstacle = "" if can_fail else "this server can't send or receive a request right now"
     id_, title = _MISHAPS
     return Offer(id_, f"{title}…", title, obstacle, None, partial(mishap_offers, moment, actions))
 

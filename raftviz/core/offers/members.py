@@ -18,7 +18,7 @@ def membership_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     voters, has_button = wanted_voters_at(moment), not moment.secrecy.precedes_terms
     through = acting_leader_words(moment)
     names = "add-member", "Add", f"Add {name} to the cluster{through}"
-    obstacle = f"{name} already has a vote" if server in voters else ""
+    obstacle = f"{name} is already a voter" if server in voters else ""
     adding = offer_of(
         moment, names, acts.ChangeMembers((*voters, server)), obstacle, has_button=has_button
     )
@@ -27,7 +27,7 @@ def membership_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     )
     if server in members.permanent and server not in members.promoted:
         removal = acts.SetLearners(tuple(other for other in members.permanent if other != server))
-    obstacle = "" if server in members.members else f"{name} is not a member"
+    obstacle = "" if server in members.members else f"{name} isn't a member"
     if members.voters == (server,):
         obstacle = f"{name} is the only voter"
     names = "remove-member", "Remove", f"Remove {name} from the cluster{through}"
@@ -41,7 +41,7 @@ def acting_leader_words(moment: Moment) -> str:
     leaders = sum(host.is_up and isinstance(host.server.role, Leader) for host in hosts)
     if leaders < 2 or not moment.secrecy.shows("roles"):
         return ""
-    return f" through {moment.naming.name(asked_leader(moment.state, None).id)}"
+    return f" via {moment.naming.name(asked_leader(moment.state, None).id)}"
 
 
 def leaders_changes(moment: Moment, leader: int) -> Iterator[Offer]:
@@ -50,7 +50,7 @@ def leaders_changes(moment: Moment, leader: int) -> Iterator[Offer]:
     voters = {*members_of([moment.state.hosts[leader]], initial).configuration.voters}
     for server in moment.servers:
         verb = "remove" if server in voters else "add"
-        names = f"{verb}-member", verb.capitalize(), f"Let {name(leader)} {verb} {name(server)}"
+        names = f"{verb}-member", verb.capitalize(), f"Have {name(leader)} {verb} {name(server)}"
         if changed := tuple(sorted(voters ^ {server})):
             yield offer_of(moment, names, acts.ChangeMembers(changed, leader))
 
@@ -58,7 +58,7 @@ def leaders_changes(moment: Moment, leader: int) -> Iterator[Offer]:
 def member_offers(moment: Moment, server: int) -> Iterator[Offer]:
     """Yield the other changes of the members."""
     name, members = moment.naming.name(server), members_at(moment).configuration
-    obstacle = "" if members.has_vote(server) else f"{name} has no vote"
+    obstacle = "" if members.has_vote(server) else f"{name} isn't a voter"
     yield offer_of(
         moment,
         ("transfer", "Make leader", f"Make {name} the leader"),
@@ -77,11 +77,11 @@ def growth_offer(moment: Moment) -> Offer:
     spare, members = _spare_server(moment), members_at(moment).configuration
     server, obstacle = spare or len(moment.servers) + 1, ""
     if members.joining:
-        obstacle = f"the leader must first copy its log to {moment.naming.names(members.joining)}"
+        obstacle = f"the leader has to copy its log to {moment.naming.names(members.joining)} first"
     elif members.outgoing:
-        obstacle = "another change of the members is under way"
+        obstacle = "another membership change is in progress"
     elif not spare and moment.staging.is_lesson and server > moment.history.planned_servers:
-        obstacle = "the cluster of this lesson has no spare server"
+        obstacle = "this lesson doesn't have a spare server"
     elif not spare:
         obstacle = moment.permissions.obstacle(
             acts.CreateServer.word

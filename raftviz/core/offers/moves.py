@@ -44,7 +44,7 @@ def all_votes_offer(moment: Moment, candidate: int) -> Offer:
     voters = unasked_voters(moment, election_at(moment, candidate, term))
     label = f"Ask all to vote for {moment.naming.name(candidate)}"
     offer = move_offer(moment, "reach-all", label, acts.ReachVoters(candidate, voters))
-    return offer if voters else attrs.evolve(offer, obstacle="no voter is left to ask")
+    return offer if voters else attrs.evolve(offer, obstacle="there are no voters left to ask")
 
 
 def unasked_voters(moment: Moment, election: ShownElection) -> tuple[int, ...]:
@@ -84,7 +84,10 @@ def all_copies_offer(moment: Moment, leader: int) -> Offer:
     move = whole_copy(state, leader, followers)
     if not followers:
         return offer_of(
-            moment, ("timeout", "Heartbeat", "Heartbeat"), move, "the leader reaches no server"
+            moment,
+            ("timeout", "Heartbeat", "Heartbeat"),
+            move,
+            "the leader can't reach any other server",
         )
     has_news = any(
         missing_indexes(state, leader, other) or lacks_snapshot(state, leader, other)
@@ -188,7 +191,9 @@ def entry_offers(moment: Moment, entry: PickedEntry) -> Iterator[Offer]:
         )
         offer = move_offer(moment, "copy-part", f"Copy to {name}", move)
         is_missing = entry.index in missing_indexes(moment.state, entry.server, server)
-        yield offer if is_missing else attrs.evolve(offer, obstacle=f"{name} has this entry")
+        yield (
+            offer if is_missing else attrs.evolve(offer, obstacle=f"{name} already has this entry")
+        )
 
 
 def copy_up_to(state: State, leader: int, server: int, index: int) -> acts.Copy:

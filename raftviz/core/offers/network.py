@@ -74,7 +74,7 @@ def link_offers(moment: Moment, first: int, second: int) -> Iterator[Offer]:
             (second, first, False),
         ):
             is_cut = network.is_cut(source, target) and (not both or network.is_cut(target, source))
-            obstacle = "no message can pass anyway" if is_cut and kind is acts.Cut else ""
+            obstacle = "messages already can't get through" if is_cut and kind is acts.Cut else ""
             ends = f"{name(source)} {'↔' if both else '→'} {name(target)}"
             id_ = f"{kind.word}-{'link' if both else 'one-way'}"
             yield offer_of(
@@ -90,16 +90,14 @@ def side_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     state, name = moment.state, moment.naming.name(server)
     leaving = _side_move(moment, ("isolate", "Isolate", f"Isolate {name}"), isolate(state, server))
     way_back = rejoin(state, server)
-    joining = _side_move(
-        moment, ("rejoin", "Rejoin", f"Let {name} rejoin the largest side"), way_back
-    )
+    joining = _side_move(moment, ("rejoin", "Rejoin", f"Move {name} to the largest side"), way_back)
     sizes = [*map(len, other_sides(state, server))]
     is_outside = way_back is not None and len(state.hosts) - sum(sizes) <= sizes[0]
     return (joining, leaving) if is_outside else (leaving, joining)
 
 
 def _side_move(moment: Moment, names: tuple[str, str, str], move: acts.Action | None) -> Offer:
-    obstacle = "" if move else "this would not change the sides"
+    obstacle = "" if move else "this wouldn't change the partition"
     has_others = moment.secrecy.shows("other_servers")
     return offer_of(moment, names, move or acts.Partition(()), obstacle, has_button=has_others)
 
@@ -115,9 +113,11 @@ def network_offers(moment: Moment, server: int) -> Iterator[Offer]:
         is_cut = all(
             moment.network.is_cut(source, target) for source in sources for target in targets
         )
-        names = f"cut-{way}", f"Cut all {way} {name}", f"Cut all links {way} {name}, one way"
+        names = f"cut-{way}", f"Cut links {way} {name}", f"Cut all links {way} {name} (one-way)"
         action = acts.Partition((sources, targets), one_way=True)
-        yield offer_of(moment, names, action, "no message can pass anyway" if is_cut else "")
+        yield offer_of(
+            moment, names, action, "messages already can't get through" if is_cut else ""
+        )
     yield side_offers(moment, server)[1]
     yield heal_offer(moment)
 
@@ -138,7 +138,7 @@ def _pairs(moment: Moment, server: int) -> Iterator[Offer]:
         move = None if other == server or pair in groups else acts.Partition(tuple(sides))
         yield _side_move(
             moment,
-            ("isolate-pair", name(other), f"Isolate {name(server)} with {name(other)}"),
+            ("isolate-pair", name(other), f"Isolate {name(server)} and {name(other)} together"),
             move,
         ).for_server(other)
 
@@ -149,7 +149,7 @@ def _sides(moment: Moment, server: int) -> Iterator[Offer]:
         others = moment.naming.names(side)
         yield _side_move(
             moment,
-            ("join", f"Join {others}", f"Let {name} join {others}"),
+            ("join", f"Join {others}", f"Move {name} to the side with {others}"),
             move_to(moment.state, server, side),
         )
 

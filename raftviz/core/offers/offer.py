@@ -86,7 +86,7 @@ def group_of(
 ) -> Offer:
     """Return a group. It is possible if one of its choices is."""
     is_possible = any(not choice.obstacle for choice in find_choices())
-    obstacle = "" if is_possible else f"“{title}…” has nothing to choose now"
+    obstacle = "" if is_possible else f"there's nothing to choose under “{title}…” right now"
     return Offer(id_, f"{title}…", title, obstacle, None, find_choices, has_button=has_button)
 
 

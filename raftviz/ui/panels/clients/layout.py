@@ -114,7 +114,9 @@ def operation_words(operation: ChartOperation, head_us: int, naming: Naming) -> 
         f"Sent to {', then '.join(naming.name(attempt.server) for attempt in operation.attempts)}.",
     ]
     if operation.unexplained:
-        lines.append("Not linearizable: no order of the operations explains this response.")
+        lines.append(
+            "Not linearizable: there's no way to order the operations that explains this response."
+        )
     return "\n".join(lines)
 
 
@@ -122,7 +124,7 @@ def steps(operation: ChartOperation, naming: Naming) -> list[tuple[int, str]]:
     """Return the events of an operation, such as the response, with numbers and descriptions."""
     first, *again = operation.attempts
     told = [(first.event, f"{_ms(first.time_us)}  Sent to {naming.name(first.server)}")]
-    told += [(a.event, f"{_ms(a.time_us)}  Sent again to {naming.name(a.server)}") for a in again]
+    told += [(a.event, f"{_ms(a.time_us)}  Retried with {naming.name(a.server)}") for a in again]
     if operation.answer is not None:
         told.append((operation.answer, f"{_ms(operation.answer_us)}  {_response(operation)}"))
     return told

@@ -18,7 +18,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
 
-TOO_MANY_ORDERS = "Too many operations overlap in time to check linearizability."
+TOO_MANY_ORDERS = "There are too many overlapping operations to check linearizability."
 
 
 @attrs.frozen
@@ -192,14 +192,14 @@ def verdict_words(operations: Operations, count: int) -> str:
     """Describe in one sentence whether the operations are linearizable after ``count`` events."""
     asked, told = operations.how_many(count)
     verdict, because = operations.verdict_at(count)
-    waiting = f" and {asked - told} without a response" if asked > told else ""
+    waiting = f" and {asked - told} with no response" if asked > told else ""
     many = f"{counted(told, 'completed operation')}{waiting}"
     if client_operations.lacks_operations(operations.history):
-        return f"{many}. The recording does not contain enough data to check linearizability."
+        return f"{many}. The recording doesn't have enough data to check linearizability."
     if client_operations.starts_with_entries(operations.history):
         return (
-            f"{many}. Linearizability cannot be checked, because the logs already contained entries when "
-            "the simulation started. It is unknown when clients sent the commands in these entries."
+            f"{many}. Linearizability can't be checked because the logs already had entries when the "
+            "simulation started. There's no way to know when clients sent those commands."
         )
     if verdict is ResponseVerdict.UNKNOWN:
         return f"{many}. {TOO_MANY_ORDERS}"
@@ -210,7 +210,7 @@ def verdict_words(operations: Operations, count: int) -> str:
     naming = operations.history.naming_in(operations.branch)
     response = f"the response “{because.result}”" if because.result else "an empty response"
     return (
-        f"The responses are not consistent (not linearizable): {naming.name(because.client)} received "
-        f"{response} to the command “{command_words(because.text)}”. No order of the operations that "
-        "respects their times explains this response."
+        f"The responses aren't consistent (not linearizable). {naming.name(because.client)} sent "
+        f"“{command_words(because.text)}” and got {response}, and no order of the operations that fits their "
+        "timing can explain that."
     )

@@ -188,7 +188,7 @@ def _paint_crowd(painter: QPainter, crowd: Crowd, rows: Rows) -> None:
     dots = QBrush(QColor(theme.muted), Qt.BrushStyle.Dense6Pattern)
     for fill in (QBrush(QColor(theme.grid)), dots):
         colored(painter, pen(theme.muted, 1.0), fill).drawRoundedRect(box, 4, 4)
-    text = f"{counted(crowd.count, 'operation')} · zoom in to see single operations"
+    text = f"{counted(crowd.count, 'operation')} · zoom in to see each one"
     width = QFontMetricsF(style.small).horizontalAdvance(text) + 12
     if width < box.width():
         label = QRectF(0, 0, width, box.height() - 2)

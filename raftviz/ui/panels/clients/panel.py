@@ -37,12 +37,11 @@ from raftviz.ui.panels.clients.moments import moments_of
 from raftviz.ui.panels.clients.painter import Rows, paint_chart
 
 HINT = (
-    "Each bar is a client's operation, from the request to the response.\n"
-    "▸: the client sent the command again. Dashed bar: no response yet.\n"
-    "Click a bar to list its events. Drag to move through time. Scroll to zoom."
+    "Each bar is one client operation, from request to response.\n▸ marks a retry. A dashed bar means there's "
+    "no response yet.\nClick a bar to list its events. Drag to move through time. Scroll to zoom."
 )
 
-_MOMENTS_KEY = " ● marks when an operation can have taken effect."
+_MOMENTS_KEY = " ● marks when an operation could have taken effect."
 
 _REACH_PX = 4.0
 _FIRST_SPAN_US = 660_000
@@ -72,11 +71,12 @@ class ClientsChart(TimeChart):
         self._wheel = WheelScroller()
         self.chosen: ChartOperation | None = None
         self.moments: list[tuple[Address, int]] = []
-        self.setAccessibleName("Operations of clients")
+        self.setAccessibleName("Client operations")
         self.setToolTip(HINT)
         self.setAccessibleDescription(
             native_keys(
-                "Press Up or Down to select an operation. Press Enter to go to its request, or Shift+Enter to go to its response."
+                "Press Up or Down to select an operation. Press Enter to go to its request, or Shift+Enter to "
+                "go to its response."
             )
         )
 
@@ -276,8 +276,8 @@ class ClientsView(IndexedPage[Operations]):
     follows_time = True
 
     EMPTY = native_keys(
-        "No client has written or read yet. Press C to write one value, or Ctrl+R to start "
-        "regular writes. Each write appears as a bar that ends when the response arrives."
+        "There haven't been any reads or writes yet. Press C to write one value, or Ctrl+R to start periodic "
+        "writes. Each write appears as a bar that ends when the response arrives."
     )
 
     def __init__(self) -> None:
@@ -297,7 +297,7 @@ class ClientsView(IndexedPage[Operations]):
 
     def _fill(self) -> None:
         self.verdict.setAccessibleName("Linearizability")
-        self.steps.setAccessibleName("Events of the selected operation")
+        self.steps.setAccessibleName("Events in the selected operation")
         self.steps.setFixedWidth(36 * self.fontMetrics().averageCharWidth())
         self.steps.setStyleSheet("QListView { border: none; }")
         self.steps.hide()

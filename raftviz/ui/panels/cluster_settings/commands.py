@@ -23,12 +23,12 @@ def _switch(option: str, title: str, key: str, about: str) -> WindowCommand:
 
     return WindowCommand(
         option.replace("_", "-"), title, "Cluster", (key,),
-        f"{about} The option applies to the selected server, or to all if no server is selected.",
+        f"{about} This applies to the selected server, or to all servers if none is selected.",
         run, says=naming_server(f"{title} ({{}})", title), acts=(acts.SetOption,), checked=is_on,
     )  # fmt: skip
 
 
-@requires("A server waits for your decision.")
+@requires("A server is waiting for your decision.")
 def _may_see_settings(context: AppContext) -> bool:
     return not context.controller.session.spoilers.secrecy.hides_cluster
 
@@ -36,26 +36,26 @@ def _may_see_settings(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "load", "Network and settings…", "Cluster", ("Shift+R",),
-        "Change the loss, latency, election timeout, heartbeat, disk, clock and options of the selected "
-        "server or link, or of the whole cluster.",
+        "Change message loss, latency, timers, disk and clock speed, and other options for the selected "
+        "server or link, or for the whole cluster.",
         lambda c: c.get(ClusterSettingsController).toggle(), _may_see_settings,
         short="Network",
     ),
     _switch(
-        "campaign", "Stand for election", "Alt+Shift+T",
-        "If this option is off, a server votes, but never becomes a candidate.",
+        "campaign", "Run for election", "Alt+Shift+T",
+        "With this off, a server still votes but never becomes a candidate.",
     ),
     _switch(
         "pre_vote", "Use PreVote", "Alt+Shift+V",
-        "A server first asks whether it could win, before it starts an election.",
+        "Before starting an election, a server asks the others whether it could win.",
     ),
     _switch(
         "check_quorum", "Use CheckQuorum", "Alt+Shift+Q",
-        "A leader steps down if a majority does not respond.",
+        "A leader steps down if it doesn't hear from a majority.",
     ),
     _switch(
         "parallel_write", "Send while writing", "Alt+Shift+I",
-        "A leader sends an entry while it writes the entry to its own disk (parallel_write). "
-        "This saves time only if the disk has a delay.",
+        "A leader sends an entry while it's still writing that entry to its own disk (parallel_write). This "
+        "only saves time if the disk has a delay.",
     ),
 )  # fmt: skip

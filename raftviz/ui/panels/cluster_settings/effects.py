@@ -72,7 +72,7 @@ class Effects:
         if sent := [client.operation.invoked_us for client in clients if client.operation]:
             waited = duration_words(max(0, moment.time_us - min(sent)))
             parts = [*parts[1 - _REQUESTS :], f"waiting for {waited}"]
-        return ", ".join(reversed(parts)) or "no write yet"
+        return ", ".join(reversed(parts)) or "no writes yet"
 
     def leader_text(self, moment: Moment) -> str:
         """Return the leader, and for which part of the time the cluster had a leader."""
@@ -80,4 +80,4 @@ class Effects:
         if moment.time_us <= self._since_us:
             return now
         share, span = self.leader_share(moment.time_us), moment.time_us - self._since_us
-        return f"{now} now, {share * 100:.0f} % of the last {duration_words(span)}"
+        return f"{now} now, {share * 100:.0f}% of the last {duration_words(span)}"

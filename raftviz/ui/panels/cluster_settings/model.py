@@ -78,7 +78,7 @@ def headings(moment: Moment, scope: Scope) -> dict[Group, str]:
         "links": links,
         "servers": f"Server {name}",
         "clients": "Clients",
-        "options": f"Options of {name}",
+        "options": f"Options for {name}",
     }
 
 

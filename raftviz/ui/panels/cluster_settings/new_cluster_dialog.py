@@ -55,7 +55,7 @@ class NewCluster(ScrollingDialog):
         add_items(self.column, row_layout(None, *self.presets.values(), spacing=10), self.form)
         self.add_above_foot(self.error)
         self._show_error("")
-        self.more = push_button("More", lambda: None, tip="Show all settings of the cluster.")
+        self.more = push_button("More", lambda: None, tip="Show all the cluster settings.")
         self.more.setCheckable(True)
         self.more.setAutoDefault(False)
         self.more.toggled.connect(self._show_settings)
@@ -70,10 +70,10 @@ class NewCluster(ScrollingDialog):
 
     def _preset(self, size: int) -> QPushButton:
         button = push_button(
-            f"{size} servers\ntolerate {counted(size // 2, 'crash')}",
+            f"{size} servers\nTolerates {counted(size // 2, 'crash')}",
             lambda: self._create(size),
-            tip=f"Start a cluster of {size} servers. The cluster can commit entries while at least "
-            f"{size // 2 + 1} servers are running.",
+            tip=f"Start a cluster of {size} servers. It can commit entries as long as at least {size // 2 + 1} "
+            "of them are running.",
         )
         button.setMinimumSize(*_PRESET_SIZE)
         font = button.font()

@@ -46,21 +46,21 @@ class OptionRow:
 
 OPTIONS = (
     *(OptionRow(switch.value, switch.title, "options") for switch in SWITCHES),
-    OptionRow("campaign", "Stand for election", "options"),
+    OptionRow("campaign", "Run for election", "options"),
     OptionRow("parallel_write", "Send while writing", "options"),
     OptionRow(
         "reads", "Reads", "options", choices=tuple((way.title, way.value) for way in READS),
         about="\n".join(f"{way.title}: {way.about}" for way in READS),
     ),
     OptionRow("sessions", "Client sessions", "options", (0, 1_000_000), "no limit"),
-    OptionRow("servers", "Servers", "start", (1, _SCREEN_SERVERS), about="The number of servers."),
+    OptionRow("servers", "Servers", "start", (1, _SCREEN_SERVERS), about="How many servers there are."),
     OptionRow("members", "Members", "start", (0, _SCREEN_SERVERS), "all"),
     OptionRow("seed", "Random seed", "start", (0, _LARGEST)),
     OptionRow("no_op", "No-op entry", "start"),
     OptionRow("batch", "Batch size", "start", (1, 1000)),
     OptionRow("pipeline", "Pipeline", "start", (1, 100)),
     OptionRow("snapshot_every", "Snapshot after", "start", (0, 10_000), "off"),
-    OptionRow("clock_drift", "Clock error", "start", (0, 50), is_percent=True),
+    OptionRow("clock_drift", "Clock drift", "start", (0, 50), is_percent=True),
     OptionRow("machine", "State machine", "start", choices=tuple(zip(MACHINES, MACHINES, strict=True))),
 )  # fmt: skip
 

@@ -22,9 +22,10 @@ from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton, option_button
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
-from raftviz.ui.base.widgets.layouts import PageArea, add_items, column_layout, row_layout
+from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.base.widgets.whole_lines import WholeLinesArea
 from raftviz.ui.panels.cluster_settings import model
 from raftviz.ui.panels.cluster_settings.effects import Effects
 from raftviz.ui.panels.cluster_settings.form import SettingsForm
@@ -72,7 +73,7 @@ class SettingsPopover(QFrame):
         for name, option in self.form.options.items():
             option.chosen.connect(partial(self._set_option, name))
         self.new_cluster = option_button("New cluster…", context.actions["cluster-size"].trigger)
-        page, area = QWidget(), PageArea()
+        page, area = QWidget(), WholeLinesArea()
         column_layout(page, self.form, self.new_cluster, None, margins=(0, 0, 4, 0))
         area.setWidget(page)
         area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -109,7 +110,7 @@ class SettingsPopover(QFrame):
             button.setCheckable(True)
             button.setProperty("small", "true")
             switch.addButton(button)
-        self.for_selected.setToolTip("Select a server or a link, to change only its settings.")
+        self.for_selected.setToolTip("Select a server or a link to change just its settings.")
         self.for_all.clicked.connect(lambda: self._set_scope(None))
         self.for_selected.clicked.connect(
             lambda: self._set_scope(model.scope_of(self._controller.selected))
@@ -124,11 +125,13 @@ class SettingsPopover(QFrame):
         self.send = OptionButton("Send one")
         self.send.setProperty("small", "true")
         self.send.setAccessibleName("Write")
-        self.send.setToolTip("Write a value to the leader, and start the playback.")
+        self.send.setToolTip("Send a write to the leader and start playing.")
         self.send.clicked.connect(self._send)
         self.took, self.leader = ElidedLabel(), ElidedLabel()
-        self.took.setToolTip("The time from a write to its response. The latest write is first.")
-        self.leader.setToolTip("How often a leader could reach a majority since the last change.")
+        self.took.setToolTip("How long each write took to get a response, newest first.")
+        self.leader.setToolTip(
+            "How much of the time a leader could reach a majority since your last change."
+        )
         self._results = QFrame()
         self._results.setProperty("block", "plain")
         grid = QGridLayout(self._results)
@@ -264,7 +267,11 @@ class SettingsPopover(QFrame):
         obstacle = next((state.obstacle for state in states if state.obstacle), "")
         if obstacle:
             is_all = all(state.obstacle for state in states)
-            obstacle = obstacle_text(obstacle) if is_all else f"Gray rows are disabled: {obstacle}."
+            obstacle = (
+                obstacle_text(obstacle)
+                if is_all
+                else f"The gray rows are disabled because {obstacle}."
+            )
         text = self._error or "\n".join(filter(None, (warning and f"Warning: {warning}", obstacle)))
         if text != self.note.text():
             self.note.setText(text)

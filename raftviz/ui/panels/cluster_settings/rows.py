@@ -77,7 +77,7 @@ class SettingRow:
         if self.unit == "/s":
             number = 0 if text == "off" else whole_number(text.removesuffix("/s"))
             if number is None or number > MOST_REQUESTS:
-                message = f"expected a whole number from 0 to {MOST_REQUESTS:,}, but found “{text}”"
+                message = f"expected a whole number from 0 to {MOST_REQUESTS:,}, not “{text}”"
                 raise ScriptError(message, 1, 1)
             return number, number
         word = self.action((1, 1)).word
@@ -105,41 +105,42 @@ def _durations(low_ms: float, high_ms: float, *, has_zero: bool = False) -> Scal
 
 ROWS = (
     SettingRow(
-        "Loss", "The percentage of messages that are lost.",
+        "Loss", "The percentage of messages that get lost.",
         "links", acts.SetLoss, lambda values: values.quality.loss,
         _percent(0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100), "%", setting="loss",
     ),
     SettingRow(
-        "Latency", "The time that a message needs to reach its receiver.",
+        "Latency", "How long a message takes to arrive.",
         "links", acts.SetLatency, lambda values: values.quality.latency_us,
         _durations(1, 1_000, has_zero=True), is_range=True, spread=1.5, setting="latency_us",
     ),
     SettingRow(
-        "Election timeout", "A server that hears from no leader for a random time in this range starts an election.",
+        "Election timeout", "Each server picks a random time in this range. If it doesn't hear from a leader "
+        "for that long, it starts an election.",
         "servers", acts.SetElectionTimeout, lambda values: values.server.election_timeout_us,
         _durations(5, 5_000), is_range=True, handles=2, setting="election_timeout_us",
     ),
     SettingRow(
-        "Heartbeat", "The time between two heartbeats of a leader.",
+        "Heartbeat", "How long a leader waits between heartbeats.",
         "servers", acts.SetHeartbeat, lambda values: values.server.heartbeat_us, _durations(5, 5_000),
         setting="heartbeat_us",
     ),
     SettingRow(
-        "Disk", "The time that a server needs to write to its disk. A crash during this time loses the write.",
+        "Disk", "How long a disk write takes. If the server crashes before it finishes, the write is lost.",
         "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000, has_zero=True),
         is_range=True, setting="disk_us",
     ),
     SettingRow(
-        "Apply", "The time that the state machine needs to apply committed entries.",
+        "Apply", "How long the state machine takes to apply committed entries.",
         "servers", acts.SetApply, lambda values: values.server.apply_us, _durations(1, 1_000, has_zero=True),
     ),
     SettingRow(
-        "Clock", "The speed of the clock. Above 100 %, all timers of the server expire earlier.",
+        "Clock", "How fast the server's clock runs. Above 100%, all its timers run out sooner.",
         "servers", acts.SetClock, lambda values: values.server.clock,
         _percent(25, 33, 50, 60, 70, 80, 90, 95, 100, 105, 110, 120, 130, 150, 200, 300, 400), "%",
     ),
     SettingRow(
-        "Writes", "Regular writes per second. A client waits for each response, so it can send fewer.",
+        "Writes", "Periodic writes per second. The client waits for each response, so the actual rate can be lower.",
         "clients", acts.SetRequests, lambda values: values.requests,
         Scale.logarithmic(1, MOST_REQUESTS, has_zero=True), "/s", setting="requests_us",
     ),

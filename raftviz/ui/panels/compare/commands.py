@@ -10,7 +10,7 @@ def _comparing(context: AppContext) -> bool:
     return context.get(CompareController).showing
 
 
-@requires("Make your decision first. A comparison would show more than the server knows.")
+@requires("Make your decision first. A comparison would show you more than the server knows.")
 def _can_compare(context: AppContext) -> bool:
     return _comparing(context) or not context.controller.session.spoilers.secrecy.hides_cluster
 
@@ -18,42 +18,41 @@ def _can_compare(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "compare", "Compare branches", "Branch", ("=",),
-        "Show the current branch and the most similar branch as two diagrams. Choose this command "
-        "again to close the comparison. To compare with another branch, click “Compare” beside it "
-        "in History.",
+        "Show this branch and the one most like it as two diagrams. Choose this command again to close them. "
+        "To compare with a different branch, click “Compare” next to it in History.",
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
         says=lambda c: "Close comparison" if _comparing(c) else "Compare branches",
     ),
     WindowCommand(
         "compare-file", "Compare with a file…", "Branch", ("Alt+=",),
-        "Compare the current branch with the simulation in a .raft file.",
+        "Compare this branch with the simulation in a .raft file.",
         lambda c: c.get(CompareController).choose_file(), _can_compare,
     ),
     WindowCommand(
         "next-difference", "Next difference", "Branch", ("I",),
-        "Go to the next event that differs between the two compared branches.",
+        "Go to the next event where the two branches differ.",
         lambda c: c.get(CompareController).go_further(), _comparing, short="Next difference ▸",
     ),
     WindowCommand(
         "last-difference", "Previous difference", "Branch", ("Shift+I",),
-        "Go back to the previous event that differs between the two compared branches.",
+        "Go back to the previous event where the two branches differ.",
         lambda c: c.get(CompareController).go_further(back=True), _comparing,
         short="◂ Previous difference",
     ),
     WindowCommand(
         "first-difference", "First difference", "Branch", ("Ctrl+Shift+I",),
-        "Go to the first event that differs between the two compared branches.",
+        "Go to the first event where the two branches differ.",
         lambda c: c.get(CompareController).go_to_divergence(), _comparing,
     ),
     WindowCommand(
         "turn-side", "Select the other side", "Branch", ("\\",),
-        "Select the other branch of the comparison. Your actions change only the selected branch. "
-        "You can also click a branch to select it.",
+        "Select the other branch in the comparison. Your actions only affect the selected branch. You can "
+        "also click a branch to select it.",
         lambda c: c.get(CompareController).turn(), _comparing,
     ),
     WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
-        "Let the two compared branches swap sides.",
+        "Swap the two branches you're comparing.",
         lambda c: c.controller.comparing.swap(), _comparing,
     ),
 )  # fmt: skip

@@ -91,7 +91,7 @@ class CompareController(QObject):
             self.compare_with(others[0])
         else:
             self._controller.show_status(
-                "There is only one branch. In a simulation, press N to create another branch."
+                "There's only one branch. In a simulation, press N to create another."
             )
 
     def show_outcomes(self) -> None:
@@ -129,7 +129,7 @@ class CompareController(QObject):
         try:
             loader = SessionLoader(read_text(path))
         except UnreadableError as error:
-            self._controller.show_open_failure(f"The file was not opened: {error}.")
+            self._controller.show_open_failure(f"Couldn't open the file: {error}.")
             return
 
         def done() -> None:
@@ -202,10 +202,10 @@ class CompareController(QObject):
         if index is not None:
             self.go_to(index)
         elif back:
-            self._controller.show_status("No earlier difference was found.")
+            self._controller.show_status("There are no earlier differences.")
         else:
             self._controller.show_status(
-                f"No difference was found in the next {MAX_EVENTS_A_TICK:,} events."
+                f"There are no differences in the next {MAX_EVENTS_A_TICK:,} events."
             )
 
     def go_to(self, index: int) -> None:

@@ -16,14 +16,14 @@ from raftviz.core.sim.units import US_PER_MS, ms_text
 from raftviz.raft.sentences import Text, enumerated, say
 from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.state_machine import named_command, passenger_of
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _MOST_NAMED = 3
 _LONGEST_QUOTE = 40
-"""A run whose name has more characters is called “the first run” or “the second run”."""
+"""A run whose name has more characters is called “the original run” or “the new run”, or its name is cut."""
 
-_LATER_TICKET = "{name} gets the ticket {ms:,} ms later"
-_LONGER_WITHOUT_LEADER = "the cluster is {ms:,} ms longer without a working leader"
+_LATER_TICKET = "{name} gets a ticket {ms:,} ms later"
+_LONGER_WITHOUT_LEADER = "the cluster spends {ms:,} ms longer without a working leader"
 
 _Key = TypeVar("_Key")
 
@@ -37,11 +37,14 @@ class _Predicate(NamedTuple):
 
 _TICKET = _Predicate("has a ticket", "have tickets")
 _RESPONSE = _Predicate("has a response", "have responses")
-_WAITS = _Predicate("waits", "wait")
-_WAITS_WITH_SEAT = _Predicate("waits with a committed booking", "wait with a committed booking")
-_NOT_RUNNING = _Predicate("is not running", "are not running")
+_WAITS = _Predicate("is still waiting", "are still waiting")
+_WAITS_WITH_SEAT = _Predicate(
+    "is still waiting even though the booking is committed",
+    "are still waiting even though their bookings are committed",
+)
+_NOT_RUNNING = _Predicate("isn't running", "aren't running")
 _CAMPAIGNS = _Predicate("is still trying to get elected", "are still trying to get elected")
-_LACKS_ENTRY = _Predicate("lacks a committed entry", "lack a committed entry")
+_LACKS_ENTRY = _Predicate("is missing a committed entry", "are missing a committed entry")
 
 
 def _has(thing: str) -> _Predicate:
@@ -123,7 +126,7 @@ class RunOutcome:
             + " without a majority" * (server.id not in working)
             for server in leaders
         )
-        return ", ".join(clauses) or "no server leads"
+        return ", ".join(clauses) or "there's no leader"
 
     def troubles(self) -> dict[str, _Predicate]:
         """Return the servers that are not running, are candidates, or lack a committed entry."""
@@ -155,10 +158,10 @@ def outcome_sentence(
     one, other = outcomes
     if one.moment.secrecy.hides_explanations or other.moment.secrecy.hides_explanations:
         return ""
-    names = [
-        f"“{it.name}”" if len(it.name) <= _LONGEST_QUOTE else f"the {place} run"
-        for it, place in zip(outcomes, ("first", "second"), strict=True)
-    ]
+    names = [f"“{elided(it.name, _LONGEST_QUOTE)}”" for it in outcomes]
+    for at, outcome in enumerate(outcomes):
+        if original is not None and len(outcome.name) > _LONGEST_QUOTE:
+            names[at] = "the original run" if at == original else "the new run"
     if one.harms or other.harms:
         harms = [one.violation(), other.violation()]
         if harms[0] == harms[1]:
@@ -168,7 +171,9 @@ def outcome_sentence(
     apart = {}
     if original is not None:
         lone = outcomes[original].clients.keys() - outcomes[1 - original].clients.keys()
-        asks = _Predicate(f"asks only in {names[original]}", f"ask only in {names[original]}")
+        asks = _Predicate(
+            f"only sends a request in {names[original]}", f"only send requests in {names[original]}"
+        )
         apart = dict.fromkeys(sorted(lone), asks)
     order = -1 if changed else 1
     sentence = _harmless_sentence(outcomes[::order], names[::order], fork_us, apart.keys())
@@ -187,7 +192,7 @@ def _harmless_sentence(
     if leaders[0] != leaders[1]:
         clauses = [_clauses([leader, *more]) for leader, more in zip(leaders, own, strict=True)]
         return (
-            "I" + _each(names, clauses)[1:] + f"; either way, {_clauses(alike)}" * bool(alike) + "."
+            "I" + _each(names, clauses)[1:] + f". Either way, {_clauses(alike)}" * bool(alike) + "."
         )
     same = _clauses([leaders[0], *alike])
     if any(own):
@@ -197,10 +202,10 @@ def _harmless_sentence(
     # The requests of the clients that are told apart would decide which run commits more.
     rest = ("" if apart else _commit_difference(one, other, names)) or _troubles(one, other, names)
     if replaced := next(_replacements(one, other, names[0]), ""):
-        return f"{replaced}{f'; {rest}' if rest else ''}."
+        return f"{replaced}{f'. Also, {rest}' if rest else ''}."
     if rest:
         return f"Either way, {same}, but {rest}."
-    return f"Either way, {same}." if apart else f"The outcome is the same so far: {same}."
+    return f"Either way, {same}." if apart else f"So far, the outcome is the same: {same}."
 
 
 def _listed(parts: Iterable[str]) -> str:
@@ -273,18 +278,18 @@ def _replacements(one: RunOutcome, other: RunOutcome, run: str) -> Iterator[str]
     def replaced(noun: str, here: frozenset[int], there: frozenset[int]) -> str:
         new, old = (_listed(map(name, sorted(it))) for it in (here - there, there - here))
         if len(here - there) == len(there - here) == 1:
-            return f"in {run}, {new}'s {noun} replaces that of {old}"
-        return f"in {run}, the {noun.replace('y', 'ie')}s of {new} replace those of {old}"
+            return f"in {run}, it uses {new}'s {noun} instead of {old}'s"
+        return f"in {run}, it uses {noun.replace('y', 'ie')}s from {new} instead of {old}"
 
     wins = other.since_fork(other.results.wins)
     for win, here in one.since_fork(one.results.wins).items():
         if (there := wins.get(win, here)) - here and here - there:
-            yield f"{name(win[0])} wins either way: {replaced('vote', here, there)}"
+            yield f"{name(win[0])} wins either way, but {replaced('vote', here, there)}"
     commits = other.since_fork(other.results.commits) if secrecy.shows_commits else {}
     for entry, here in one.since_fork(one.results.commits).items():
         if (there := commits.get(entry, here)) - here and here - there:
             what = named_command(entry.command.text) if entry.command else f"entry {entry.index}"
-            yield f"Both runs commit {what}: {replaced('copy', here, there)}"
+            yield f"The leader commits {what} either way, but {replaced('copy', here, there)}"
 
 
 def _commit_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:

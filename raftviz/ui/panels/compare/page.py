@@ -40,7 +40,7 @@ from raftviz.ui.stage.diagram.drawing.words import explained_event
 from raftviz.ui.stage.diagram.events.branches import forked
 from raftviz.ui.stage.diagram.events.scope import DiagramHeading, DiagramScope
 
-IDENTICAL = "Both branches are identical so far."
+IDENTICAL = "The two branches are identical so far."
 SHOW_STAGES, SHOW_DIAGRAMS = "Show clusters", "Show diagrams"
 
 _HOLD_MS = 500
@@ -74,7 +74,9 @@ class CompareView(QWidget):
         self.sentence = text_label(scale=CAPTION_PX / DETAIL_PX, bold=True)
         self.warning = text_label()
         self._causes_row = QWidget()
-        self.causes = tool_button("List actions", tip="List what only one run has.")
+        self.causes = tool_button(
+            "List actions", tip="List the actions and settings that only one run has."
+        )
         self.causes.setMenu(QMenu(self.causes))
         self.causes.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         self._hold = QTimer(self, singleShot=True, interval=_HOLD_MS)
@@ -335,7 +337,7 @@ def _is_asking(beside: LinkedCursors) -> bool:
 
 def _hint(beside: LinkedCursors, selected: str) -> str:
     if _is_asking(beside):
-        return "The differences appear after the answer."
+        return "You'll see the differences after you answer."
     if any(cursor.is_recording and not cursor.at_end for cursor in beside.cursors):
         return "Press Space to play both branches."
     if not beside.passed_differences:
@@ -359,11 +361,11 @@ def _move_note(cursor: HistoryCursor, times: list[int]) -> str:
     """Return the last move of a side, or why it is impossible there. All moves begin at the ``times``."""
     made, branch = bisect_right(times, cursor.time_us), cursor.branch
     if not made:
-        return branch.label.note or "Press → for the first move."
+        return branch.label.note or "Press → to see the first move."
     number, move = next(branch.act_numbers(0, cursor.count)), f"Move {made} of {len(times)}"
     event = branch[number].event
     if isinstance(event, ActionPerformed) and event.note:
-        return f"{move} is impossible: {event.note}."
+        return f"{move} isn't possible: {event.note}."
     return f"{move}: {action_words(cursor.history, branch, number)}."
 
 

@@ -53,7 +53,7 @@ class Pane(QFrame):
         self._sign = QLabel()
         self._name = ElidedLabel()
         self._name.setProperty("tone", "strong")
-        self._focus = QLabel("Your actions change this branch")
+        self._focus = QLabel("Your actions affect this branch")
         self._focus.setObjectName("focus-tag")
         room = self._focus.sizePolicy()
         room.setRetainSizeWhenHidden(True)

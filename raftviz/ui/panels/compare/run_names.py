@@ -54,7 +54,7 @@ class RunNames:
             for at, (moment, causes) in enumerate(zip(moments, self.causes, strict=True))
         ]
         if self.names[0] == self.names[1]:
-            self.names = [f"{self.names[0]} (first run)", f"{self.names[1]} (second run)"]
+            self.names = [f"Run A: {self.names[0]}", f"Run B: {self.names[1]}"]
         self.titles = [
             f"{name} · only here: {_name(causes)}" if name == AS_IT_WAS and causes else name
             for name, causes in zip(self.names, self.causes, strict=True)
@@ -70,9 +70,9 @@ class RunNames:
             return ""
         total = f"The runs differ in {self.cause_count} actions or settings"
         if self.original is None or not self._lacked:
-            return f"{total}, so the outcome can have several causes."
+            return f"{total}, so the outcome could have more than one cause."
         name, actions = self.names[self.original], counted(self._lacked, "later action")
-        lacked = f"Only “{name}” has {actions}, which can also change the outcome."
+        lacked = f"“{name}” also has {actions}, which could affect the outcome too."
         return f"{lacked} {total} in all." if self.cause_count > self._lacked + 1 else lacked
 
 
@@ -124,4 +124,4 @@ def _own_settings(comparison: Comparison, moment: Moment) -> Iterator[tuple[str,
         elif isinstance(value, int | float | str):
             yield name, f"{title} {value}"
         else:
-            yield name, f"its own {title}"
+            yield name, f"different {title}"

@@ -331,7 +331,7 @@ def csv(measures: Measures, until_us: int) -> str:
 # The list of plots, and the texts of their tooltips
 
 
-NOT_TOLD = "The recording does not contain this value."
+NOT_TOLD = "The recording doesn't include this value."
 
 
 @attrs.frozen
@@ -416,7 +416,7 @@ def words_at(
     plot: Plot, measures: Measures, time_us: int, average: float, window_us: float = 0
 ) -> str:
     """Describe the values of a plot at a time. A smoothed plot shows ``average``, over ``window_us``."""
-    smoothed = f"{average:,.1f} (weighted average of {in_ms(round(window_us)):,.0f} ms)"
+    smoothed = f"{average:,.1f} (weighted average over {in_ms(round(window_us)):,.0f} ms)"
     lines = [f"{plot.title}{measures.times.when('at', time_us, 1)}"]
     if plot.measure and plot.measure not in measures.told:
         lines.append(NOT_TOLD)
@@ -441,7 +441,7 @@ def _last_commit(measures: Measures, time_us: int) -> str:
     times, took = measures.latencies()
     at = int(times.searchsorted(time_us, side="right")) - 1
     if at < 0:
-        return "No entry was committed before this time."
+        return "Nothing had been committed by this time."
     index = int(measures.commits.column("index")[at])
     return f"Entry {index} was committed {took[at]:,.1f} ms after a leader appended it."
 

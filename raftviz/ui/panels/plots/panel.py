@@ -33,8 +33,8 @@ class PlotsView(IndexedPage[Measures]):
     follows_time = True
 
     EMPTY = (
-        "No event has happened yet. Press Space to start the simulation. The plots will show terms, "
-        "commits and messages over time."
+        "Nothing has happened yet. Press Space to start the simulation, and the plots will show terms, "
+        "commits, and messages over time."
     )
 
     file_saved = Signal(Path)
@@ -54,7 +54,7 @@ class PlotsView(IndexedPage[Measures]):
         self.button.clicked.connect(self.ask_export)
         self._chosen: tuple[Plot, ...] = PLOTS[:2]
         self._hides_terms = False
-        chooser = tool_button("Choose plots ▾", tip="Show one to three plots.", name="Choose plots")
+        chooser = tool_button("Choose plots ▾", tip="Show up to three plots.", name="Choose plots")
         chooser.setProperty("compact", "true")
         chooser.setObjectName("choose-plots")
         menu = QMenu(chooser)
@@ -148,7 +148,7 @@ class PlotsView(IndexedPage[Measures]):
         try:
             write(path)
         except OSError as error:
-            self.said.emit(f"The plots were not saved. {path} cannot be written: {error.strerror}.")
+            self.said.emit(f"Couldn't save the plots to {path}: {error.strerror}.")
             return
         self.file_saved.emit(path)
 

@@ -41,8 +41,8 @@ from raftviz.ui.panels.plots.data_series import (
 from raftviz.ui.panels.plots.time_labels import TimeAxis
 
 HINT = (
-    "Select a server to highlight its line. The line has a gap while the server is crashed.\n"
-    "Click to go to a time. Scroll to zoom. Double-click to show the whole branch."
+    "Select a server to highlight its line. A gap in the line means the server was down after a crash.\nClick "
+    "to jump to a time. Scroll to zoom. Double-click to show the whole branch."
 )
 
 _MAX_DOTS = 500

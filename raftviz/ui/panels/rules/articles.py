@@ -35,7 +35,7 @@ def _joined(parts: Iterable[str], theme: Theme) -> str:
         for part in parts:
             html += part
     except SourceMissingError as error:
-        html += f"<p>The code cannot be shown: {escape(str(error))}.</p>"
+        html += f"<p>Can't show the code: {escape(str(error))}.</p>"
     return html
 
 

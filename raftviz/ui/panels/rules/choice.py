@@ -14,9 +14,9 @@ from raftviz.system.word_lists import listed
 
 Changes = tuple[str, ...]
 
-OPTION_BROUGHT = "All servers now use {title}, because the changed rule has no effect otherwise."
-OPTION_IMPOSSIBLE = "The changed rule needs {title}, which this run cannot have: {obstacle}."
-_FIXED_OPTION = "only a new cluster can get this setting"
+OPTION_BROUGHT = "The changed rule has no effect without {title}, so all servers now use it."
+OPTION_IMPOSSIBLE = "The changed rule needs {title}, but this run can't use it because {obstacle}."
+_FIXED_OPTION = "that setting can only be chosen for a new cluster"
 
 
 def is_written(change: str) -> bool:
@@ -52,9 +52,7 @@ def left_out_text(changes: Changes, moment: Moment) -> str:
     titles = [f"“{title_of(variant.name)}”" for variant in known if variant.name not in changes]
     if not titles or changes != changes_of(moment, None):
         return ""
-    return (
-        f"The open run changes one rule in several ways. This verdict leaves out {listed(titles)}."
-    )
+    return f"The current run changes the same rule in more than one way. This verdict ignores {listed(titles)}."
 
 
 def actions_for(changes: Changes, moment: Moment, server: int | None) -> Iterator[Action]:

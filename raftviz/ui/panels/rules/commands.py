@@ -17,8 +17,8 @@ if TYPE_CHECKING:
 # The rule book is not needed at the start.
 # ruff: noqa: PLC0415
 
-NO_RULE = "Open a rule first, or step to an event in which a server uses a rule."
-FIRST_TIME = "No earlier event uses this rule."
+NO_RULE = "Open a rule first, or step to an event where a server uses one."
+FIRST_TIME = "This rule wasn't used before this point."
 
 
 def open_rules(context: AppContext) -> "RulesView":
@@ -40,7 +40,7 @@ def _searches(context: AppContext) -> bool:
     return view is not None and view.searches.job.runs
 
 
-@requires("No counterexample has been found yet. Start a search on the page Rules.")
+@requires("There's no counterexample yet. Start a search on the Rules page.")
 def _has_found(context: AppContext) -> bool:
     view = context.panels[PanelId.RULES].view
     return view is not None and view.searches.finding is not None and not view.searches.is_secret()
@@ -102,53 +102,52 @@ def _go_to_use(context: AppContext, *, back: bool) -> None:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
-        PanelId.RULES, "View", ("F2",), "Show the rules of Raft in plain sentences that you can change.",
+        PanelId.RULES, "View", ("F2",), "Show Raft's rules as plain sentences you can change.",
         says=_title,
     ),
     WindowCommand(
         "variants", "Change a rule…", "Cluster", ("Shift+V",),
-        "Enable a typical bug or break a rule with your own condition, and see whether Raft is still safe.",
+        "Turn on a common bug or write your own condition for a rule, then see if Raft is still safe.",
         lambda c: c.show_panel(PanelId.RULES),
     ),
     WindowCommand(
         "server-variants", "Change a rule on one server…", "Cluster", ("Alt+Shift+G",),
-        "Choose changed rules, such as typical bugs, that only the selected server follows.",
+        "Give only this server a changed rule, like a common bug.",
         lambda c: c.show_in_panel(PanelId.RULES, c.controller.selected_server), has_server,
         says=naming_server("Change a rule on {}…", "Change a rule on one server…"),
         acts=(acts.EnableVariant,),
     ),
     WindowCommand(
         "find", "Find a counterexample…", "Cluster", ("Shift+F",),
-        "Show a short run in which the changed rules do harm.",
+        "Show a short run where the changed rules break something.",
         lambda c: c.show_panel(PanelId.RULES),
     ),
     WindowCommand(
         "search", "Start or stop the search", "Cluster", ("Shift+S",),
-        "Start or stop the random search for a run in which the changed rules violate a property of Raft.",
+        "Start or stop a random search for a run where the changed rules violate one of Raft's properties.",
         _toggle_search, says=lambda c: "Stop the search" if _searches(c) else "Start the search",
     ),
     WindowCommand(
         "open-found", "Open the counterexample", "Cluster", ("Shift+E",),
-        "Open the run that the random or the exhaustive search has found. A second branch shows the same "
-        "actions with Raft's rules.",
+        "Open the run that the random or exhaustive search found. A second branch shows the same actions "
+        "under Raft's rules.",
         lambda c: c.panels[PanelId.RULES].view.searches.open_found(), _has_found,
     ),
     WindowCommand(
         "rule-next", "Next use of the rule", "View", ("Ctrl+.",),
-        "Go to the next event in which a server uses the rule that you have opened, or that has just "
-        "decided. If there is no such event yet, continue the simulation.",
+        "Go to the next time a server uses the rule you opened, or the one that was just used. If that hasn't "
+        "happened yet, the simulation continues.",
         lambda c: _go_to_use(c, back=False), short="Next use ▶",
     ),
     WindowCommand(
         "rule-last", "Previous use of the rule", "View", ("Alt+.",),
-        "Go back to the previous event in which a server uses the rule that you have opened, or that has "
-        "just decided.",
+        "Go back to the last time a server used the rule you opened, or the one that was just used.",
         lambda c: _go_to_use(c, back=True), short="◀ Previous use",
     ),
     WindowCommand(
-        "rule-code", "Code of the rule", "View", ("Ctrl+U",),
-        "Show the Python code of the rule that has just decided. On the page Rules, show or hide the code "
-        "of your changes.",
+        "rule-code", "Show the rule's code", "View", ("Ctrl+U",),
+        "Show the Python code for the rule that was just used. On the Rules page, show or hide the code for "
+        "your changes.",
         _toggle_code,
     ),
 )  # fmt: skip

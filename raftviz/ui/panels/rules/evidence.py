@@ -35,7 +35,7 @@ def _title(evidence: Evidence) -> str:
         return "How the groups overlap"
     if evidence.safety is not Safety.UNSAFE:
         return "How it gets stuck"
-    return f"The harm if {evidence.extension}" if evidence.extension else "The harm"
+    return f"What goes wrong if {evidence.extension}" if evidence.extension else "What goes wrong"
 
 
 class EvidenceView(QWidget):

@@ -1,4 +1,4 @@
-"""*Break it yourself* and *Beside Raft*: the runs in which a user tries a changed rule."""
+"""*Break it yourself* and *Compare with Raft*: the runs in which a user tries a changed rule."""
 
 from collections.abc import Iterable
 from functools import partial

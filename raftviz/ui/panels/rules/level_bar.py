@@ -23,9 +23,9 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import PlaceFrame
 from raftviz.ui.stage.widget import Stage
 
-_UNFAIR = "Only moves that Raft survives count. Undo your other actions, or start over."
-_SEARCHING = "Searching for a way from this position…"
-_NO_WAY = "The search found no way from this position. Undo a move, or start over."
+_UNFAIR = "Only moves that Raft can survive count here. Undo your other actions or start over."
+_SEARCHING = "Searching for a solution from here…"
+_NO_WAY = "The search didn't find a solution from here. Undo a move or start over."
 
 
 class LevelBar(QWidget):
@@ -42,14 +42,14 @@ class LevelBar(QWidget):
         self._hinted: Action | None = None
         self._search = BackgroundTask(self, controller.clock)
         self.goal, self.text = text_label(bold=True, scale=1.15), text_label()
-        self.hint = small_button("hint", "Hint", self._give_hint, "Show a move that leads to harm")
-        self.undo = small_button("undo", "Undo", controller.undo, "Take back the last action")
+        self.hint = small_button("hint", "Hint", self._give_hint, "Show a move that helps break it")
+        self.undo = small_button("undo", "Undo", controller.undo, "Undo the last action")
         self.start_over = small_button("start", "Start over", controller.home, "Go to the start")
         self.back = small_button(
             "rules",
             "Back to the rules",
             lambda: context.show_panel(PanelId.RULES),
-            "Show the page Rules",
+            "Show the Rules page",
         )
         buttons = self.hint, self.undo, self.start_over, self.back
         first_line = row_layout(None, (self.goal, 1), *buttons, margins=0, spacing=6)
@@ -82,13 +82,16 @@ class LevelBar(QWidget):
         is_moving = session.is_on_whiteboard and not rests(moment)
         standing = level.standing(moment, () if is_moving else violations)
         moves = move_count(moment)
-        goal, text = level.goal, f"We needed {counted(level.par, 'move')}. You have made {moves}."
+        goal, text = (
+            level.goal,
+            f"Our solution takes {counted(level.par, 'move')}. You've made {moves}.",
+        )
         if moves > level.par:
-            text += " Our moves can reach several servers at once."
+            text += " In ours, one move can reach several servers."
         is_solved = standing is Standing.SOLVED
         if is_solved and (harm := visible_harm(moment, violations)):
             goal = f"✓ You broke it: {harm.clause}."
-            text += " With Raft's rules, the same moves do no harm."
+            text += " Under Raft's rules, the same moves do no harm."
             announce(self, goal)
             if self.hint.hasFocus():  # This button disappears.
                 self.back.setFocus()

@@ -39,8 +39,8 @@ from raftviz.ui.panels.rules.size_strip import SizeStrip
 from raftviz.ui.panels.rules.verdict_card import RuleVerdictCard
 
 EMPTY = (
-    "Click the shaded words of a sentence, and choose other words. You then see whether Raft is "
-    "still safe. If it is not, a short story shows what goes wrong."
+    "Click the shaded words in a rule and pick different ones to see if Raft is still safe. If it isn't, a "
+    "short story shows what goes wrong."
 )
 NO_VERDICT = "No verdict yet"
 
@@ -321,11 +321,11 @@ class RulesView(View):
             titles = " ".join(f"{title_of(change)}." for change in self.changes)
             self.card.show_text(NO_VERDICT, self._hidden, titles)
         elif self.sheet.has_error:
-            self.card.show_text(NO_VERDICT, "Correct your condition first.")
+            self.card.show_text(NO_VERDICT, "Fix your condition first.")
         elif not self.changes:
             self.card.show_text("Change a rule", EMPTY)
         elif self.shown_verdict is None:
-            self.card.show_text("Searching for harm…", "")
+            self.card.show_text("Checking if it's still safe…", "")
         else:
             note = left_out_text(self.changes, self._context.controller.session.moment)
             self.card.show_verdict(self.shown_verdict, note)

@@ -36,12 +36,12 @@ class QuorumRing(QWidget):
         shared = tuple(sorted(committing & electing))
         moment = Session.of_settings(Settings(servers=quorums.servers)).moment
         words = (
-            "These two groups overlap as little as possible, and still share "
+            "Even when these two groups overlap as little as possible, they share "
             f"{listed(map(moment.naming.name, shared))}."
         )
         groups = (
-            ServerGroup(committing, f"commit with {len(committing)}", 1),
-            ServerGroup(electing, f"elect with {len(electing)}", 2),
+            ServerGroup(committing, f"{len(committing)} to commit", 1),
+            ServerGroup(electing, f"{len(electing)} to elect", 2),
         )
         argument = MajorityArgument(groups, shared[0], Phrase((words,)))
         self.frame = still_frame(moment, (), SentenceSubject(actors=shared, argument=argument))

@@ -31,7 +31,7 @@ class RunButtons(FlowRow):
     def __init__(self, context: AppContext, game: RuleGame) -> None:
         self.play = self._opening("Play these moves", self._play)
         self.game = self._opening("Break it yourself", game.start)
-        self.beside = self._opening("Beside Raft", game.beside_raft)
+        self.beside = self._opening("Compare with Raft", game.beside_raft)
         self.cluster = push_button(
             "", lambda: self._leave_lesson("Run a cluster", self._run_cluster)
         )
@@ -70,7 +70,7 @@ class RunButtons(FlowRow):
         cluster = counted(size, "server") if size else "a cluster"
         self.cluster.setText(f"Run {cluster} with {'these rules' if changes[1:] else 'this rule'}")
         naming = self._context.controller.naming
-        target = f"only on {naming.name(server)}" if server else "in the open run ▾"
+        target = f"only on {naming.name(server)}" if server else "in the current run ▾"
         self.apply.setText(literal(f"Use {target}"))
         set_style_property(self.apply, "accent", "true" if server else "false")
 

@@ -20,7 +20,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.panels.rules.choice import Changes
 
-NO_PROOF = "A search that ends is no proof of safety."
+NO_PROOF = "Finding nothing doesn't prove that the rules are safe."
 
 
 class SearchStrip(QWidget):
@@ -95,7 +95,7 @@ class SearchStrip(QWidget):
             states, steps = counted(progress.states, "state"), counted(progress.depth, "step")
             words = f"Explored {states}, up to {steps} from the start."
         else:
-            words = f"Tried {counted(progress.runs, 'run')}. The search takes at most a minute."
+            words = f"Tried {counted(progress.runs, 'run')}. The search takes up to a minute."
         self.told.setText(words)
 
     def _end(self, news: SearchFinding | SearchFailed) -> None:

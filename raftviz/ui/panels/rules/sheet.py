@@ -72,7 +72,7 @@ class RuleSheet(QFrame):
         undo = self.undo, 0, Qt.AlignmentFlag.AlignLeft
         self._top = row_layout(None, (self._heading, 1), undo, margins=(0, 0, 8, 0), spacing=0)
         self.unapplied = text_label(
-            "You cannot change the rules of the open run. Your changes apply only to this page.",
+            "You can't change the rules for the current run, so your changes only apply on this page.",
             tone="accent",
         )
         self.unapplied.hide()

@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 
 _ROWS = ("servers", "safe?", "elections", "commits")
 _MARKS = {Safety.SAFE: "✓", Safety.UNSAFE: "✗", Safety.UNKNOWN: "?"}
-_KEY = "The members are fixed. The last two rows count the crashes survived."
+_KEY = "With fixed membership. The last two rows show how many crashes each size tolerates."
 
 
 class SizeButton(OptionButton):
@@ -37,14 +37,14 @@ class SizeButton(OptionButton):
         """Show the answer for one size. The tooltip and screen readers say it in sentences."""
         quorums, self._safety = size.quorums, size.safety
         self.cells = [str(quorums.servers), _MARKS[size.safety]]
-        words = f"{counted(quorums.servers, 'server')}: {size.safety} with fixed members."
+        words = f"{counted(quorums.servers, 'server')}: {size.safety} with fixed membership."
         for step, needed in (("An election", quorums.votes), ("A commit", quorums.copies)):
             crashes = quorums.crashes_survived(needed)
             self.cells.append("–" if crashes is None else str(crashes))
             if crashes is None:
                 words += f" {step} is impossible."
             else:
-                words += f" {step} survives {crashes} {'crash' if crashes == 1 else 'crashes'}."
+                words += f" {step} can tolerate {crashes} {'crash' if crashes == 1 else 'crashes'}."
         self.setAccessibleName(words)
         self.setToolTip(words)
         self.update()

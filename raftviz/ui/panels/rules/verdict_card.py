@@ -19,15 +19,15 @@ from raftviz.ui.base.widgets.layouts import StretchingPageArea, add_items, colum
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.panels.rules.evidence import EvidenceView, evidence_for
 
-_SAFETY = {Safety.UNSAFE: "violated", Safety.SAFE: "proven", Safety.UNKNOWN: "not known"}
+_SAFETY = {Safety.UNSAFE: "violated", Safety.SAFE: "proven", Safety.UNKNOWN: "unknown"}
 _PROGRESS = {
     Liveness.STUCK: "can get stuck",
     Liveness.SLOWER: "slower",
-    Liveness.UNCHANGED: "as in Raft",
-    Liveness.UNKNOWN: "not known",
+    Liveness.UNCHANGED: "same as Raft",
+    Liveness.UNKNOWN: "unknown",
 }
 
-_ROUNDED = "The following verdict is for whole-number division, where 5 / 2 is 2."
+_ROUNDED = "This verdict assumes whole-number division, where 5 / 2 is 2."
 
 _BESIDE_ARTICLE_PX = 95
 """The width of the margins and the scroll bar around the text."""
@@ -68,7 +68,7 @@ class RuleVerdictCard(QFrame):
         self.answers = [AnswerText() for _ in range(1 + len(Extension))]
         self.close_button = tool_button("×", tip="Close", name="Close Rules")
         self.close_button.setObjectName("close-card")
-        self.bar = ThinProgressBar("Searching for harm")
+        self.bar = ThinProgressBar("Checking if it's still safe")
         self.bar.setRange(0, 0)
         self.evidence, self.article = EvidenceView(), PageBrowser("Description and code", margin=0)
         self._write: Callable[[int], str] | None = None

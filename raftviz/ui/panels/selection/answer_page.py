@@ -9,7 +9,7 @@ from raftviz.core.explain.wordings import answer_text
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import Text, paragraph
 
-QUESTIONS = ("can these logs occur?", "who can win?", "what can be lost?")
+QUESTIONS = ("are these logs possible?", "who can win?", "what can be lost?")
 
 
 def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
@@ -20,7 +20,7 @@ def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
     groups = [*answer_text.fate_groups(answers, moment)]
     losses = [answer_text.group_name(group) for group in groups if group[0].lost.is_possible]
     if any(group[0].lost.is_possible is None for group in groups):
-        losses.append("Others are unknown" if losses else "Unknown")
+        losses.append("The rest are unknown" if losses else "Unknown")
     winners = [str(answer_text.winners_text(answers)).removesuffix(".")]
     winners += [
         f"S{server}, once it {answers.restarts.verb(server)}" for server in answers.restarts.alone
@@ -70,9 +70,9 @@ def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
         yield _item("", remarks)
     reason = origin.reason
     if origin.is_possible is False and not answers.has_unclear_size:
-        reason = paragraph(reason, "Moves and the answers below take these logs as given.")
+        reason = paragraph(reason, "Your moves and the answers below assume these logs anyway.")
     links = [("origin:0", "Show me")] if origin.reigns else []
-    yield _item(f"Can these logs occur? {answer_text.origin_word(origin)}", reason, *links)
+    yield _item(f"Are these logs possible? {answer_text.origin_word(origin)}", reason, *links)
     if not answers.has_unclear_size:
         yield from _future_paragraphs(answers, moment)
 
@@ -91,16 +91,17 @@ def _future_paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str
         first, last = group[0], group[-1]
         told, links = last if last.word == "safe" else first, []
         if first.lost.is_possible:
-            links.append((f"lose:{answers.fates.index(first)}", "Show me its loss"))
+            links.append((f"lose:{answers.fates.index(first)}", "Show it getting lost"))
         if can_show_commit(last, moment):
-            links.append((f"commit:{answers.fates.index(last)}", "Show me its commit"))
+            links.append((f"commit:{answers.fates.index(last)}", "Show it getting committed"))
         if told.word in ("safe", "doomed"):
-            links.append((f"entry:{answers.fates.index(told)}", "Mark the reason"))
+            links.append((f"entry:{answers.fates.index(told)}", "Highlight the reason"))
         text = paragraph(answer_text.fate_text(*group), answer_text.commit_text(told, moment))
         yield _item(answer_text.group_title(group), text, *links)
     leaders = [
         f"S{leader} leads term {position.term_of(leader)}." for leader in sorted(position.leaders)
     ]
     yield _item(
-        "Assumptions", paragraph(*(leaders or ["No server leads now."]), answers.assumptions)
+        "Assumptions",
+        paragraph(*(leaders or ["There's no leader right now."]), answers.assumptions),
     )

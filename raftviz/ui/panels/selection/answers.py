@@ -48,7 +48,7 @@ from raftviz.ui.panels.selection.tables import ValueTable
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer
 
-_AFTER_THE_MOVE = "raftviz looks for an answer when this move has ended."
+_AFTER_THE_MOVE = "raftviz will look for an answer once this move is over."
 
 _BACK = "Back to the position"
 _SEARCHING = "…"
@@ -101,7 +101,7 @@ class Answers(QWidget):
         )
         self.loss, self.commit = (
             small_button(kind, text, partial(self._show_fate, kind), f"Play moves that {kind} it")
-            for kind, text in (("lose", "Show me"), ("commit", "Show me its commit"))
+            for kind, text in (("lose", "Show me"), ("commit", "Show it getting committed"))
         )
         self._tools = FlowRow(self.editor.editing, self.marking, spacing=4)
         self._examples = FlowRow(self.back, self.keep, self.loss, self.commit, spacing=4)
@@ -144,7 +144,7 @@ class Answers(QWidget):
             waits = (
                 _AFTER_THE_MOVE
                 if session.is_on_whiteboard
-                else "Pause to let raftviz look for an answer."
+                else "Pause so raftviz can look for an answer."
             )
         # Selection calls this method in each frame, but no text depends on the time between events.
         at = moment.branch, moment.count, moment.secrecy, session.obstacle(Whiteboard)
@@ -154,7 +154,7 @@ class Answers(QWidget):
         self._shown = shown
         self.editor.setVisible(shows_position)
         self._tools.setVisible(shows_position)
-        self.marking.setText("Mark on cards" if session.is_on_whiteboard else "Hide answers")
+        self.marking.setText("Show on cards" if session.is_on_whiteboard else "Hide answers")
         self.back.setVisible(is_example)
         self.keep.setVisible(is_example)
         self.loss.hide()
@@ -180,7 +180,7 @@ class Answers(QWidget):
         if _is_surely_committed(moment, entry):
             word = "no"
             self.reasons.show_plain(
-                "It is committed, so every leader of a future term has it (§5.4)."
+                "It's committed, so every leader of a later term will have it (§5.4)."
             )
         elif self.found and self.found.knows_only_elections:
             self.reasons.show_plain(self.found.limitation)
@@ -188,7 +188,9 @@ class Answers(QWidget):
             if (fate.index, fate.entry[-1]) == (entry.index, entry.term):
                 self._fate, word = number, _LOSS_WORDS[fate.lost.is_possible]
                 caveat = (
-                    "These logs cannot occur. Suppose that they could. " if fate.is_imagined else ""
+                    "These logs aren't possible, but suppose they were. "
+                    if fate.is_imagined
+                    else ""
                 )
                 self.reasons.show_plain(f"{caveat}{fate_text(fate)}")
                 can_play = not session.obstacle(Whiteboard)
@@ -214,7 +216,7 @@ class Answers(QWidget):
 
     def _end(self, error: Exception | None) -> None:
         if error is not None:
-            self._problem = f"raftviz does not know the answer, because {error}."
+            self._problem = f"raftviz can't answer this because {error}."
         self.changed.emit()
 
     def _mark(self, answers: PositionAnswers | None) -> None:

@@ -56,7 +56,7 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
         f"{_count_running(len(up), len(hosts))}{_unheard_of(state)}",
         "cluster",
         (*rows, *_loss(moment), *_extensions(moment), *_members(moment), *_notes(moment, marked)),
-        "Click a server, a message or an entry to see its fields and actions.",
+        "Click a server, message, or entry to see its details and what you can do with it.",
         is_cluster=True,
     )
 
@@ -71,7 +71,7 @@ def _why_no_election(moment: Moment, up: Sequence[Host]) -> str:
         return ""
     count = count_quorum(*candidates[0], Counted.VOTES, agreed=running, members=members)
     if count.needs_majority:
-        return "no majority is running"
+        return "too few servers are running for a majority"
     if None in count.missing:
         return "no number of votes is enough"
     return f"an election needs {count.needed_text} running {'voters' if count.uncounted else 'servers'}"

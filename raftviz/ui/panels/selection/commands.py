@@ -17,9 +17,7 @@ from raftviz.ui.panels.selection.pending import action_to_run, first_events
 if TYPE_CHECKING:
     from raftviz.ui.panels.selection.answers import Answers
 
-HIDDEN_ANSWERS = (
-    "The answers about the logs are hidden, because they would tell what you must find out."
-)
+HIDDEN_ANSWERS = "The answers about the logs are hidden so you can work them out yourself."
 
 _EXAMPLE = Position({1: (1, 1, 2), 2: (1, 1), 3: (1,)})
 
@@ -83,14 +81,14 @@ def _select_next(context: AppContext) -> None:
     controller.pause()
     owners = [*first_events(controller.session.moment)]
     if not owners:
-        controller.show_status("No event can be chosen now.")
+        controller.show_status("There's no event to choose right now.")
         return
     at = owners.index(controller.selected) + 1 if controller.selected in owners else 0
     controller.select(owners[at % len(owners)])
     context.arrangement.open(PanelId.SELECTION)
 
 
-@requires("First select a message, a server or a client that has a pending event.")
+@requires("First select a message, server, or client that has a pending event.")
 def _selection_has_event(context: AppContext) -> bool:
     picked = context.controller.selected
     return picked is not None and picked in first_events(context.controller.session.moment)
@@ -108,32 +106,32 @@ def _let_happen(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "whiteboard", "Whiteboard", "Time", ("Ctrl+9",),
-        "Stop the clock and continue move by move, or let the clock run again from this position.",
+        "Stop the clock and continue one move at a time, or start the clock again from here.",
         _switch, acts=(Whiteboard,), checked=_is_on,
     ),
     WindowCommand(
-        "analyze", "Ask about given logs", "View", (),
-        "Type in logs, and ask if they can occur, who can win, and if an entry can be lost or committed.", _analyze,
+        "analyze", "Analyze a set of logs", "View", (),
+        "Enter some logs to see if they're possible, who can win, and whether an entry can be lost or "
+        "committed.", _analyze,
     ),
     WindowCommand(
-        "answers", "Who can win? What is safe?", "View", (),
-        "Show what is proven about the logs of the displayed cluster.",
+        "answers", "Who can win? What's safe?", "View", (),
+        "Show what can be proven about this cluster's logs.",
         _ask,
     ),
     WindowCommand(
         "select-machine", "Select the state machine", "Cluster", (),
-        "Show the state machine of the selected server, read from it, and choose how servers answer reads.",
+        "See this server's state machine, read from it, and choose how servers answer reads.",
         _select_machine, has_server,
     ),
     WindowCommand(
         "next", "Choose the next event", "Time", ("A",),
-        "Pause, and select the message, server or client whose event is due first. Repeat the command to "
-        "select the following one.",
+        "Pause and select the message, server, or client whose event comes next. Repeat to select the one after that.",
         _select_next,
     ),
     WindowCommand(
         "let-happen", "Run the chosen event", "Time", ("E",),
-        "Let the first pending event of the selected message, server or client happen now.",
+        "Run the next pending event for the selected message, server, or client now.",
         _let_happen, _selection_has_event, acts=(Deliver,),
     ),
 )  # fmt: skip

@@ -65,12 +65,12 @@ def find_example(
         empty = Session.of_settings(settings, ORIGIN_TITLE)
         if isinstance(moves[0], Whiteboard):
             play_moves(empty, [moves.pop(0)])
-        return AnswerExample(empty, moves, "example", "the logs can occur")
+        return AnswerExample(empty, moves, "example", "a cluster can end up with these logs")
     if kind == "elect":
         moves = demonstration.moves_to_elect(session.moment, answers, number)
         return AnswerExample(session, moves, f"S{number} wins", f"S{number} can win")
     fate = answers.fates[number]
-    entry = f"entry {fate.index} of term {fate.entry[-1]}"
+    entry = f"entry {fate.index} from term {fate.entry[-1]}"
     if kind == "lose":
         moves = demonstration.moves_to_lose(session.moment, answers, fate)
         return AnswerExample(session, moves, f"lose {entry}", f"{entry} can be lost")

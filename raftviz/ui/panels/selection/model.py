@@ -111,9 +111,9 @@ def _inspect_client(moment: Moment, client: Client) -> Inspection:
     if client.every_us:
         rows.append(_client_row(client, "every_us", f"{in_ms(client.every_us):g} ms"))
     last = moment.branch.last_change(client.id, moment.count)
-    waits = "waits for a response" if operation else "no current command"
+    waits = "waiting for a response" if operation else "no command in progress"
     if is_rejected(moment, client):
-        waits = "rejected, waits to try again"
+        waits = "rejected, waiting to retry"
     subtitle = "current command unknown" if "operation" in client.unknown else waits
     return Inspection(
         moment.naming.name(client.id), f"client, {subtitle}", tuple(rows), event_text(moment, last)
@@ -134,7 +134,7 @@ def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
         is_lost = flight.lost_us is not None and not moment.secrecy.hides_conclusions
         left_us = (flight.due_us if is_lost else flight.arrives_us) - moment.time_us
         left = f"{in_ms(max(0, left_us)):.1f} ms"
-        fate = SelectionRow("is lost in" if is_lost else "arrives in", left)
+        fate = SelectionRow("will be lost in" if is_lost else "arrives in", left)
         if flight.lost_why == "untold":
             fate = SelectionRow("arrives", UNKNOWN)
         return _flight_page(moment, flight, "in flight", fate)
@@ -157,7 +157,7 @@ def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
 
 def _since(held: HeldFlight, moment: Moment) -> str:
     left = in_ms(held.caught.arrives_us - held.since_us)
-    return f"since {moment.history.times.text(held.since_us, 1)}; arrives {left:.1f} ms after its release"
+    return f"since {moment.history.times.text(held.since_us, 1)}, arrives {left:.1f} ms after it's released"
 
 
 def _flight_page(moment: Moment, flight: Flight, state: str, fate: SelectionRow) -> Inspection:
@@ -202,7 +202,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     committed = _committed_words(moment, host, picked)
     title, rows = _entry_rows(moment, entry, committed)
     is_compacted = index <= host.disk.durable.log.snapshot_index
-    on_disk = "only covered by a snapshot" if is_compacted else _yes(_is_on_disk(host, entry))
+    on_disk = "only as part of a snapshot" if is_compacted else _yes(_is_on_disk(host, entry))
     durable = value_or_unknown(host, "durable", on_disk)
     rows += [
         SelectionRow(f"on {moment.naming.name(host.id)}'s disk", durable),
@@ -213,7 +213,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     if index <= server.log.snapshot_index:
         rows.append(SelectionRow("replaced by a snapshot", "yes"))
     place = say(
-        "entry {index} of {server}[ · <term> {term}]",
+        "{server}'s entry {index}[ · <term> {term}]",
         index=index,
         server=moment.naming.name(picked.server),
         term=picked.term,
@@ -254,7 +254,9 @@ def _entry_rows(moment: Moment, entry: Entry, committed: Text) -> tuple[str, lis
         rows[:0] = member_rows(members, moment.naming, comes_first=True)
         if members.outgoing:
             rows.append(
-                SelectionRow("decisions need", "a majority of both the old and the new voters")
+                SelectionRow(
+                    "decisions need", "a majority of the old voters and a majority of the new ones"
+                )
             )
     command = entry.command
     if command is not None and command.client:
@@ -296,8 +298,8 @@ def _holders_words(moment: Moment, entry: Entry) -> str:
     ]
     words = names(holders) if holders else "no server"
     if unsaved and moment.secrecy.shows_saving:
-        words += f" (unsaved on {names(unsaved)})"
-    return f"{words}; covered by a snapshot on {names(covered)}" if covered else words
+        words += f" (not yet on disk on {names(unsaved)})"
+    return f"{words}, and in a snapshot on {names(covered)}" if covered else words
 
 
 def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) -> str:
@@ -312,7 +314,7 @@ def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) 
         return _yes(is_committed)
     server = moment.naming.name(picked.server)
     return (
-        f"yes, but {server} does not know yet"
+        f"yes, but {server} doesn't know that yet"
         if is_committed
         else f"no, but {server} treats it as committed"
     )
@@ -425,7 +427,7 @@ def _server_subtitle(host: Host, role: str) -> Text:
         return host.refuses
     if host.status is Status.CRASHED:
         durable = "durable" not in host.unknown
-        return "crashed, with this data on its disk" if durable else "crashed"
+        return "crashed, with this on its disk" if durable else "crashed"
     paused = "paused, " if host.status is Status.PAUSED else ""
     role = "role unknown" if "role" in host.unknown else role
     term = say("[ in <term> {term}]", term=host.server.current_term)
@@ -602,11 +604,11 @@ def _disk_words(host: Host) -> Text:
     if disk.log.snapshot_index < server.log.snapshot_index:
         missing.append("the snapshot")
     stored = (
-        say("<term>, vote, log and snapshot")
+        say("<term>, vote, log, and snapshot")
         if disk.log.snapshot_index
-        else say("<term>, vote and log")
+        else say("<term>, vote, and log")
     )
-    state = say("not yet: {missing}", missing=joined(", ", missing)) if missing else stored
+    state = say("everything except {missing}", missing=joined(", ", missing)) if missing else stored
     if host.disk.bad_bits:
         state = say("{state} (damaged)", state=state)
     return say("{state} (disk full)", state=state) if host.disk.full else state

@@ -100,7 +100,7 @@ class SelectionView(View):
             shown = self._guest
         elif viewpoint:
             shown, name = self._cover, moment.naming.name(viewpoint.server)
-            self._cover.setText(f"Until you have decided, you see only what {name} knows.")
+            self._cover.setText(f"Until you decide, you only see what {name} knows.")
         if shown is not self._pages.currentWidget():
             self._pages.setCurrentWidget(shown)
             self.setFocusProxy(shown)

@@ -50,7 +50,7 @@ class PositionEditor(QWidget):
         self.mistake = ""
         """Why the text is no position, or an empty text."""
         self.text = QPlainTextEdit(
-            tabChangesFocus=True, placeholderText="Type logs, such as “S1: 1 1 2”"
+            tabChangesFocus=True, placeholderText="Type logs like “S1: 1 1 2”"
         )
         self.text.setAccessibleName("The terms in each log")
         self.text.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
@@ -58,7 +58,7 @@ class PositionEditor(QWidget):
         self._pause.timeout.connect(self.read)
         self.text.textChanged.connect(self._pause.start)
         self.text.setToolTip(
-            "Type or paste logs; the first is S1. You can add “leader”, “down” or “term 4”."
+            "Type or paste logs, starting with S1's. You can add “leader”, “down”, or “term 4”."
         )
         self.editing = small_button(
             "edit", "Edit tiles", self._follow_editing, "Click tiles and servers to change them"
@@ -126,7 +126,7 @@ class PositionEditor(QWidget):
         try:
             position, self.mistake = read_position(self.text.toPlainText()), ""
         except ScriptError as error:
-            self.mistake = f"This is no position: {error}."
+            self.mistake = f"Can't read these logs: {error}."
         else:
             if position != self.typed:
                 self.open(position)

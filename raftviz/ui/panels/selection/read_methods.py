@@ -20,8 +20,8 @@ from raftviz.ui.base.widgets.layouts import column_layout
 _TITLES = {
     "log": "through the log, like writes",
     "index": "after a majority confirms the leader",
-    "lease": "at once with a lease (needs the clock)",
-    "local": "at once, from their own values",
+    "lease": "right away with a lease (needs the clock)",
+    "local": "right away, from their own state",
 }
 
 

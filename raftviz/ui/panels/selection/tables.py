@@ -170,7 +170,7 @@ class FollowerTable(_Table):
             name.say(follower.name)
             for value, row in zip(values, (follower.next_index, follower.match_index), strict=True):
                 value.show_row(row)
-                value.setAccessibleName(f"{row.title} of {follower.name}: {row.text}")
+                value.setAccessibleName(f"{row.title} for {follower.name}: {row.text}")
         for at, labels in enumerate(self.rows):
             for label in labels:
                 label.setVisible(at < len(followers))

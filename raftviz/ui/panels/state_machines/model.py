@@ -28,7 +28,7 @@ missing, the states are not compared, and the server counts as behind.
 """
 
 KINDS = {
-    "map": "a map from keys to values",
+    "map": "a key-value map",
     "counter": "a counter",
     "lock": "a lock",
     "seats": "a list of seats",
@@ -284,23 +284,23 @@ def cell_words(row: MachineRow, name: str, yardstick: int) -> str:
     """Return the tooltip for one value in the table."""
     me, value = row.naming.name(row.server), row.values.get(name)
     if row.compared is Compared.UNTOLD:
-        return f"The recording does not contain the state of {me}."
+        return f"The recording doesn't include {me}'s state."
     if row.compared is Compared.DOWN:
         kept = (
-            f"The snapshot on the disk of {me} contains {name} = {value}."
+            f"The snapshot on its disk has {name} = {value}."
             if value is not None
-            else f"The disk of {me} has no snapshot with a value for {name}."
+            else f"Its disk doesn't have a snapshot with a value for {name}."
         )
-        return f"{me} has crashed and lost its memory. {kept}"
+        return f"{me} crashed and lost everything in memory. {kept}"
     lines = [f"{me}: {name} = {value}" if value is not None else f"{me}: {name} has no value"]
     if name in row.was:
         before = row.was[name]
-        was = "There was no previous value." if before is None else f"Previous value: {before}."
+        was = "It didn't have a value before." if before is None else f"Previous value: {before}."
         lines.append(f"Changed by {row.changed_by}. {was}")
     if name in row.stale:
         lines.append(f"{me} is {counted(row.behind, 'entry')} behind {row.naming.name(yardstick)}.")
     if name in row.wrong:
         lines.append(
-            f"After the same number of entries, {row.naming.name(yardstick)} has a different value."
+            f"{row.naming.name(yardstick)} has a different value after applying the same number of entries."
         )
     return "\n".join(lines)

@@ -35,8 +35,8 @@ _FIXED: tuple[tuple[str, Callable[[model.MachineRow], str], str], ...] = (
             else str(row.last_applied)
         ),
         (
-            "The index of the last applied entry. “3 of 5” means that the server has applied all entries up "
-            "to entry 3, and knows that all entries up to entry 5 are committed."
+            "The index of the last applied entry. “3 of 5” means the server has applied entries 1 to 3 and "
+            "knows that everything up to entry 5 is committed."
         ),
     ),
     (
@@ -44,12 +44,12 @@ _FIXED: tuple[tuple[str, Callable[[model.MachineRow], str], str], ...] = (
         lambda row: (
             f"{row.entry.index}: {row.entry.text_in(row.naming)}" if row.entry is not None else ""
         ),
-        "The index and the command of the last applied entry",
+        "The last applied entry's index and command",
     ),
     (
         "snapshot",
         lambda row: f"up to {row.snapshot_index}" if row.snapshot_index else "",
-        "The last entry that the server's snapshot includes",
+        "The last entry covered by the server's snapshot",
     ),
 )
 """The columns that exist for every kind of state machine: their titles, texts and tooltips."""
@@ -99,11 +99,11 @@ def _about_response(key: int, row: model.MachineRow) -> str:
     server, said = row.naming.name(row.server), row.sessions.get(key)
     client = f"client session {key}" if key > 0 else f"client {row.naming.name(key)}"
     if said is None:
-        return f"{server} stores no response for {client}."
+        return f"{server} has no stored response for {client}."
     response = f"“{said[1]}”" if said[1] else "empty"
     return (
-        f"{server} has applied command {said[0]} of {client}. The response was {response}.\n"
-        f"If the client sends this command again, {server} only repeats the response."
+        f"{server} applied command {said[0]} from {client}, and the response was {response}.\nIf the client "
+        f"retries this command, {server} just returns the same response."
     )
 
 
@@ -228,10 +228,9 @@ class CellDelegate(QtWidgets.QStyledItemDelegate):
 
 
 _HINT = (
-    "Bold value: changed when the server last applied entries. Dashed frame: outdated, because "
-    "the server has not applied all committed entries yet.\n"
-    "≠: another server has a different value after applying the same entries.\n"
-    "Click a server to select it."
+    "A bold value changed the last time the server applied entries.\nA dashed frame means the value is stale "
+    "because the server hasn't applied all committed entries yet.\n≠ means another server got a different "
+    "value from the same entries.\nClick a server to select it."
 )
 
 
@@ -242,8 +241,8 @@ class MachinesView(IndexedPage[EventIndex]):
     """
 
     EMPTY = (
-        "No server has executed a command yet. Press C to send a command. When the servers have "
-        "executed it, this table shows the data of each server."
+        "No commands have been executed yet. Press C to send one. Once the servers execute it, this table "
+        "will show each server's data."
     )
 
     def __init__(self) -> None:
@@ -253,7 +252,7 @@ class MachinesView(IndexedPage[EventIndex]):
         self._delegate = CellDelegate(self)
         self.table = self._make_table()
         tip = native_keys(
-            "Show what each server stores for each client: the number of the last command, and the response   Shift+F3"
+            "Show the last command number and response that each server stores for each client   Shift+F3"
         )
         self.switch = tool_button("Sessions", tip=tip, name="Client sessions")
         self._fill()
@@ -264,8 +263,7 @@ class MachinesView(IndexedPage[EventIndex]):
         table.setItemDelegate(self._delegate)
         table.setAccessibleName("State machines")
         table.setAccessibleDescription(
-            "One row per server. Press Enter to go to the event in which the selected server last "
-            "applied an entry."
+            "Each row is a server. Press Enter to go to the last time the selected server applied an entry."
         )
         table.setShowGrid(False)
         table.setWordWrap(False)

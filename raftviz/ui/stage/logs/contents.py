@@ -91,7 +91,7 @@ class CardContents:
         elif row is None:
             words = "\n".join(copies_words(state, column.first))
         elif column.is_fold and column.first > row.body.log.snapshot_index:
-            words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
+            words = f"Entries {column.first} to {column.last} are collapsed. Scroll to see them."
         else:
             words = cell_words(table, row, column.first, cell_details(state, row, column.first))
         return self.answers.words(picked, words)

@@ -138,7 +138,7 @@ def _fold(look: pieces.FoldLook, box: Box, theme: Theme, typeface: Typeface) -> 
     for at in (-1, 0, 1):
         yield Figure(circle(x + at * step, y, step / 3.5), fill=theme.muted)
     if look.last and box.h >= 2.3 * look.size:
-        texts = f"to #{look.last}", f"#{look.last}", str(look.last)
+        texts = f"up to #{look.last}", f"#{look.last}", str(look.last)
         text = cards.first_fitting(texts, look.size, box.w, typeface)
         yield typeface.in_box(text, box._replace(y=y + 2, h=look.size), look.size, theme.muted)
 

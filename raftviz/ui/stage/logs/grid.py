@@ -39,7 +39,7 @@ SESSION_LINE = 1.45
 MENU_BUTTON, MISHAP_ARROW = 1.6, 1.25
 """The width of the button that opens all moves of a row."""
 
-_TWO_LINKS = 44
+_TWO_LINKS = 45.5
 """The width from which the line below the cards has a second link."""
 
 _WHOLE_KEY = 58
@@ -280,10 +280,10 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def links(self) -> tuple[Box, ...]:
-        """The places of *Add a server* and, if the key leaves room for it, of *Change members…*."""
+        """The places of *Add a server* and, if the key leaves room for it, of *Change membership…*."""
         size, line = self.shape.small, self.footer
         first = line._replace(w=9 * size)
-        second = line._replace(x=first.x + first.w, w=11 * size)
+        second = line._replace(x=first.x + first.w, w=12.5 * size)
         fitting = (first,) if line.w < _TWO_LINKS * size else (first, second)
         return fitting[: self.room.most_links]
 

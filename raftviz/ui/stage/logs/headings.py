@@ -20,7 +20,7 @@ from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.heads import HIDDEN_COMMITS
 from raftviz.ui.stage.model.cards.table import LogsTable
 
-_TOLD = "clients were told", "client got"
+_TOLD = "clients were told", "results"
 
 
 class HeadingLines(NamedTuple):

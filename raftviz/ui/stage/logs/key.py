@@ -32,8 +32,8 @@ _UNSAVED = replace(_HIDDEN, is_in_memory=True)
 _HIDDEN_THINGS, _HIDDEN_NETWORK = TextLook("", 12), TextLook("", 12, align=-1)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
-    _KNOWN: ("this server knows that it is committed", "known as committed"),
-    _OPEN: ("it does not know yet", "not yet known"),
+    _KNOWN: ("this server knows it's committed", "known to be committed"),
+    _OPEN: ("it doesn't know yet", "not known yet"),
     _HIDDEN: (HIDDEN.format("known commits"),),
     _UNSAVED: ("not on disk yet",),
     _HIDDEN_NETWORK: ("the network is hidden",),

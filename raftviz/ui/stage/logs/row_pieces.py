@@ -269,7 +269,7 @@ def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
         right -= _stub(shape)
     box = Box(shape.left + 2, 0, right - shape.left - 4, shape.high)
     if "entries" in body.unknown:
-        return Piece(BlockLook((f"unknown to #{index}", "unknown", "?"), size), box)
+        return Piece(BlockLook((f"unknown up to #{index}", "unknown", "?"), size), box)
     term = body.log.snapshot_term * marks.has_terms
     return Piece(SnapshotLook(index, term, size, body.parts), box)
 

@@ -65,7 +65,7 @@ def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[
         yield Piece(look, head)
         line = title._replace(x=title.x + title.w + 4)
     else:
-        name = replace(name, vote="memory empty") if is_crashed else row.head
+        name = replace(name, vote="memory is empty") if is_crashed else row.head
         yield Piece(HeadLook(name, size, is_unsaved=any(disk.unsaved)), head)
         line = grid.disk_shelf.grown(0, -0.65 * size)._replace(x=grid.shape.right + 2)
     if disk.queue:
@@ -135,6 +135,6 @@ def _queue(queue: tuple[WaitingMessage, ...], line: Box, size: int) -> Iterator[
         look = QueueLook(text, message.term, size, message.is_request, has_bar=at == 0)
         yield Piece(look, line._replace(x=x, w=wide))
         x += wide
-    words = "waits for the disk" if len(queue) == 1 else "wait for the disk"
+    words = "waiting for the disk"
     if (wide := text_width(words, size) + 2) <= line.x + line.w - x:
         yield Piece(TextLook(words, size, align=-1), line._replace(x=x, w=wide))

@@ -123,7 +123,7 @@ class LogsView(PaintedArea):
         self._apply_theme()
 
     def _create_newest_button(self) -> QToolButton:
-        tip = native_keys("Keep the newest entries visible   End")
+        tip = native_keys("Keep the newest entries in view   End")
         button = tool_button("Newest →", tip=tip, name="Follow the newest entry")
         button.setParent(self.viewport())
         button.setCursor(Qt.CursorShape.PointingHandCursor)

@@ -21,13 +21,13 @@ from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 def table_words(table: LogsTable) -> str:
     """Name the leaders, the last entry, and what stands above the columns."""
     if table.you:
-        return f"The logs, as far as {table.rows[table.place_of(table.you)].head.name} knows them."
+        return f"What {table.rows[table.place_of(table.you)].head.name} knows about the logs."
     parts, committed = [], table.committed
     if leaders := [row.head.name for row in table.rows if row.head.is_leader]:
         parts.append(f"{'Leaders' if len(leaders) > 1 else 'Leader'}: {listed(leaders)}.")
     if committed.last_index:
-        parts.append(f"{_committed_title(table)}: the entries up to {committed.last_index}.")
-    parts += [f"Different entries are committed at index {at}." for at in committed.conflicts]
+        parts.append(f"{_committed_title(table)}: entries up to {committed.last_index}.")
+    parts += [f"Different entries were committed at index {at}." for at in committed.conflicts]
     parts.append(f"Last entry: {table.last_index or 'none'}.")
     receipts = {receipt.number: receipt for receipt in (*table.receipts, *table.harm.receipts)}
     for receipt in receipts.values():
@@ -63,7 +63,7 @@ def commit_words(table: LogsTable, picked: PickedCommit) -> str:
     lines: list[Text] = [say("{row}: {title}", row=_committed_title(table), title=title)]
     if len(table.committed.entries_at(picked.index)) > 1:
         lines.append(
-            "The entry is marked red, because another entry is committed at this index, too."
+            "This entry is red because a different entry was also committed at the same index."
         )
     return _text(table, lines)
 
@@ -78,7 +78,7 @@ def row_words(table: LogsTable, row: LogRow, details: Iterable[str] = ()) -> str
         parts.append(f"last entry {UNKNOWN if 'log' in body.unknown else body.log.last_index}")
     if body.known is not None and not head.is_crashed:
         parts.append(f"commitIndex {body.known}")
-    parts += head.vote, head.label, "marked red" if head.is_broken else ""
+    parts += head.vote, head.label, "marked in red" if head.is_broken else ""
     about = ", ".join(filter(None, parts))
     title = f"{head.name}: {about}" if about else head.name
     note = ", ".join(row.note.lines) if row.note else ""
@@ -106,14 +106,14 @@ def _disk_lines(row: LogRow) -> Iterator[str]:
 def _pointer_lines(row: LogRow) -> Iterator[str]:
     names = {"match_index": "matchIndex", "next_index": "nextIndex"}
     if stored := [f"{names[name]} {index}" for name, index in row.pointers if name in names]:
-        yield f"The leader {row.index_owner} stores for {row.head.name}: {', '.join(stored)}"
+        yield f"What the leader, {row.index_owner}, tracks for {row.head.name}: {', '.join(stored)}"
 
 
 def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:
     """Describe the state machine of a card, its skipped entries, and its snapshots."""
     log = row.body.log
     if log.snapshot_index and row.body.unknown.isdisjoint(("log", "entries")):
-        term = f" of term {log.snapshot_term}" if row.head.term_text else ""
+        term = f" from term {log.snapshot_term}" if row.head.term_text else ""
         values = f" ({parts_words(row.body.parts)})" if row.body.parts else ""
         yield f"Snapshot up to entry {log.snapshot_index}{term}{values}"
     if row.machine and row.machine.values:
@@ -125,7 +125,7 @@ def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:
     if row.sessions:
         yield f"Sessions: {', '.join(session.words for session in row.sessions.rows)}"
     if row.body.skipped:
-        yield "Skipped as repeated: " + ", ".join(f"#{at}" for at in sorted(row.body.skipped))
+        yield "Skipped as duplicates: " + ", ".join(f"#{at}" for at in sorted(row.body.skipped))
     if row.incoming:
         yield f"{row.head.name} {row.incoming.words}"
 
@@ -136,11 +136,11 @@ def cell_words(table: LogsTable, row: LogRow, index: int, details: Iterable[str]
     if table.you and index <= log.snapshot_index:
         return f"Entry {index} is in a snapshot."
     if "log" in body.unknown:
-        return "" if table.you else f"The recording does not contain the log of {name}."
+        return "" if table.you else f"The recording doesn't include {name}'s log."
     if index <= log.snapshot_index and "entries" in body.unknown:
-        return f"The recording does not contain the entries of {name} up to entry {log.snapshot_index}."
+        return f"The recording doesn't include {name}'s entries up to entry {log.snapshot_index}."
     if index <= log.snapshot_index:
-        words = f"{name} has a snapshot of all entries up to entry {log.snapshot_index}."
+        words = f"{name} has a snapshot that covers everything up to entry {log.snapshot_index}."
         return f"{words}\nIt contains {parts_words(body.parts)}" if body.parts else words
     has_tile = body.first <= index <= log.last_index
     title = _title(log[index], body.naming, body.changes) if has_tile else ""
@@ -150,12 +150,12 @@ def cell_words(table: LogsTable, row: LogRow, index: int, details: Iterable[str]
 def _mark_lines(table: LogsTable, row: LogRow, index: int) -> Iterator[Text]:
     naming, check = row.body.naming, table.focus.check
     if index in row.body.skipped:
-        yield "Skipped: the client's session shows that this request was executed before."
+        yield "Skipped because the client's session shows that this request was already executed."
     for deletion in table.focus.deletions:
         for entry in deletion.entries:
             if (deletion.server, entry.index) == (row.server, index):
                 yield say(
-                    "Just {verb} from the log of {name}: {title}.",
+                    "Just {verb} from {name}'s log: {title}.",
                     verb=deletion.verb,
                     name=row.head.name,
                     title=_title(entry, naming, deletion.changes),
@@ -163,9 +163,9 @@ def _mark_lines(table: LogsTable, row: LogRow, index: int) -> Iterator[Text]:
     if check and check.index == index and row.server in (check.leader, check.follower):
         yield check.words(naming)
     if (row.server, index) in table.harm.tiles:
-        yield "The entry is marked red."
+        yield "This entry is marked in red."
     if (row.server, index) in table.harm.gaps:
-        yield f"Entry {index} is missing, and its place is marked red."
+        yield f"Entry {index} is missing, and the gap is marked in red."
 
 
 def _title(entry: Entry, naming: Naming, changes: MemberChanges = ()) -> Text:

@@ -68,11 +68,11 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def statuses(self) -> tuple[str, ...]:
         """Complete wordings of what the client waits for or got, the longest first."""
-        places = (f"at {self.asked}", self.asked) if self.names_server else ()
+        places = (f"→ {self.asked}",) if self.names_server else ()
         if self.is_rejected:
             return f"rejected by {self.asked}", *places, "rejected"
         if self.is_deleted:
-            return f"waits, but {self.asked} deleted the entry", f"deleted at {self.asked}", *places
+            return f"waiting, but {self.asked} deleted the entry", "entry deleted", *places
         if self.receipts:
             receipts = ", then ".join(self.receipts)
             clause = f"{self.verb} {receipts}".lstrip()
@@ -83,12 +83,13 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
             return (clause, receipts, "error") if self.is_error else (clause, receipts)
         if not self.asked:
             return ("",)
-        short = f"waits at {self.asked}", *places, "waits"
-        return short if self.is_passenger else (f"waits for {self.command} at {self.asked}", *short)
+        waiting = f"waiting on {self.asked}"
+        short = waiting, *places, "waiting"
+        return short if self.is_passenger else (f"{waiting} for {self.command}", *short)
 
     @property
     def status(self) -> str:
-        """The line below the name, such as “got seat 1” or “waits at S1”."""
+        """The line below the name, such as “got seat 1” or “waiting on S1”."""
         return self.statuses[0]
 
     @property

@@ -14,7 +14,7 @@ LONGEST_VALUE = 80
 
 REMEMBERS = "remembers"
 
-NO_MEMBERS = "knows of no members yet"
+NO_MEMBERS = "doesn't know the members yet"
 
 
 def has_unrecorded_members(host: Host) -> bool:
@@ -30,7 +30,7 @@ def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, 
         return ("members: unknown",)
     members = members_known_to(host, cluster.configuration)
     if members is None:
-        return NO_MEMBERS, "not joined"
+        return NO_MEMBERS, "hasn't joined"
     old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
     if not old:
         voters = f"members: {new or 'none'}", counted(len(members.voters), "member")
@@ -39,7 +39,7 @@ def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, 
             return f"{voters[0]} · {noun}: {' '.join(learners)}", *voters
         return voters
     both = f"old {old} · new {new}"
-    sizes = f"{len(members.outgoing)} old, {counted(len(members.voters), 'new member')}"
+    sizes = f"{len(members.outgoing)} old and {counted(len(members.voters), 'new member')}"
     return f"members: {both}", both, sizes
 
 

@@ -96,7 +96,7 @@ def message_state(
         words = stage_words(state.moment, flight, has_terms=has_terms)
         sender = state.moment.naming.name(flight.source)
         if shape == "vote" and len(sender) <= _LONGEST_CANDIDATE:
-            words = replace(words, long_label=f"vote {sender}?")
+            words = replace(words, long_label=f"vote for {sender}?")
         is_tagged = has_terms and has_tag(state, flight, receiver)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, start, scale = (flight.source, flight.target), 0.0, 1.0

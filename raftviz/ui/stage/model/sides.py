@@ -29,26 +29,28 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def words(self) -> str:
-        """The size and the conclusion, such as “2 servers, cannot commit”."""
-        return ", ".join((self.size_words, *self.verdicts[:1]))
+        """The size and the conclusion, such as “2 servers can't commit”."""
+        return self.with_verdict(self.size_words)
+
+    def with_verdict(self, size: str) -> str:
+        """Return a size with the conclusion. Only a number of servers can be its subject."""
+        return (" " if "server" in size else ", ").join(filter(None, (size, self.verdict)))
 
     @property
     def named_words(self) -> tuple[str, ...]:
         """The wordings for a place that could belong to another side, from the longest to the shortest."""
-        named = [f"{self.names}: {verdict}" for verdict in self.verdicts]
-        return (*named,) if self.can_commit else (*named, f"{self.names} alone")
+        named = (f"{self.names} {self.verdict}",) if self.verdict else ()
+        return named if self.can_commit else (*named, f"{self.names} alone")
 
     @property
-    def verdicts(self) -> tuple[str, ...]:
-        """The conclusion in words, from the longest wording to the shortest."""
+    def verdict(self) -> str:
+        """The conclusion in words."""
         if self.can_commit is None:
-            return ()
-        if self.is_provisional:
-            able = "can still commit" if self.has_leader else "can still elect"
-            return able if self.can_commit else "no commit yet", "may commit"
+            return ""
         if not self.can_commit:
-            return "cannot commit", "no commit"
-        return ("can commit", "commits") if self.has_leader else ("can elect a leader", "can elect")
+            return "can't commit yet" if self.is_provisional else "can't commit"
+        can = "can still" if self.is_provisional else "can"
+        return f"{can} commit" if self.has_leader else f"{can} elect a leader"
 
 
 def side_states(
@@ -63,6 +65,8 @@ def side_states(
     """Describe each group. If a link in it works in only one direction, it contains several ``sides``."""
     servers = [server for group in groups for server in group]
     all_vote = all(side.members.has_vote(server) for side in sides for server in servers)
+    # If one side counts only its running servers, all do, so that their labels are alike.
+    has_stopped = any(side.members.has_vote(server) for side in sides for server in side.stopped)
     states = []
     for group in groups:
         own = [side for side in sides if side.servers[0] in group]
@@ -81,7 +85,7 @@ def side_states(
             words, short = _joint_words(count, hides_conclusions=hides_conclusions)
         else:
             words = f"{short} voters"
-        if {*count.voters}.intersection(group) - running:
+        if has_stopped:
             short = str(len(running)) if is_plain else short
             words, short = f"{short if all_vote else words} running", f"{short} running"
         if not (is_plain or best.members.outgoing) and (owner := _list_owner(cluster, count)):
@@ -90,7 +94,7 @@ def side_states(
         can_commit, is_provisional = None, False
         if not hides_conclusions and is_certain(moment, network, hosts, can_commit=best.can_commit):
             is_provisional = _may_reverse(moment, cluster, running, can_commit=best.can_commit)
-            # “Cannot commit” would be false then, but “no commit yet” is still true.
+            # “Can't commit” would be false then, but “can't commit yet” is still true.
             may_finish = any(may_finish_commit(moment, network, host, hosts) for host in hosts)
             if best.can_commit or is_provisional or not may_finish:
                 can_commit = best.can_commit
@@ -140,11 +144,11 @@ def _may_reverse(moment: Moment, cluster: State, running: set[int], *, can_commi
 
 def _joint_words(count: QuorumCount, *, hides_conclusions: bool) -> tuple[str, str]:
     """Count the running voters of both lists, in full and in short. A conclusion names only a list with too few."""
-    full, short = [], []
+    full = []
     for age, group in zip(("old", "new"), count.groups, strict=True):
         words = f"{len(group.agreed)} of {len(group.voters)} {age}"
         if group.missing != 0 and not hides_conclusions:
             return f"{words} voters", words
         full.append(words)
-        short.append(f"{len(group.agreed)} {age}")
-    return ", ".join(full), ", ".join(short)
+    old, new = (len(group.agreed) for group in count.groups)
+    return ", ".join(full), f"{old} old, {new} new"

@@ -1,4 +1,4 @@
-"""The clients that offer *Ask again*, because they do not ask again by themselves."""
+"""The clients that offer *Retry*, because they don't retry on their own."""
 
 from raftviz.core.explain.pages.waiting_clients import why_waiting
 from raftviz.core.session.moves import rests

@@ -37,9 +37,9 @@ from raftviz.ui.stage.model.cards.waits import shows_saving
 from raftviz.ui.stage.model.servers import timer_of
 from raftviz.ui.stage.model.state import StageState
 
-HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
+HIDDEN_BUG = "A bug is turned on. The lesson will explain it later."
 
-FIELDS_HINT, DROP_HINT = "Click to see its fields", "Drag it off its curve to drop it"
+FIELDS_HINT, DROP_HINT = "Click to see its fields", "Drag it off its path to drop it"
 
 
 def item_lines(state: StageState, time_us: float, picked: selection.Picked) -> str:
@@ -134,10 +134,10 @@ def rules_lines(moment: Moment) -> Iterator[str]:
         yield HIDDEN_BUG
         return
     if on and moment.network.server_variants:
-        yield "Enabled bugs:"
+        yield "Active bugs:"
         yield from (f"{title_of(variant)} (on {servers_with(moment, variant)})" for variant in on)
         return
-    yield "Enabled bugs, on all servers:" if on else "No bug is enabled"
+    yield "Active bugs on all servers:" if on else "No bugs are active"
     yield from map(title_of, on)
 
 
@@ -157,12 +157,11 @@ def _server_lines(state: StageState, host: Host, time_us: float) -> Iterator[Tex
         elif state.details >= {"heartbeats", "roles"}:
             yield f"next heartbeat in {_ms_text(host.timer_us - time_us)}"
             if timer := timer_of(state.moment, host, state.backdrop.around):
-                yield f"checks for a majority in {_ms_text(timer[1] - time_us)}"
+                yield f"next majority check in {_ms_text(timer[1] - time_us)}"
     if host.backlog:
-        wait = "waits" if len(host.backlog) == 1 else "wait"
-        yield f"{counted(len(host.backlog), 'message')} {wait} until the server resumes"
+        yield f"{counted(len(host.backlog), 'message')} waiting for the server to resume"
     if host.disk.writes and shows_saving(state, host):
-        yield "a disk write is not finished"
+        yield "disk write in progress"
 
 
 def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
@@ -178,7 +177,7 @@ def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
     if known_commit(state, host) is not None:
         yield f"commitIndex {server.commit_index}"
     if state.moment.secrecy.shows_votes and "voted_for" not in unknown:
-        voted = "voted for {candidate}" if server.voted_for else "has not voted"
+        voted = "voted for {candidate}" if server.voted_for else "hasn't voted"
         yield say(
             voted + "[ in this <term>]", candidate=state.moment.naming.mention(server.voted_for)
         )
@@ -187,9 +186,11 @@ def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
 def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
     operation = client.operation
     if "operation" in client.unknown:
-        yield say("{client}, a client with an unknown command", client=naming.mention(client.id))
+        yield say("{client}, a client whose command is unknown", client=naming.mention(client.id))
     elif operation is None:
-        yield say("{client}, a client without a current command", client=naming.mention(client.id))
+        yield say(
+            "{client}, a client with no command in progress", client=naming.mention(client.id)
+        )
     else:
         request = named_command(operation.command.text)
         yield say(
@@ -220,11 +221,11 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]
 def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
     """If it is known when a message in flight arrives, return a text with this time."""
     if isinstance(flight, HeldFlight):
-        return "held until you release, deliver or drop the message"
+        return "held until you release, deliver, or drop it"
     if flight.lost_why == "untold":
-        return "the recording does not say whether the message arrives"
+        return "the recording doesn't show whether it arrives"
     if flight.lost_us is not None and not moment.secrecy.hides_conclusions:
-        return f"is lost in {_ms_text(flight.lost_us - time_us)}"
+        return f"will be lost in {_ms_text(flight.lost_us - time_us)}"
     return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
 
 
@@ -277,7 +278,7 @@ def _link_lines(network: Network, source: int, target: int, naming: Naming) -> I
     low, high = network.quality_of(source, target).latency_us
     yield f"latency {low / 1000:g} to {high / 1000:g} ms"
     if loss := network.quality_of(source, target).loss:
-        yield f"loses {loss:.0%} of the messages"
+        yield f"loses {loss:.0%} of messages"
 
 
 def _ms_text(us: float) -> str:

@@ -9,12 +9,12 @@ from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.stage.playback.navigation import Navigation
 
 _KINDS = {
-    "role": ("R", "a server changes its role, crashes or restarts"),
+    "role": ("R", "a server changes roles, crashes, or restarts"),
     "commit": ("C", "a leader commits an entry"),
     "apply": ("A", "a server applies an entry"),
-    "violation": ("P", "a property of Raft is violated"),
-    "act": ("D", "you or a scenario performed an action, such as a crash"),
-    "selected": ("S", "the selected server, client or message takes part"),
+    "violation": ("P", "one of Raft's properties is violated"),
+    "act": ("D", "you or a scenario did something, like crashing a server"),
+    "selected": ("S", "the selected server, client, or message is involved"),
 }
 """For each kind of event: the key of its commands and a description."""
 
@@ -24,7 +24,7 @@ def _of_each_kind(word: str, go: str, modifiers: str, *, back: bool) -> Iterator
     for kind, (key, about) in _KINDS.items():
         yield WindowCommand(
             f"{'last' if back else 'next'}-{kind}", f"{word} {BY_ID[kind].title}", "Time", (f"{modifiers}+{key}",),
-            f"{go} event in which {about}.",
+            f"{go} event where {about}.",
             partial(_go_to, kind=kind, back=back),
         )  # fmt: skip
 
@@ -45,7 +45,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "play-from-start", "Play from the start", "Time", (),
-        "Go to the start of the simulation, and play it.", _play_from_start,
+        "Go back to the start and play the simulation from there.", _play_from_start,
     ),
     WindowCommand(
         "step", "Next event", "Time", ("Alt+Shift+Right",),
@@ -54,43 +54,39 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "step-back", "Previous event", "Time", ("Alt+Shift+Left",),
-        "Go back by one event. On the whiteboard, go back by one message.",
+        "Go back one event. On the whiteboard, go back one message.",
         lambda c: c.controller.step_back(),
     ),
     WindowCommand(
         "step-notable", "Next important event", "Time", ("Shift+Right",),
-        "Go to the next important event: an action (such as a crash), a commit, or a change of role or "
-        "term.",
+        "Go to the next action (like a crash), commit, or change of role or term.",
         lambda c: c.get(Navigation).to_important(),
     ),
     WindowCommand(
         "step-back-notable", "Previous important event", "Time", ("Shift+Left",),
-        "Go back to the previous important event: an action (such as a crash), a commit, or a change of "
-        "role or term.",
+        "Go back to the previous action (like a crash), commit, or change of role or term.",
         lambda c: c.get(Navigation).to_important(back=True),
     ),
     WindowCommand(
         "step-by", "Step forward", "Time", ("Right", "Ctrl+Right"),
-        "Show what happens next, such as all votes for one request. On the whiteboard, play the next move.",
+        "Show what happens next, like all the votes in reply to one request. On the whiteboard, play the next move.",
         lambda c: c.controller.step_whole(),
     ),
     WindowCommand(
         "step-back-by", "Step back", "Time", ("Left", "Ctrl+Left"),
-        "Go back to the previous stop of “Step forward”. On the whiteboard, go back by one move.",
+        "Go back to the last place where “Step forward” stops. On the whiteboard, go back one move.",
         lambda c: c.controller.step_whole(back=True),
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
     *_of_each_kind("Previous", "Go back to the previous", "Alt+Shift", back=True),
     WindowCommand(
         "go-to", "Go to…", "Time", ("Ctrl+G",),
-        "Enter a time, such as 1284.2ms, or the number of an event, such as #412. raftviz then goes to "
-        "this time or event.",
+        "Jump to a time, like 1284.2ms, or to an event number, like #412.",
         lambda c: c.get(Navigation).ask_place(),
     ),
     WindowCommand(
         "until", "Find a moment…", "Time", ("Ctrl+F",),
-        "Go to the next or previous time at which a condition becomes true, such as "
-        "“leader.term >= 3”.",
+        "Go to the next or previous time a condition like “leader.term >= 3” becomes true.",
         lambda c: c.get(Navigation).ask_condition(),
     ),
     WindowCommand(
@@ -99,20 +95,20 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "end", "Go to the end", "Time", ("End",),
-        "Go to the last event that has been simulated so far.",
+        "Go to the last event simulated so far.",
         lambda c: c.controller.end(),
     ),
     WindowCommand(
         "auto-speed", "Auto speed", "Time", ("Shift+Space",),
-        "Wait at each important event while you read its caption, and play other events fast.",
+        "Pause at each important event so you can read its caption, and play the rest quickly.",
         lambda c: c.controller.set_speed(None),
     ),
     WindowCommand(
-        "slower", "Slower", "Time", ("[",), "Play the simulation more slowly.",
+        "slower", "Slower", "Time", ("[",), "Slow down the playback.",
         lambda c: c.controller.change_speed(-1),
     ),
     WindowCommand(
-        "faster", "Faster", "Time", ("]",), "Play the simulation faster.",
+        "faster", "Faster", "Time", ("]",), "Speed up the playback.",
         lambda c: c.controller.change_speed(1),
     ),
 )  # fmt: skip

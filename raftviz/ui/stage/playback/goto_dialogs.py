@@ -35,7 +35,7 @@ EXAMPLES = (
 )
 """Example conditions. A click on an example copies it into the input field."""
 
-NO_CONDITION = "enter a condition, such as leader.term >= 2"
+NO_CONDITION = "enter a condition, like leader.term >= 2"
 
 
 class _Asks(ScrollingDialog):
@@ -65,11 +65,11 @@ class GoTo(_Asks):
         times: TimeDisplay,
         parent: QWidget,
     ) -> None:
-        about = "Enter a time, such as 1284.2ms or 1.2 s, or an event number, such as #412."
+        about = "Enter a time (like 1284.2ms or 1.2 s) or an event number (like #412)."
         example = "1284.2ms"
         if times.day_us is not None:
             example = times.text(0)
-            about = f"Enter a time of day, such as {example}, or an event number, such as #412."
+            about = f"Enter a time of day (like {example}) or an event number (like #412)."
         super().__init__("Go to", about, example, parent)
         self._go_to, self._times = go, times
         self.go = push_button("Go", self._go)
@@ -93,7 +93,7 @@ class RunUntilDialog(_Asks):
     """
 
     def __init__(self, go: Callable[..., object], servers: int, text: str, parent: QWidget) -> None:
-        about = "Go to the next or previous time at which this condition becomes true:"
+        about = "Go to the next or previous time this condition becomes true:"
         super().__init__("Find a moment", about, EXAMPLES[0], parent)
         self._go, self._servers = go, servers
         self.line.setText(text)
@@ -106,7 +106,7 @@ class RunUntilDialog(_Asks):
         examples.setTextInteractionFlags(Qt.TextInteractionFlag.LinksAccessibleByMouse)
         examples.linkActivated.connect(self._take_over)
         add_items(self.column, examples, text_label(_vocabulary(), tone="muted"))
-        tip = "Go to the {} time at which the condition becomes true   {}"
+        tip = "Go to the {} time the condition becomes true   {}"
         back = push_button(
             "◀ Find previous",
             lambda: self._look(back=True),
@@ -146,8 +146,7 @@ class RunUntilDialog(_Asks):
 def _vocabulary() -> str:
     """Return a help text that lists the names, functions and operators for conditions."""
     return (
-        f"Values: {', '.join(NAMES)}, S1, S2, …\n"
-        f"Fields of a server: {', '.join(f'.{name}' for name in ATTRIBUTES)}\n"
-        f"Functions: {', '.join(f'{name}(…)' for name in FUNCTIONS)}\n"
-        "Operators: and, or, not, ==, !=, <, <=, >, >="
+        f"Values: {', '.join(NAMES)}, S1, S2, …\nServer fields: "
+        f"{', '.join(f'.{name}' for name in ATTRIBUTES)}\nFunctions: "
+        f"{', '.join(f'{name}(…)' for name in FUNCTIONS)}\nOperators: and, or, not, ==, !=, <, <=, >, >="
     )

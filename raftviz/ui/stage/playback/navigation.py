@@ -14,7 +14,7 @@ from raftviz.ui.base.session.app_context import AppContext
 if TYPE_CHECKING:
     from raftviz.core.scenario.condition_parser import Condition
 
-STOPPED = "You stopped the search. The displayed time has not changed."
+STOPPED = "You stopped the search, so you're still at the same point in the run."
 
 
 class Navigation(QObject):
@@ -58,7 +58,7 @@ class Navigation(QObject):
             self._controller.seek_event(place.number)
             if not there:
                 self._controller.show_status(
-                    f"The branch has only {counted(len(session.branch), 'event')} so far."
+                    f"This branch only has {counted(len(session.branch), 'event')} so far."
                 )
             return
         self._begin(find.TimeSearch(session, place.time_us), _too_far)
@@ -94,7 +94,7 @@ class Navigation(QObject):
         controller.pause()
         controller.show_status("")
         self._context.run_task(
-            "Searching …",
+            "Searching…",
             self._steps(search),
             done=lambda: show_result(failure_text(search)),
             cancelled=lambda: show_result(STOPPED),
@@ -119,31 +119,31 @@ class Navigation(QObject):
 
 def _nothing_found(search: PositionSearch, what: str) -> str:
     if search.back:
-        return f"No earlier {what} was found."
-    return f"No later {what} was found {_how_far(search)}."
+        return f"There's no earlier {what}."
+    return f"There's no later {what} {_how_far(search)}."
 
 
 def _never_true(search: PositionSearch, condition: str) -> str:
     assert isinstance(search, find.ConditionSearch)
-    held = " The condition is already true at the displayed time." if search.held_at_start else ""
+    held = " It's already true at this point in the run." if search.held_at_start else ""
     if search.back:
-        return f"“{condition}” did not become true before the displayed time.{held}"
-    return f"“{condition}” did not become true {_how_far(search)}.{held}"
+        return f"“{condition}” never became true before this point.{held}"
+    return f"“{condition}” doesn't become true {_how_far(search)}.{held}"
 
 
 def _how_far(search: PositionSearch) -> str:
     if search.session.is_recording:
         return "in the rest of the recording"
     if search.new < MAX_NEW_EVENTS:
-        return "before the simulation ended"
+        return "before the simulation ends"
     end_ms = in_ms(search.branch.time_at(len(search.branch)))
-    return f"before {end_ms:,.0f} ms. The search stopped there, after {MAX_NEW_EVENTS:,} new events"
+    return f"before {end_ms:,.0f} ms, where the search stopped after {MAX_NEW_EVENTS:,} new events"
 
 
 def _too_far(search: PositionSearch) -> str:
     if search.session.is_recording:
-        return "The recording ends before the chosen time. The displayed time has not changed."
+        return "The recording ends before that time, so you're still at the same point in the run."
     return (
-        f"The simulation did not reach the chosen time within {MAX_NEW_EVENTS:,} new events. The "
-        "displayed time has not changed."
+        f"The simulation didn't reach that time within {MAX_NEW_EVENTS:,} new events, so you're still at the "
+        "same point in the run."
     )

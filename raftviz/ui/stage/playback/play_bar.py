@@ -55,7 +55,7 @@ class PlayBar(QFrame):
         play.setFixedSize(_PLAY_SIZE)
         self.slider = TimeSlider(context.controller)
         self.outcomes = tool_button(
-            "Compare outcomes", tip="Show what happens with your action and without it."
+            "Compare outcomes", tip="See what happens with and without your action."
         )
         self.outcomes.setProperty("tool", "true")
         self.outcomes.hide()
@@ -65,7 +65,7 @@ class PlayBar(QFrame):
         self.present.clicked.connect(actions["end"].trigger)
         self.speed = state_buttons.SpeedButton(context.controller.set_speed)
         context.controller.speed_changed.connect(self.speed.show_playback)
-        tip = "Open or close the diagram, the timeline, the clients, the state machines and the plots."
+        tip = "Show or hide the diagram, timeline, clients, state machines, and plots."
         self.drawer = tool_button("Diagram ▴", tip=tip, name="Diagram")
         self.drawer.setObjectName("drawer")
         self.drawer.clicked.connect(self._toggle_drawer)

@@ -19,8 +19,8 @@ from raftviz.ui.base.qt.reader_events import is_reader_active, set_description
 from raftviz.ui.stage.playback.slider_model import move_ends
 
 ORDER = (
-    "Events at the same time have a fixed order: your actions, disk writes, messages, timers of "
-    "servers, timers of clients."
+    "Simultaneous events always run in this order: your actions, disk writes, messages, server timers, client "
+    "timers."
 )
 
 _LEAST_DIGITS = "0,000.00 ms"
@@ -61,8 +61,8 @@ class SpeedButton(SteadyButton):
         self.setAccessibleName("Playback speed")
         self.setToolTip(
             native_keys(
-                "Choose the playback speed. Auto slows down for elections, commits, failures and your actions. "
-                "Keys: [ for slower, ] for faster, Shift+Space for Auto."
+                "Choose the playback speed. Auto slows down for elections, commits, failures, and your "
+                "actions. Press [ for slower, ] for faster, or Shift+Space for Auto."
             )
         )
         self._choices = QActionGroup(self)
@@ -193,13 +193,15 @@ def _texts(state: LiveState) -> tuple[str, str]:
     age = f"{state.age_us / US_PER_S:,.0f} s"
     if not state.is_present:
         text = f"{age} ago  ▸  Live"
-        tip = native_keys(f"You see the cluster as it was {age} ago. Return to the present   End")
+        tip = native_keys(
+            f"You're seeing the cluster as it was {age} ago. Return to the present   End"
+        )
     elif state.age_us > _NOTICEABLE_US:
         text = f"●  Live, {age} behind"
         tip = (
-            "The servers work faster than raftviz can compute their states.\n"
-            "To catch up, reduce the load under “Network”."
+            "The servers are running faster than raftviz can compute their state.\nTo catch up, lower the "
+            "load under Network."
         )
     else:
-        text, tip = "●  Live", "You see real servers while they work."
+        text, tip = "●  Live", "You're watching real servers as they run."
     return text, f"{tip}\n{state.note}".rstrip()

@@ -114,7 +114,7 @@ class TimeSlider(QWidget):
         self._is_dragging = False
         self.shows_bookmarks = True
         self.setAccessibleName("Time")
-        self.setAccessibleDescription("Press Left or Right to go to an important event.")
+        self.setAccessibleDescription("Press Left or Right to jump between important events.")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)

@@ -39,8 +39,8 @@ class Toolbar(QFrame):
         buttons = self._buttons = {id_: action_button(actions[id_]) for id_ in _COMMANDS}
         partition = buttons["heal"] = SteadyButton(actions["partition"].iconText())
         home, write, typed, crash, network, rules = (buttons[id_] for id_ in _COMMANDS)
-        clock = tool_button("Clock", tip="Let the clock run from this position.")
-        board = tool_button("Whiteboard", tip="Stop the clock, and continue move by move.")
+        clock = tool_button("Clock", tip="Start the clock from here.")
+        board = tool_button("Whiteboard", tip="Stop the clock and continue one move at a time.")
         search = _SearchField()
         buttons |= {"clock": clock, "whiteboard": board, "partition": partition, "palette": search}
         switch = QFrame()

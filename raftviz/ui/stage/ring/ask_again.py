@@ -1,4 +1,4 @@
-"""The button *Ask again* inside a waiting client. In a narrow client, it says only *Ask*."""
+"""The button *Retry* inside a waiting client."""
 
 from collections.abc import Callable
 
@@ -6,7 +6,6 @@ from PySide6.QtCore import QObject, QRect, Qt
 
 from raftviz.core.offers.clients import ask_again_offer
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.stage.model.stuck_clients import stuck_clients
 from raftviz.ui.stage.offer_menu import take_or_choose
@@ -33,8 +32,8 @@ class AskButtons(QObject):
                 style = f"QPushButton#move {{ font-size: {size}px; padding: 0; min-width: 0; }}"
                 if style != button.styleSheet():
                     button.setStyleSheet(style)
-                button.setText("Ask again" if text_width("Ask again", size) <= box.w else "Ask")
-                button.setAccessibleName(f"Let {sign.client.name} ask again")
+                button.setText("Retry")
+                button.setAccessibleName(f"Have {sign.client.name} retry")
                 button.setGeometry(QRect(*map(round, box)))
                 shown.add(button)
         for button in self._buttons.values():

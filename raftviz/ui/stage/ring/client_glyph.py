@@ -28,7 +28,7 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     if min(whole.h, whole.w - 8) < size:
         return
     ends = _TICKET_ENDS * (bool(state.receipts) and not (sign.button or state.is_error))
-    status = _status(sign, whole.w - 4 - ends, typeface) if whole.h >= 2.2 * size else ""
+    status = _status(sign, whole.w - 0.5 * size - ends, typeface) if whole.h >= 2.2 * size else ""
     # The words matter more than a large figure.
     needed = 0 if sign.button else typeface.width(status, size) + ends
     padded = needed + 0.6 * size * bool(ends)
@@ -38,7 +38,7 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
         upper = upper._replace(y=-upper.h / 2)
     used, slack = typeface.width(state.name, size, bold=True), 0.0
     if sign.button:
-        status = _status(sign, upper.w - used - 0.3 * size, typeface)
+        status = _status(sign, upper.w - used - 0.6 * size, typeface)
         used += (typeface.width(status, size) + 0.3 * size) * bool(status)
     if indent:
         high = 0.62 * whole.h

@@ -101,7 +101,7 @@ def _toggle_requests(context: AppContext) -> None:
     )
 
 
-@requires("This challenge does not allow reads.")
+@requires("Reads aren't allowed in this challenge.")
 def _may_read(context: AppContext) -> bool:
     return READ not in context.controller.acting_moment.permissions.forbidden
 
@@ -109,86 +109,84 @@ def _may_read(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "type-request", "Write…", "Cluster", ("Shift+N",),
-        "Type a command, such as “book Ann” or x=5, and choose the server that receives it.",
+        "Type a command, like “book Ann” or x=5, and choose which server to send it to.",
         lambda c: c.get(RequestController).toggle_field(), acts=(acts.Request,),
         short="Write…",
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
-        "Let a client send a write request to the leader. If several servers lead, choose one.",
+        "Send a client write to the leader. If there's more than one, you choose.",
         lambda c: c.get(RequestController).write(),
         short="Write", acts=(acts.Request,),
     ),
     action_command(
         acts.Request, ("request-to", "Write to the selected server", "Cluster"), "Shift+C",
-        "Let a client send a write request to the selected server, even if another server is the leader.",
+        "Send a client write to the selected server, even if it isn't the leader.",
     ),
     WindowCommand(
         "read-from", "Read from a server", "Cluster", (),
-        "Let a client read the state machine, for example the number of sold seats. If no server is selected, choose one.",
+        "Have a client read from the state machine, for example to see how many seats are sold. If no server "
+        "is selected, you choose one.",
         lambda c: c.get(RequestController).choose_read(), _may_read,
         says=naming_server("Read from {}", "Read from a server"),
         short="Read", acts=(acts.Request,),
     ),
     action_command(
         acts.Crash, ("crash", "Crash", "Cluster"), "K",
-        "Crash the selected server, or the leader if no server is selected. The server "
-        "keeps only the data on its disk.",
+        "Crash the selected server, or the leader if none is selected. It loses everything that isn't on disk.",
         acts.Crash("leader"), "Select a running server first.", says=naming_server("Crash {}", "Crash leader"),
     ),
     action_command(
         acts.Crash, ("crash-leader", "Crash the leader", "Cluster"), "!",
-        "Crash the leader. It keeps only the data on its disk.",
+        "Crash the leader. It loses everything that isn't on disk.",
         short="Crash leader", says=None,
     ),
     action_command(
         acts.Restart, ("restart", "Restart", "Cluster"), "R",
-        "Restart the selected server with the data on its disk.",
+        "Restart this server with only what's on its disk.",
         hint="Select a crashed server first.",
     ),
     action_command(
         acts.Timeout, ("timeout", "Time out now", "Cluster"), "T",
-        "Make the selected server's timer expire now. A follower or candidate then starts an "
-        "election. A leader sends heartbeats instead. On the whiteboard, a leader copies its log to all "
-        "servers, unless it is transferring its leadership.",
+        "Make this server's timer run out now. A follower or candidate starts an election, and a leader sends "
+        "heartbeats. On the whiteboard, a leader copies its log to all servers, unless it's transferring "
+        "leadership.",
         hint="Select a running server first.",
     ),
     action_command(
         acts.Pause, ("pause-server", "Pause server", "Cluster"), "P",
-        "Pause the selected server. The server loses no data. Messages to this server wait until "
-        "you resume the server.",
+        "Pause this server. It doesn't lose any data, and its incoming messages wait until you resume it.",
     ),
     action_command(
         acts.Resume, ("resume-server", "Resume server", "Cluster"), "Shift+P",
-        "Resume the selected server. The server then processes the messages that have arrived.",
+        "Resume this server. It then handles the messages that arrived while it was paused.",
         hint="Select a paused server first.",
     ),
     WindowCommand(
         "partition", "Partition…", "Cluster", ("X",),
-        "Choose two groups of servers in the picture, and cut the network between them.",
+        "Split the servers in the picture into two groups and cut the network between them.",
         lambda c: c.get(ClusterController).partition(), _has_links,
         says=lambda c: "Cut network" if c.get(ClusterController).is_planning else "Partition…",
         short="Partition", acts=(acts.Partition,),
     ),
     WindowCommand(
         "partition-one-way", "One-way partition…", "Cluster", ("Alt+X",),
-        native_keys("Block all messages from one group of servers to another group. Messages in the opposite "
-        "direction still arrive. While you choose the groups in the picture, press Alt+X to change the "
-        "direction."),
+        native_keys("Block messages from one group of servers to another, but not the other way around. Press "
+        "Alt+X to switch the direction while you're choosing the groups."),
         lambda c: c.get(ClusterController).partition_one_way(), _has_links,
         acts=(acts.Partition,),
     ),
     action_command(
         acts.Partition, ("isolate", "Isolate the selected server", "Cluster"), "Shift+X",
-        "Cut all links between the selected server and the other servers.",
+        "Cut this server off from all the others.",
     ),
     action_command(
         acts.Partition, ("rejoin", "Rejoin the largest side", "Cluster"), "<",
-        "Move the selected server to the largest other side of the partition.",
+        "Move this server to the largest of the partition's other sides.",
     ),
     action_command(
         acts.Partition, ("move-server", "Move to another side…", "Cluster"), ">",
-        "Choose the side of the partition that the selected server joins.",
+        "Choose which side of the partition to move this server to.",
     ),
     action_command(
         acts.Heal, ("heal", "Heal the network", "Cluster"), "H",
@@ -196,67 +194,63 @@ COMMANDS: tuple[WindowCommand, ...] = (
         short="Heal", says=None,
     ),
     WindowCommand(
-        "requests", "Regular writes", "Cluster", ("Ctrl+R",),
-        "Start or stop the regular writes of a client. The client writes every 100 ms. "
-        "If reads of a map bypass the log, every third command is a read.",
+        "requests", "Periodic writes", "Cluster", ("Ctrl+R",),
+        "Start or stop a client that writes every 100 ms. If the state machine is a map and reads skip the "
+        "log, every third command is a read.",
         _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,),
     ),
     action_command(
-        acts.Wake, ("ask-again", "Ask again…", _MESSAGE), "",
-        "Let the selected client repeat its request to the leader. In a lesson, you choose the server.",
+        acts.Wake, ("ask-again", "Retry…", _MESSAGE), "",
+        "Have this client retry with the leader. In a lesson, you pick the server.",
         hint="Select a client first.",
     ),
     action_command(
         acts.Wake, ("wake", "Send the client's command now", _MESSAGE), "J",
-        "Let the selected client send its next command now. If the client is waiting for a "
-        "response, it repeats its last command instead.",
+        "Have this client send its next command now. If it's still waiting for a response, it retries its "
+        "last command instead.",
         hint="Select a client first.",
     ),
     WindowCommand(
         "mend-rules", "Disable all bugs", "Cluster", ("Shift+H",),
-        "Disable all bugs, so that all servers follow Raft again.",
+        "Turn off every bug so that all servers follow Raft's rules again.",
         _disable_variants,
-        requires("No bug is enabled, or the open lesson needs the bug.")(
+        requires("No bugs are active, or this lesson needs the one that is.")(
             lambda c: bool(_enabled_variants(c))
         ),
         acts=(acts.DisableVariant,),
     ),
     WindowCommand(
         "act", "Type an action…", "Cluster", (":", "Ctrl+K"),
-        "Perform an action that you type, such as “crash S1” or “partition S1 S2 | S3 S4 S5”.",
+        "Type an action to perform, like “crash S1” or “partition S1 S2 | S3 S4 S5”.",
         lambda c: c.get(ClusterController).ask_action(),
         acts=(acts.Action,),
     ),
     action_command(
         acts.ChangeMembers, ("add-server", "Add a server", "Cluster"), "",
-        "Let the leader add one more server to this cluster. The server first receives the log. After "
-        "that, it can vote.",
+        "Have the leader add a server. It gets the log first and only then becomes a voter.",
         says=None,
     ),
     WindowCommand(
-        "change-members", "Change members…", "Cluster", (),
-        "Add or remove several servers in one change. The cluster then goes through joint consensus.",
+        "change-members", "Change membership…", "Cluster", (),
+        "Add or remove several servers at once, using joint consensus.",
         ask_members, acts=(acts.ChangeMembers,),
     ),
     action_command(
         acts.ChangeMembers, ("add-member", "Add to the cluster", "Cluster"), "Shift+J",
-        "Add the selected server to the cluster. The server first receives the log. After that, it can "
-        "vote.",
+        "Add this server to the cluster. It gets the log first and only then becomes a voter.",
     ),
     action_command(
         acts.ChangeMembers, ("remove-member", "Remove from the cluster", "Cluster"), "Shift+U",
-        "Remove the selected server from the cluster. The server continues to run, but it can no "
-        "longer vote.",
+        "Remove this server from the cluster. It keeps running, but it can't vote anymore.",
     ),
     action_command(
         acts.SetLearners, ("learner", "Add as a learner", "Cluster"), "Alt+Shift+L",
-        "Let the selected server receive the log without a vote. It stays a learner until you add it to "
-        "the cluster.",
+        "Let this server receive the log without voting. It stays a learner until you add it to the cluster.",
     ),
     action_command(
         acts.TransferLeadership, ("transfer", "Make leader", "Cluster"), "Shift+T",
-        "Transfer the leadership from the current leader to the selected server.",
+        "Transfer leadership to this server.",
     ),
 )  # fmt: skip
 
@@ -270,53 +264,50 @@ def _snapshot_text(context: AppContext) -> str:
 DISK_COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
         acts.Compact, ("compact", "Take a snapshot", "Disk"), "Z",
-        "Replace the applied entries in the selected server's log with a snapshot. If no server is "
-        "selected, the leader takes the snapshot.",
+        "Replace the applied entries in this server's log with a snapshot. If no server is selected, the "
+        "leader takes the snapshot.",
         acts.Compact("leader"), says=_snapshot_text,
     ),
     action_command(
         acts.Tear, ("tear", "Crash during a write", "Disk"), "Shift+K",
-        "Crash the selected server while it writes to its disk. The data of this write is lost. "
-        "If the disk saves at once, first give it a delay in “Network”.",
+        "Crash this server in the middle of a disk write, losing that write. If writes are instant, add a "
+        "disk delay under Network first.",
     ),
     action_command(
         acts.FinishWrite, ("finish-write", "Finish the write", "Disk"), "Shift+Y",
-        "Finish the oldest unfinished disk write of the selected server now.",
+        "Finish this server's oldest pending disk write now.",
     ),
     action_command(
         acts.FinishApply, ("finish-apply", "Apply now", "Disk"), "",
-        "Let the slow state machine of the selected server apply its next committed entries now.",
+        "Have this server's slow state machine apply its next committed entries now.",
     ),
     action_command(
         acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "Y",
-        "Fill the selected server's disk, so that the server cannot write. If the disk is already "
-        "full, free space on it.",
+        "Fill this server's disk so it can't write. If the disk is already full, free up space.",
     ),
     action_command(
         acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "W",
-        "Make the selected server's next disk write fail. The server then repeats the write.",
+        "Make this server's next disk write fail. The server then retries the write.",
     ),
     action_command(
         acts.FailApply, ("fail-apply", "Make the next command fail", "Disk"), "Shift+W",
-        "Make the next command fail when the selected server executes it. The server then tries "
-        "again.",
+        "Make the next command this server executes fail. The server then tries again.",
     ),
     action_command(
         acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",
-        "Change one bit on the selected server's disk. The server detects the damage at "
-        "its next start.",
+        "Flip one bit on this server's disk. It will detect the corruption the next time it starts.",
     ),
     action_command(
         acts.Backup, ("backup", "Back up the disk", "Disk"), "Alt+Shift+Y",
-        "Copy the data on the selected server's disk, so that you can restore this state later.",
+        "Make a copy of this server's disk that you can restore later.",
     ),
     action_command(
         acts.RestoreBackup, ("restore-backup", "Restore the backup", "Disk"), "Alt+Shift+Z",
-        "Replace the data on the selected server's disk with its backup. All newer data is lost.",
+        "Restore this server's disk from its backup. Anything newer is lost.",
     ),
     action_command(
         acts.Wipe, ("wipe", "Wipe the disk", "Disk"), "Alt+Shift+J",
-        "Delete all data on the selected server's disk, as if the disk had failed.",
+        "Erase everything on this server's disk, as if the disk had failed.",
     ),
 )  # fmt: skip
 
@@ -324,50 +315,48 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
 MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "next-message", "Select the next message", _MESSAGE, ("M",),
-        "Select the next message in flight, in the order in which the messages were sent.",
+        "Select the next message in flight, in the order they were sent.",
         lambda c: c.controller.select_next_message(),
     ),
     WindowCommand(
         "last-message", "Select the previous message", _MESSAGE, ("Shift+M",),
-        "Select the previous message in flight, in the order in which the messages were sent.",
+        "Select the previous message in flight, in the order they were sent.",
         lambda c: c.controller.select_next_message(-1),
     ),
     action_command(
         acts.Drop, ("drop", "Drop", _MESSAGE), "D Delete",
-        "Remove the selected message, so that it never arrives.",
+        "Drop this message so it never arrives.",
     ),
     action_command(
         acts.Cut, ("cut-link", "Cut this link", _MESSAGE), "",
-        "Cut the selected link, or the link of the selected message. All messages between its two "
-        "servers are then lost.",
-        hint="Select a link, or a message between two servers, first.",
+        "Cut the selected link, or the one the selected message is on. All messages between those two servers "
+        "will be lost.",
+        hint="First select a link or a message between two servers.",
     ),
     action_command(
         acts.Restore, ("restore-link", "Restore this link", _MESSAGE), "",
-        "Let messages pass the selected link again, in both directions.",
+        "Let messages cross this link again in both directions.",
         hint="Select a cut link first.",
     ),
     action_command(
         acts.Duplicate, ("duplicate", "Duplicate", _MESSAGE), "U",
-        "Make the selected message arrive twice.",
+        "Make this message arrive twice.",
     ),
     action_command(
         acts.Hold, ("hold", "Hold or release", _MESSAGE), "G",
-        "Stop the selected message on its way to the receiver. If the message is already stopped, "
-        "let it continue.",
+        "Hold this message in flight, or release it if it's already held.",
     ),
     action_command(
         acts.Delay, ("delay", "Delay", _MESSAGE), "B",
-        "Delay the selected message by 30 ms.",
+        "Delay this message by 30 ms.",
     ),
     action_command(
         acts.Deliver, ("deliver", "Deliver now", _MESSAGE), "V",
-        "Make the selected message arrive immediately.",
+        "Make this message arrive right now.",
     ),
     action_command(
         acts.SendBatch, ("send-batch", "Send the batch", _MESSAGE), "Shift+G",
-        "Make the selected leader send the collected commands to its followers now, instead of "
-        "waiting for more commands.",
+        "Have this leader send the commands it has collected to its followers now, without waiting for more.",
         hint="Select a leader first.",
     ),
 )  # fmt: skip

@@ -61,7 +61,7 @@ class ActPrompt(ScrollingDialog):
         else:
             known = [known for known in BY_WORD if known.startswith(word)] or list(BY_WORD)
             self._usage.setText("  ".join(known[:7]) + ("  …" if len(known) > 7 else ""))
-            self._meaning.setText(f"Type one of the actions above, such as “{known[0]}”.")
+            self._meaning.setText(f"Type one of the actions above, like “{known[0]}”.")
 
     def _try(self) -> None:
         try:

@@ -169,11 +169,10 @@ def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> 
     """Write the size of a side, and whether it can commit. With little room, write only the latter."""
     area, box, size, step = sign.area, sign.area.caption, sign.font, line_height(sign.font)
     sizes = sign.side.size_words, sign.side.short_size_words
-    verdicts = sign.side.verdicts[sign.is_brief :]
-    lines = [sizes, verdicts]
-    if box.h < 2 * step or not verdicts:
-        both = (f"{words}: {verdict}" for words in sizes for verdict in verdicts)
-        lines = [(*both, *verdicts, *sizes)]
+    verdict = (sign.side.verdict,) if sign.side.verdict else ()
+    lines: list[tuple[str, ...]] = [sizes, verdict]
+    if box.h < 2 * step or not verdict:
+        lines = [(*map(sign.side.with_verdict, sizes), *verdict, *sizes)]
     align = (box.x - area.box.x > size) - (area.box.at(1, 0)[0] - box.x - box.w > size)
     if not area.surrounds(box):
         # Across the tear, the words can stand beside a server of the other side.

@@ -1,4 +1,4 @@
-"""The dialog *Change members*, and the command that opens it (§6)."""
+"""The dialog *Change membership*, and the command that opens it (§6)."""
 
 from PySide6.QtWidgets import QDialogButtonBox, QGridLayout, QWidget
 
@@ -26,7 +26,7 @@ class MembersDialog(ScrollingDialog):
 
     def __init__(self, controller: SessionController, parent: QWidget) -> None:
         """Create a check box for each possible server, and check those of the wanted voters."""
-        super().__init__("Change members", parent, width=480)
+        super().__init__("Change membership", parent, width=480)
         session, self._naming = controller.session, controller.naming
         moment = session.moment
         self._existing = len(moment.state.hosts)
@@ -44,7 +44,7 @@ class MembersDialog(ScrollingDialog):
         self.plan_label = text_label()
         self.plan_label.setMinimumHeight(3 * self.fontMetrics().lineSpacing())
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
-        label = literal(f"Change members{acting_leader_words(moment)}")
+        label = literal(f"Change membership{acting_leader_words(moment)}")
         self.confirm = buttons.addButton(label, QDialogButtonBox.ButtonRole.AcceptRole)
         self.confirm.setDefault(True)
         buttons.accepted.connect(self.accept)
@@ -76,12 +76,12 @@ class MembersDialog(ScrollingDialog):
     def _plan(self) -> str:
         voters = {*self.voters}
         if voters == self._current:
-            return "The leader cancels the change that it has begun."
-        plan = "Only one voter changes, so the cluster needs no joint consensus."
+            return "The leader will cancel the change it started."
+        plan = "Only one voter changes, so there's no need for joint consensus."
         if len(voters ^ self._current) > 1:
             plan = (
-                "During joint consensus, elections and commits need a majority of the old list "
-                "and a majority of the new list."
+                "During joint consensus, every election and commit needs a majority of the old voters and a "
+                "majority of the new ones."
             )
         if joining := sorted(voters - self._current):
             return f"First, the leader copies its log to {self._naming.names(joining)}. {plan}"
@@ -99,9 +99,7 @@ def _leaders_refusal(moment: Moment) -> str:
     """Return why no change can begin now, or an empty text."""
     leader = leader_of(moment.state.hosts)
     if leader is None:
-        return (
-            "Only a leader can add a server or remove one, so let the cluster elect a leader first."
-        )
+        return "Only a leader can add or remove servers, so let the cluster elect one first."
     cluster = with_rules(cluster_at(moment, leader.id), moment.network.variants_of(leader.id), {})
     # A leader that is not ready refuses every change, so any change serves as a probe.
     transition = change_members(cluster, leader.server, (len(moment.servers) + 1,))

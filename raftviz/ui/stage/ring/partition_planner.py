@@ -25,16 +25,14 @@ class PartitionBar(QFrame):
         super().__init__(parent)
         self.setObjectName("caption")
         self.setAccessibleName("Partition")
-        self.setToolTip("You can also press the number of a server to move it to the other side.")
+        self.setToolTip("You can also type a server's number to move it to the other side.")
         self.cut = OptionButton("Cut the network (Enter)")
         self.cut.setProperty("primary", "true")
         self.cancel = OptionButton("Cancel")
         self.cancel.setToolTip("Leave the network as it is   Esc")
         self.direction = OptionButton("")
         self.direction.setToolTip(
-            native_keys(
-                "Choose whether messages are lost in both directions or in one direction   Alt+X"
-            )
+            native_keys("Choose whether messages are lost in both directions or just one   Alt+X")
         )
         self._row = row_layout(None, self.direction, row_layout(None, None, self.cancel, self.cut))
         self.instruction = text_label(HOW_TO_PARTITION)

@@ -66,7 +66,7 @@ class RequestField(QFrame):
         self.setAccessibleName("Write")
         self.line = QLineEdit(maxLength=500)
         self.line.setFont(mono_font(12))
-        self.line.setToolTip("Type a command. The keys ↑ and ↓ choose the server.")
+        self.line.setToolTip("Type a command. Use ↑ and ↓ to choose the server.")
         self.error = text_label(tone="broken")
         self.commands = text_label()
         """Explains the commands of the state machine after a mistake."""
@@ -75,9 +75,9 @@ class RequestField(QFrame):
         self._grid = QGridLayout()
         self._grid.setSpacing(4)
         self.note = text_label(tone="muted")
-        self.retries = CheckBox("Search for the leader and retry")
+        self.retries = CheckBox("Keep retrying to find the leader")
         self.retries.setToolTip(
-            "Without a result, the client asks one server after another by itself."
+            "If it doesn't get a result, the client automatically retries each server in turn."
         )
         self.regular = action_check_box(context.actions["requests"])
         self.regular.setText("Another client writes every 100 ms")

@@ -11,9 +11,9 @@ from raftviz.core.sim.moment_counts import known_variants
 from raftviz.raft.sentences import Text, joined, say
 from raftviz.raft.server import Leader
 
-BOTH_SIDES = "Clients can reach all servers, on both sides of the partition."
+BOTH_SIDES = "Clients can reach the servers on both sides of the partition."
 
-FINDS_LEADER = "The client of a real cluster finds the leader itself."
+FINDS_LEADER = "In a real cluster, the client finds the leader on its own."
 
 
 def suggested_target(moment: Moment, selected: int | None) -> int:
@@ -52,7 +52,7 @@ def target_note(moment: Moment, server: int) -> str:
             names = moment.naming.mentions(side.servers)
             sentences.append(
                 say(
-                    "The side with {names} has no leader yet. Press ▶ to let it elect one.",
+                    "The side with {names} doesn't have a leader yet. Press ▶ to let it elect one.",
                     names=names,
                 )
             )
@@ -62,9 +62,9 @@ def target_note(moment: Moment, server: int) -> str:
 def _about_server(moment: Moment, host: Host) -> Text:
     name = moment.naming.mention(host.id)
     if not host.is_up:
-        return say("{name} is not running, so it cannot respond.", name=name)
+        return say("{name} isn't running, so it can't respond.", name=name)
     if isinstance(host.server.role, Leader):
         return say(
             "{name} is the leader[ of <term> {term}].", name=name, term=host.server.current_term
         )
-    return say("{name} is not a leader. For a write, the client must find the leader.", name=name)
+    return say("{name} isn't a leader. To write, the client has to find the leader.", name=name)

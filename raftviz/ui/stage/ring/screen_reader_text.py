@@ -17,8 +17,8 @@ _PREDICATES = {
     "candidate": ("is a candidate", "are candidates"),
     "pre-candidate": ("is a pre-candidate", "are pre-candidates"),
     "learner": ("is a learner", "are learners"),
-    "not a member": ("is not a member", "are not members"),
-    "state unknown": ("has an unknown state", "have an unknown state"),
+    "not a member": ("isn't a member", "aren't members"),
+    "state unknown": ("is in an unknown state", "are in an unknown state"),
     "role unknown": ("has an unknown role", "have an unknown role"),
 }
 """For each word on a disc: what a sentence says about one server, and about several."""
@@ -28,7 +28,7 @@ def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Nam
     """Describe the diagram in a few sentences, without its messages and tallies."""
     parts = [counted(len(servers), "server"), *_server_sentences(servers, naming)]
     parts += [
-        f"The {'planned side' if sign.is_planned else 'side'} of {naming.names(sign.servers)}: {sign.side.words}"
+        f"The {'planned side' if sign.is_planned else 'side'} with {naming.names(sign.servers)}: {sign.side.words}"
         for sign in picture.sides
     ]
     for link in picture.links:
@@ -50,16 +50,16 @@ def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Nam
 def _server_sentences(servers: Sequence[ServerState], naming: Naming) -> Iterator[str]:
     seen = [server for server in servers if server.is_seen]
     if len(seen) < len(servers):
-        yield f"You are {seen[0].name}, and see only what it knows"
+        yield f"You're {seen[0].name}, so you only see what it knows"
     by_word: dict[str, list[int]] = {}
     for server in servers:
         if server.role == "leader":
             term = f" of term {server.term_text}" if server.term_text.isdigit() else ""
             yield f"{server.name} is the leader{term}"
         if server.label:
-            yield f"{server.name} has the label “{server.label}”"
+            yield f"{server.name} is labeled “{server.label}”"
         if server.is_broken:
-            yield f"{server.name} is marked red"
+            yield f"{server.name} is marked in red"
         if server.word:
             by_word.setdefault(server.word, []).append(server.id)
     for word, those in by_word.items():
@@ -81,7 +81,7 @@ def ring_text(picture: ClusterPicture, servers: Sequence[ServerState], naming: N
         )
         parts.append(", ".join(_message_lines(sign, f"Message from {source} to {target}")) + ".")
     if picture.fields:
-        parts.append(f"Fields of a message: {', '.join(picture.fields.lines)}.")
+        parts.append(f"Message fields: {', '.join(picture.fields.lines)}.")
     return " ".join(parts)
 
 

@@ -129,14 +129,9 @@ def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:
     """Return the sides at their places."""
     sides = {side.servers: (side, number) for side, number in ring.sides}
     placed = [(area, *sides[area.servers]) for area in plan.sides]
-    brief = {
-        side.verdicts
-        for area, side, _ in placed
-        if side.verdicts and 0 < area.caption.w < text_width(side.verdicts[0], plan.font)
-    }
     return tuple(
         [
-            SideSign(area, side, number, plan.font, ring.has_planned_sides, side.verdicts in brief)
+            SideSign(area, side, number, plan.font, ring.has_planned_sides)
             for area, side, number in placed
         ]
     )

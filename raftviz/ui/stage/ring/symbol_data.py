@@ -171,7 +171,7 @@ class ClientSign(Sign):
 
     @property
     def button(self) -> Box | None:
-        """The place of *Ask again*, which is the second line. A crowded row has no room for it."""
+        """The place of *Retry*, which is the second line. A crowded row has no room for it."""
         (wide, high), size = self.half, small_font(self.font)
         if not (self.offers_retry and self.client.asked) or min(wide, high) < 1.25 * size:
             return None
@@ -194,8 +194,6 @@ class SideSign:
     number: int
     font: float
     is_planned: bool = False
-    is_brief: bool = False
-    """Whether a side with the same conclusion has room only for its short wording."""
 
     @property
     def servers(self) -> tuple[int, ...]:

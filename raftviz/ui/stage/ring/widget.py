@@ -128,7 +128,7 @@ class ClusterCanvas(RingDisplay):
             return ""
         state = self._frame.state
         if self._is_on_rules(where):
-            return "\n".join((*rules_lines(state.moment), "Click to choose which bugs are enabled"))
+            return "\n".join((*rules_lines(state.moment), "Click to turn bugs on or off"))
         found = self.picked_at(where)
         if isinstance(found, PickedMessage) and not self.only_answers:
             flight = state.cluster.flights[found.flight_id]

@@ -140,7 +140,7 @@ class FixedTimeline:
             box = QRectF(left, top, right - left, min(metrics.height(), lanes.pitch / 2))
             if box.width() >= 3 * style.unit:
                 colored(painter, pen(theme.muted, 1.0), theme.surface).drawRoundedRect(box, 2, 2)
-                for text in ("writes to disk", "disk"):
+                for text in ("writing to disk", "disk"):
                     if metrics.horizontalAdvance(text) + 2 <= box.width():
                         write(painter, box, text, style.small, theme.text)
                         break

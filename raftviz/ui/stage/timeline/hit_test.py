@@ -131,7 +131,7 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
         case MessageFate.WAITS:
             lines.append(
                 say(
-                    "Arrived{end}. {receiver} is paused and has not read the message yet.",
+                    "Arrived{end}. {receiver} is paused and hasn't read it yet.",
                     end=end,
                     receiver=receiver,
                 )
@@ -139,7 +139,7 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
         case MessageFate.LOST:
             lines.append(f"Lost{end}: {_why_lost(index.branch[ended], receiver)}")
         case MessageFate.UNTOLD:
-            lines.append("The recording does not show whether the message arrived.")
+            lines.append("The recording doesn't show whether this message arrived.")
         case MessageFate.SENT_ON:
             lines.append(_sent_on(index, row))
         case MessageFate.FLYING:
@@ -162,7 +162,7 @@ def _sent_on(index: TimelineIndex, row: int) -> str:
         ended = index.branch[index.legs.value(after, "ended")]
         if fate is MessageFate.LOST:
             return f"Lost {at}: {_why_lost(ended, index.naming.name(flight_of(index, row).target))}"
-        return f"Delivered early {at} by an action"
+        return f"Delivered early by an action {at}"
     if index.legs.value(after, "held"):
         return f"Held since {time(end)}"
     if index.legs.value(row, "held"):
@@ -180,12 +180,12 @@ def flight_of(index: TimelineIndex, row: int) -> Flight:
 def _why_lost(record: Record, receiver: Text) -> Text:
     why = record.event.why if isinstance(record.event, Lost) else ""
     causes: dict[str, Text] = {
-        "loss": "the network lost the message",
+        "loss": "the network dropped it",
         "cut": "the link was cut",
         "crashed": say("{receiver} had crashed", receiver=receiver),
-        "dropped": "an action dropped the message",
+        "dropped": "an action dropped it",
     }
-    return causes.get(why, why or "unknown reason")
+    return causes.get(why, why or "reason unknown")
 
 
 def action_words(index: TimelineIndex, symbol: ActionSymbol) -> Text:
@@ -236,7 +236,7 @@ def band_words(index: TimelineIndex, band: Band) -> Text:
         )
     if band.status in DOWN:
         return say(
-            "{who}: {status_word}{at}. The <term> on its disk is {term}.",
+            "{who}: {status_word}{at}. Its disk has <term> {term}.",
             who=who,
             status_word=host.status_word,
             at=at,

@@ -172,7 +172,7 @@ def timeline_picture(
 def end_note(history: History) -> str:
     """Return the text in the empty part of the timeline after the last event."""
     if history.is_live:
-        return "Not happened yet"
+        return "Hasn't happened yet"
     if history.is_from_logs:
         return "End of the logs"
     return "End of the recording" if history.is_recording else "Not simulated yet"

@@ -58,7 +58,7 @@ def chain_description(chain: LeaderChain) -> str:
     """Return the alternative text of a chain."""
     lines = [f"Chain of leaders: {chain.title}"]
     for leader in chain.leaders:
-        verb = "has" if leader.has_entry else "lacks"
+        verb = "has" if leader.has_entry else "is missing"
         note = f" ({leader.note})" if leader.note else ""
         lines.append(f"{leader.name}{note}: {verb} “{chain.entry}”.")
     lines += (f"{number}. {sentence}" for number, sentence in enumerate(chain.sentences, 1))

@@ -16,7 +16,7 @@ from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state, log_tiles
 from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH
 
-_KEY: dict[Commitment, str] = {"open": "not yet known", "known": "marked committed"}
+_KEY: dict[Commitment, str] = {"open": "not marked yet", "known": "marked committed"}
 
 KEY_WIDTH = 23
 """The room for the key below the logs, in text sizes."""

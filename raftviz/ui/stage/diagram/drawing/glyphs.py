@@ -43,7 +43,7 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.track import is_bold
 from raftviz.ui.stage.ring.message_glyphs import line_color
 
-ONLY_THE_END = "earlier events are left out"
+ONLY_THE_END = "earlier events aren't shown"
 
 _TOOTH = 5
 """The distance in pixels between the corners of a tear."""
@@ -356,9 +356,13 @@ class _LaneDrawing(PanelDrawing):
     def footnote(self, rules: list[str]) -> Drawing:
         """Draw the footnote, which names the changed ``rules`` and what the diagram omits."""
         sheet, entry, height = self._sheet, self._scope.filter.entry, FOOT_HEIGHT * self._font
-        others = " and the entries that decide about it" if self._scope.deciding_entries else ""
+        others = (
+            " and the entries that decide what happens to it"
+            if self._scope.deciding_entries
+            else ""
+        )
         notes = [ONLY_THE_END] * (sheet.is_cut and not sheet.has_earlier_page) + (
-            [f"follows only entry #{entry.index}{others}"] if entry else []
+            [f"showing only entry #{entry.index}{others}"] if entry else []
         )
         width = self._panel.frame.right - (KEY_WIDTH * self._font if sheet.log_columns else 0)
         box = Box(0.4 * self._font, sheet.height - height, width - self._font, height)

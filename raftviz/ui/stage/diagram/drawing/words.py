@@ -24,12 +24,15 @@ from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark, Pl
 from raftviz.ui.stage.diagram.layout.roll_call import PlacedLine
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
-ONLY_IN_OTHER_RUN = "{sender} sends this response only in the other run."
-STILL_SAVING = "{sender} sends this response only after its disk has saved the change."
+ONLY_IN_OTHER_RUN = "{sender} only sends this response in the other run."
+STILL_SAVING = "{sender} won't send this response until the change is saved to disk."
 STOPPED_SAVING = (
-    "{sender} stopped before its disk had saved the change, so it never sent this response."
+    "{sender} stopped before the change was saved to disk, so it never sent this response."
 )
-SENT_LATE = "The message left only after the disk had saved the change. By then, its sender had another role or term."
+SENT_LATE = (
+    "This message wasn't sent until the change was saved to disk. By then, the sender's role or term had "
+    "changed."
+)
 
 _SIGN_WORDS = {
     "tile": "stores {text}",
@@ -39,7 +42,7 @@ _SIGN_WORDS = {
     "term": "term {term}",
 }
 
-BEGINS_LATER = "Earlier events are left out."
+BEGINS_LATER = "Earlier events aren't shown."
 
 
 def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str:
@@ -90,7 +93,7 @@ def item_name(item: PlacedItem, now: Moment) -> str:
         said = (*map(_sign_words, mark.signs), *(note.text for note in mark.notes))
         name = "Network" if mark.lane == NETWORK else now.naming.name(mark.lane)
         if mark.covered:
-            name = "Not drawn"
+            name = "Not shown"
         cited = "".join(f"Step {number}, " for note in mark.notes for number in note.numbers)
         if content := ", ".join(dict.fromkeys(filter(None, said))):
             return f"{cited}{name}: {content}"

@@ -28,7 +28,7 @@ from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 MOST_CLIENTS = 4
 """Further clients have no lane, so their tickets stay at the servers."""
 
-AGAIN = "again"
+AGAIN = "retry"
 
 
 class _Request(NamedTuple):
@@ -158,5 +158,5 @@ def _attempts(
 def _answer(scope: DiagramScope, number: int, notes: ClientNotes) -> BarEvent:
     flight = ended_flight(scope.end.branch[number])
     if not (flight and isinstance(flight.message, ClientResponse)):
-        return BarEvent(number, LaneNote("request", "no answer"))
+        return BarEvent(number, LaneNote("request", "no response"))
     return BarEvent(number, notes.ticket(flight), (flight.cause, flight.source))

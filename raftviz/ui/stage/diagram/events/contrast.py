@@ -82,7 +82,7 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
     withholds = any(flight.target < 0 for flight in scope.other.unsent)
     return [
         *usual.values(),
-        "does not answer yet" if withholds else _differing_value(scope, scope.focus, shown),
+        "doesn't respond yet" if withholds else _differing_value(scope, scope.focus, shown),
     ]
 
 
@@ -129,21 +129,21 @@ def _facts(number: int, run: Moment, keys: list[str]) -> Iterator[tuple[object, 
     if not (isinstance(before := record.before, Host) and isinstance(host := record.after, Host)):
         return
     server, log = host.server, host.server.log
-    yield "term", f"has term {server.current_term}"
+    yield "term", f"is in term {server.current_term}"
     if entries := log.slice(log.last_index, log.last_index):
-        yield ("entry", log.last_index), f"#{log.last_index} has term {log.last_term}"
+        yield ("entry", log.last_index), f"#{log.last_index} is from term {log.last_term}"
         if command := entries[0].command:
             yield ("session", log.last_index), f"session {command.session}"
     yield "snapshot", f"compacted up to #{log.snapshot_index}"
     has_fallen = server.commit_index < before.server.commit_index
-    change = f"falls to {server.commit_index}" if has_fallen else "does not fall"
+    change = f"drops to {server.commit_index}" if has_fallen else "doesn't drop"
     yield "commit", f"commit index {change}"
     yield "applied", f"applied up to #{server.last_applied}"
     for key in keys:
         value = server.replica.values.get(key, "empty")
         yield ("value", key), elided(f"{key}: {value}", _LONGEST_VALUE)
     writes = max(0, len(host.disk.writes) - len(before.disk.writes))
-    yield "disk", {0: "does not save", 1: "begins to save"}.get(writes, f"saves in {writes} parts")
+    yield "disk", {0: "doesn't save", 1: "starts saving"}.get(writes, f"saves in {writes} parts")
     if writes and outgoing(record):
         is_early = any(flight.target > 0 for flight in record.flights)
         yield "order", "sends first" if is_early else "saves first"

@@ -31,7 +31,7 @@ _LONGEST_NAMES = 32
 
 _MOST_EARLIER_NAMES = 3
 
-UNCONFIRMED = "no confirmation"
+UNCONFIRMED = "not acknowledged"
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
@@ -79,7 +79,7 @@ def result_labels(
                 is_span = others.startswith("#") or change.number == scope.focus
                 words = short = f"commits {span}" if is_span else f"commits {others} & {last}"
             elif others:  # The count does not apply to entries of earlier terms.
-                earlier, short = f" ({others} with it)", f"commits {others} with {last}"
+                earlier, short = f" (along with {others})", f"commits {others} via {last}"
             number = "" if count and _is_evident(count, scope) else number
     names = _counted_names(count, scope)
     is_wordy = len(number) > len(names) and count and any(map(scope.filter.excludes, count.agreed))
@@ -127,9 +127,11 @@ def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: boo
         words = f"{old} old and {counted(new, f'new {count.what.value}')}"
     elif len(count.voters) != len(scope.end.servers):
         agreed, voters = len(count.groups[-1].counted), len(count.voters)
-        words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
+        words = f"{agreed} of {voters}" if is_short else f"{words} from {counted(voters, 'member')}"
     unseen = [*filter(scope.filter.excludes, count.agreed)]
-    return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
+    return (
+        f"{words}, including {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
+    )
 
 
 def _counted_names(count: QuorumCount | None, scope: DiagramScope) -> str:
@@ -183,7 +185,7 @@ def earlier_note(senders: Sequence[int], scope: DiagramScope) -> LaneNote:
     who = listed([*map(scope.end.naming.name, senders)])
     if len(senders) > _MOST_EARLIER_NAMES:
         who = counted(len(senders), "server")
-    return LaneNote("words", f"{who} answered earlier")
+    return LaneNote("words", f"{who} responded earlier")
 
 
 def _is_drawn(scope: DiagramScope, number: int) -> bool:

@@ -365,7 +365,7 @@ def _agreement(request: MessageArrow) -> LaneSign:
     """Return the sign of a server that agrees to a request. A pre-vote begins no term, so it has no color."""
     message = request.flight.message
     if isinstance(message, PreVoteRequest):
-        return LaneSign("yes", "would")
+        return LaneSign("yes", "would vote")
     is_plain = isinstance(message, AppendEntriesRequest) and request.label != STILL_LEADER
     return LaneSign("yes", "ok" if is_plain else "yes", request.term)
 

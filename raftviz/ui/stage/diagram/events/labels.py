@@ -101,7 +101,7 @@ def word_notes(
     if not (text or sender or has_result or record.has(extensions.TAKE_OVER)):
         yield from (LaneNote("hint", hint) for it in changes if (hint := _hint(it, scope)))
     if Kind.REJECTION in shown and _unchecked_conflict(record):
-        yield LaneNote("words", "begins in my snapshot: no check", short="no check")
+        yield LaneNote("words", "starts inside my snapshot, so not checked", short="not checked")
     if number == scope.focus and scope.other.values:
         yield LaneNote("values", scope.other.values)
 

@@ -197,7 +197,7 @@ class MarkMaker:
         elif kinds & {Kind.VOTE, Kind.REPEATED_VOTE}:
             signs.append(LaneSign("yes", "yes", term))
         elif Kind.PRE_VOTE in kinds:
-            signs.append(LaneSign("yes", "would"))
+            signs.append(LaneSign("yes", "would vote"))
         signs += tiles
         if kinds & {Kind.TERM, Kind.LOST_TERM}:
             signs = [*(signs or [DOT]), LaneSign("term", f"term {term}", term)]

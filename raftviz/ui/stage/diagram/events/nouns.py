@@ -57,7 +57,7 @@ def _nouns(record: Record, end: Moment, shown: set[Kind], lanes: list[int]) -> I
         if Kind.APPEND in kinds and (last := host.server.log.last_index):
             entries = host.server.log.slice(last, last)
             for command in (it.command for it in entries if it.command):
-                session = f"session of {end.naming.name(command.client)}"
+                session = f"{end.naming.name(command.client)}'s session"
                 yield session if session_limit(command.text) else _command_noun(command.text)
             yield from ("members" for it in entries if it.configuration)
     if isinstance(event, ActionPerformed) and not event.note:

@@ -97,7 +97,7 @@ def _refuses(mark: EventMark | None) -> bool:
 def _with_candidate(scope: DiagramScope, answer: EventMark, request: MessageArrow) -> EventMark:
     name = scope.end.naming.name(request.flight.source)
     is_pre_vote = isinstance(request.flight.message, PreVoteRequest)
-    words = {"no": f"to {name}", "yes": f"vote {name}" if is_pre_vote else f"to {name}"}
+    words = {"no": f"to {name}", "yes": f"for {name}" if is_pre_vote else f"to {name}"}
     signs = (sign._replace(whom=words.get(sign.form, "")) for sign in answer.signs)
     return attrs.evolve(answer, signs=tuple(signs))
 

@@ -157,7 +157,7 @@ def _with_wait(end: Moment, mark: EventMark) -> EventMark:
         wait = LaneNote("words", text, short=f"waited {length}")
     elif record.has(LOSE_QUORUM) and (faults := faults_in(end, range(mark.number))):
         length = duration_words(record.time_us - end.branch[max(faults)].time_us)
-        wait = LaneNote("words", f"{length} after the last fault or repair")
+        wait = LaneNote("words", f"{length} after the last failure or recovery")
     else:
         return mark
     return attrs.evolve(mark, notes=(*(it for it in mark.notes if it.form != "hint"), wait))
@@ -215,7 +215,11 @@ def _gap_words(end: Moment, events: range, length: str) -> str:
         and event.why != "untold"
         and end.history.host_at(end.branch, it.target, at).is_up
     )
-    return f"{words}, losses {_loss_words(lossy, end.naming)}" if lossy else f"only {words}"
+    return (
+        f"{words}, with messages lost {_loss_words(lossy, end.naming)}"
+        if lossy
+        else f"only {words}"
+    )
 
 
 def _loss_words(links: frozenset[Link], naming: Naming) -> str:

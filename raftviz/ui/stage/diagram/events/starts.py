@@ -30,7 +30,7 @@ from raftviz.ui.stage.diagram.events.tiles import shows_log, starting_tiles
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds, shown_servers
 from raftviz.ui.stage.model.messages import shown_term
 
-_AGREED = {Counted.PRE_VOTES: "would vote {}", Counted.READ: "confirmed {}"}
+_AGREED = {Counted.PRE_VOTES: "would vote for {}", Counted.READ: "confirmed {}"}
 
 
 def starting_marks(
@@ -120,11 +120,11 @@ def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[Lane
         yield LaneSign("fact", "disk full")
     role = host.server.role
     if isinstance(role, Leader) and role.tasks.reads and not start.secrecy.hides_clients:
-        yield LaneSign("fact", "read waits")
+        yield LaneSign("fact", "read pending")
     log = host.server.log
     members = members_after(start, log, log.last_index) if shows_log(start, host) else None
     if members and not members.has_vote(host.id):
-        yield LaneSign("fact", "no voter")
+        yield LaneSign("fact", "not a voter")
 
 
 def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple[int, str]]:
@@ -153,7 +153,7 @@ def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple
                 yield from ((server, _AGREED[what].format(name(host.id))) for server in others)
     for voter, term, vote in sorted(votes) if shows_count(Counted.VOTES, start) else ():
         if voter != vote:
-            yield voter, f"voted {name(vote)}"
+            yield voter, f"voted for {name(vote)}"
             # Otherwise, the votes of two terms would look like two votes in one.
             if start.secrecy.shows_terms and term != start.state.hosts[voter].server.current_term:
                 yield voter, f"(term {term})"

@@ -20,7 +20,7 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 
-NO_MOVES = "Your moves appear here, with their messages."
+NO_MOVES = "Your moves and their messages will appear here."
 
 _MOST_MOVES = 12
 

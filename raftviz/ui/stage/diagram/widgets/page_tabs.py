@@ -26,7 +26,7 @@ class PageTabs(QTabBar):
 
     def __init__(self) -> None:
         super().__init__()
-        self.setAccessibleName("Pages of the diagram")
+        self.setAccessibleName("Diagram pages")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setExpanding(False)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)

@@ -18,7 +18,9 @@ _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
 _TURNS: dict[int, int] = {_Key.Key_PageDown: 1, _Key.Key_PageUp: -1}
 
-_ZOOM_HINT = native_keys("Drag to zoom in, or use Shift+Left, Shift+Right and Enter.")
+_ZOOM_HINT = native_keys(
+    "To zoom in, drag over a time range. Or select one with Shift+Left and Shift+Right, then press Enter."
+)
 
 
 class PeriodView(MovesView):

@@ -52,8 +52,8 @@ from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
 from raftviz.ui.stage.diagram.widgets.export_buttons import ExportButtons
 
 CLICK_HINT = "Click an arrow or a mark to see why it happened."
-KEY_HINT = "Press Down and Up to go through the events."
-NO_EVENTS = "No events to draw yet. Continue the run, or let a server time out."
+KEY_HINT = "Press Up or Down to step through the events."
+NO_EVENTS = "There's nothing to draw yet. Continue the run, or make a server time out."
 TOO_NARROW = "Make this area wider to see the diagram."
 
 # These lengths are multiples of the text size.

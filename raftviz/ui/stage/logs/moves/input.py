@@ -40,7 +40,7 @@ _Key = Qt.Key
 
 _TAB_REASONS = Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason
 
-_NO_MISHAP = "This move sends no message that you can lose or hold."
+_NO_MISHAP = "This move doesn't send any messages you could lose or hold."
 
 
 class RowsInput(QObject):
@@ -121,7 +121,7 @@ class RowsInput(QObject):
     def tooltip(self, offer: MoveOffer) -> str:
         """Return what an offer does, and how to let it go wrong."""
         if self.model and may_go_wrong(offer.move, self.model.state.moment):
-            return f"{self.words(offer)}\nRight-click to let this move go wrong."
+            return f"{self.words(offer)}\nRight-click to make this move go wrong."
         return self.words(offer)
 
     def _spoken_words(self, offer: MoveOffer) -> str:

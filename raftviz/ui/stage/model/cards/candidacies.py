@@ -35,12 +35,13 @@ def with_candidacies(
     if asking := candidacies.get(selected):
         logs = {row.server: row.body.log for row in table.rows}
         last = logs[selected].last_index, logs[selected].last_term
+        name = state.moment.naming.name(selected)
         for voter in {*asking.voters, *asking.refusing} - {selected}:
-            verdict = "✓ would vote" if voter in asking.voters else "✗ would refuse"
-            reason = compared_logs(*last, logs[voter])
+            verdict = "✓ would vote yes" if voter in asking.voters else "✗ would vote no"
+            reason = compared_logs(name, *last, logs[voter])
             if asking.by_changed_rule:
                 asked = state.cluster.hosts[voter].server.with_log(logs[voter])
-                reason = compared_by_rule(*last, asked, ElectionRules.at(state.moment))
+                reason = compared_by_rule(name, *last, asked, ElectionRules.at(state.moment))
             notes[voter] = verdict, *reason
     for server, host in state.cluster.hosts.items():
         for count in vote_count(state, host):
@@ -56,9 +57,9 @@ def _restart_chances(restarts: RestartChances) -> Iterator[tuple[int, Lines]]:
     for server in restarts.alone:
         yield server, (f"can win once it {restarts.verb(server)}",)
     for server in restarts.with_others:
-        yield server, ("can win if it and others run",)
+        yield server, ("can win if it and others come back",)
     for server in restarts.never:
-        yield server, (NotePart(f"cannot win even if it {restarts.verb(server)}", "cannot win"),)
+        yield server, (NotePart(f"can't win even if it {restarts.verb(server)}", "can't win"),)
 
 
 def _chance(candidacy: Candidacy) -> Lines:
@@ -70,13 +71,13 @@ def _chance(candidacy: Candidacy) -> Lines:
         )
 
     if candidacy.can_win and candidacy.later_term:
-        return (f"can win from term {candidacy.later_term}",)
+        return (f"can win in term {candidacy.later_term} or later",)
     if candidacy.can_win:
         others = [voter for voter in candidacy.voters if voter != candidacy.server]
         return (f"can win with {names(others)}" if others else "can win alone",)
     if not candidacy.may_run:
-        return "cannot win", "has no vote"
+        return "can't win", "isn't a voter"
     if not candidacy.refusing:
-        return "cannot win", "reaches too few"
-    cause = "refused by" if candidacy.by_changed_rule else "behind"
-    return "cannot win", f"{cause} {names(candidacy.refusing)}"
+        return "can't win", "can't reach enough voters"
+    cause = "rejected by" if candidacy.by_changed_rule else "log is behind"
+    return "can't win", f"{cause} {names(candidacy.refusing)}"

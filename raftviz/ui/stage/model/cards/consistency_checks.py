@@ -46,12 +46,12 @@ class ConsistencyCheck(msgspec.Struct, frozen=True, gc=False):
         """Describe the check in sentences."""
         leader, follower = naming.mention(self.leader), naming.mention(self.follower)
         found = (
-            "no such entry"
+            "no entry there"
             if self.found is None
             else say("an entry[ from <term> {found}]", found=self.found)
         )
         asked = say(
-            "Consistency check: {index:entry} of {leader} is[ from <term> {term}]",
+            "Consistency check: {leader}'s {index:entry} is[ from <term> {term}]",
             index=self.index,
             leader=leader,
             term=self.term,

@@ -98,8 +98,8 @@ def _vote_words(moment: Moment, host: Host) -> str:
         return HIDDEN_VOTE if moment.secrecy.question_hides_votes else ""
     is_on_disk = host.status is CRASHED and "durable" not in host.unknown
     if "voted_for" in host.unknown and not is_on_disk:
-        return "vote ?"
+        return "vote unknown"
     if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
-        return f"voted {moment.naming.name(candidate)}"
+        return f"voted for {moment.naming.name(candidate)}"
     asked = asked_flight(moment)
-    return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""
+    return "hasn't voted" if asked and isinstance(asked.message, RequestVoteRequest) else ""

@@ -233,7 +233,7 @@ class CardMoves:
         for election in self._elections:
             room = moves.vote_offer(moment, election.candidate, server).label
             if is_short:
-                room = f"Vote {moment.naming.name(election.candidate)}?"
+                room = f"Vote for {moment.naming.name(election.candidate)}?"
             offer, is_quiet = next(self._votes(election, server, leader), (None, False))
             if offer is None or offer.obstacle:
                 buttons.append(_ArrivalButton(None, room))
@@ -272,7 +272,9 @@ class CardMoves:
         moment, candidate = self.state.moment, election.candidate
         offer, name = moves.vote_offer(moment, candidate, server), moment.naming.name
         if server not in moves.unasked_voters(moment, election):
-            offer = attrs.evolve(offer, label=f"Ask {name(server)} again for {name(candidate)}")
+            offer = attrs.evolve(
+                offer, label=f"Ask {name(server)} again to vote for {name(candidate)}"
+            )
         is_shown = self._shows_rivals or candidate == self._selected
         if is_shown or not (leader or server in self._leaders):
             yield offer, not is_shown

@@ -117,10 +117,10 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
         return
     if secrecy.hides_conclusions:  # Only count the answers that the other rows show.
         if refusals := _deciding_refusals(state, election):
-            yield election.candidate, (f"{candidate} is not elected", refusals)
+            yield election.candidate, (f"{candidate} isn't elected", refusals)
     elif not election.is_going_on:
         when = " now" if election.prospect is Prospect.UNREACHABLE else ""
-        yield election.candidate, (f"{candidate} cannot win{when}",)
+        yield election.candidate, (f"{candidate} can't win{when}",)
 
 
 def _deciding_refusals(state: StageState, election: ShownElection) -> str:
@@ -133,7 +133,7 @@ def _deciding_refusals(state: StageState, election: ShownElection) -> str:
     nouns = (" old voters", " new voters") if count.members.outgoing else ("",)
     for noun, group in zip(nouns, count.groups, strict=True):
         if group.missing != 0 and (refused := refusing.intersection(group.voters)):
-            return f"{len(refused)} of {len(group.voters)}{noun} refused"
+            return f"{len(refused)} of {len(group.voters)}{noun} voted no"
     return ""
 
 
@@ -152,7 +152,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
     """Return what a deciding server knows: counted votes, confirmed entries, and the fields of its message."""
     flight, hosts = asked_flight(state.moment), state.cluster.hosts
     news: dict[int, Lines] = {
-        host.id: (f"has confirmed up to #{host.server.log.last_index}",)
+        host.id: (f"acknowledged up to #{host.server.log.last_index}",)
         for host in hosts.values()
         if has_confirmed(host)
     }
@@ -161,7 +161,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
         for what, count in counts_at(state.moment, hosts[you]).items():
             verb = "voted" if what is Counted.VOTES else "would vote"
             news |= dict.fromkeys(count.agreed, (f"✓ {verb} for you",))
-            news |= dict.fromkeys(votes.refused, ("✗ refused",))
+            news |= dict.fromkeys(votes.refused, ("✗ voted no",))
             news[you] = (f"{counted(len(count.agreed), what.value)} so far",)
     if flight and flight.source in hosts:
         is_vote = isinstance(flight.message, raft.RequestVoteResponse)
@@ -186,7 +186,7 @@ def _read_news(leader: Server, flight: Flight) -> dict[int, Lines]:
         return {}
     read = tasks.reads[0]
     confirmed = (server for server, number in tasks.confirmed.items() if number >= read.round)
-    news: dict[int, Lines] = dict.fromkeys(confirmed, ("✓ has responded for the read",))
+    news: dict[int, Lines] = dict.fromkeys(confirmed, ("✓ replied for this read",))
     when = "after" if flight.message.round >= read.round else "before"
     news[flight.source] = f"was asked {when} the read", *news.get(flight.source, ())
     return news
@@ -198,11 +198,11 @@ def _message_lines(state: StageState, flight: Flight) -> Lines:
     if (index := named_index(flight)) is not None:
         # The tiles show the entries of a request, and the one that its first value names.
         is_vote = isinstance(flight.message, raft.RequestVoteRequest)
-        kind = "asks for your vote" if is_vote else "no new entries"
+        kind = "asking for your vote" if is_vote else "no new entries"
         has_tile = index > 0 and "log_checks" not in state.moment.secrecy.untaught
         return *(() if raft.entries_of(flight.message) else (kind,)), *values[has_tile:]
     if isinstance(flight.message, raft.RequestVoteResponse):
         text = f"vote: {text}"
     elif isinstance(flight.message, raft.AppendEntriesResponse) and not flight.message.success:
-        text = "no: rejected"
+        text = "rejected"
     return (f"sends “{text}”",)

@@ -24,7 +24,7 @@ from raftviz.ui.stage.model.cards.waits import (
 from raftviz.ui.stage.model.detail_words import has_unrecorded_members
 from raftviz.ui.stage.model.state import StageState
 
-DAMAGED_DISK = "disk: damaged"
+DAMAGED_DISK = "disk is damaged"
 
 SPARE_VOTE = "not needed to win"
 """Why a full tally lacks a vote. A narrow card omits this first."""
@@ -195,7 +195,7 @@ def _facts(state: StageState, host: Host) -> Iterator[str]:
         stored = host.disk.durable
         if (stored.current_term, stored.voted_for) != (server.current_term, server.voted_for):
             name = state.moment.naming.name
-            vote = f"voted {name(stored.voted_for)}" if stored.voted_for else "no vote"
+            vote = f"voted for {name(stored.voted_for)}" if stored.voted_for else "no vote"
             yield f"on disk: term {stored.current_term}, {vote}"
     if has_lease(host, around.options[host.id]):
         yield "has a lease"

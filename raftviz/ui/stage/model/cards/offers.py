@@ -15,12 +15,12 @@ from raftviz.ui.base.theme.geometry import text_width
 class BoardCommand(Enum):
     """What a button does that has no fixed action."""
 
-    MENU = "All moves of {server}…"
+    MENU = "All moves for {server}…"
     SKIP = "Skip to the end of this move"
-    WRITE = "Let a client write to {server}"
+    WRITE = "Send a client write to {server}"
     ADD_SERVER = "Add a server"
-    CHANGE_MEMBERS = "Change members…"
-    LEADERS_CHANGE = "Let {server} change the members…"
+    CHANGE_MEMBERS = "Change membership…"
+    LEADERS_CHANGE = "Have {server} change the membership…"
 
 
 class MishapChoice(msgspec.Struct, frozen=True, gc=False):

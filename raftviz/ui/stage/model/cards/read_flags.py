@@ -56,9 +56,9 @@ class ReadFlag(msgspec.Struct, frozen=True, gc=False):
     @property
     def words(self) -> tuple[str, ...]:
         """The facts of the flag, for tooltips and screen readers."""
-        head = f"{' '.join(self.title)} {'is answered' if self.is_answered else 'waits'}"
+        head = f"{' '.join(self.title)} {'was answered' if self.is_answered else 'is waiting'}"
         return (
-            head if self.index is None else f"{head}, with the read index {self.index}",
+            head if self.index is None else f"{head} (read index {self.index})",
             *[f"{it.state}: {it.wordings[0].removeprefix(_SKIPPED)}" for it in self.conditions],
             *(() if self.applied is None else applied_wordings(self.applied)[:1]),
         )
@@ -128,7 +128,7 @@ def _flag_of_answer(state: StageState, record: Record) -> ReadFlag | None:
         index_check = ReadCondition("skipped", (f"{_SKIPPED}the read index", "no read index"))
         return replace(flag, index=None, conditions=(_UNCHECKED, index_check))
     if record.has(READ_WITH_LEASE):
-        first = ReadCondition("met", ("relies on its lease", "lease"))
+        first = ReadCondition("met", ("relying on its lease", "has a lease"))
     else:
         count = event_counts(state.moment, record).get(Counted.READ)
         first = _leadership(state, count, read, is_answered=True)
@@ -144,7 +144,7 @@ def _leadership(
     """Return whether a majority has confirmed the leader. A follower learns this with the read index."""
     if count is None:
         if read.index is None:
-            return ReadCondition("waiting", ("waits for a read index", "needs read index"))
+            return ReadCondition("waiting", ("waiting for a read index", "no read index yet"))
         return ReadCondition("met", (f"the leader sent read index {read.index}", "got read index"))
     has_majority = all(2 * len(group.agreed) > len(group.voters) for group in count.groups)
     is_done = is_answered or count.is_reached
@@ -166,8 +166,10 @@ def _application(state: StageState, server: Server, flag: ReadFlag) -> tuple[Rea
             texts = f"commit {entry}, then apply it", f"commit {entry}", f"commit #{index}"
             return (ReadCondition("waiting", texts),)
         if known_cluster(state.moment, server.id).rules.read_index is not RULES.read_index:
-            return (ReadCondition("skipped", (f"{_SKIPPED}wait for the no-op", "no-op skipped")),)
-    texts = f"apply up to #{index}", f"apply to #{index}", f"apply #{index}"
+            return (
+                ReadCondition("skipped", (f"{_SKIPPED}waiting for the no-op", "no-op skipped")),
+            )
+    texts = f"apply up to #{index}", f"apply #{index}"
     if server.last_applied < index and flag.is_answered:
-        return (ReadCondition("skipped", (_SKIPPED + texts[0], "apply skipped")),)
+        return (ReadCondition("skipped", (f"{_SKIPPED}applying up to #{index}", "not applied")),)
     return (ReadCondition("met" if server.last_applied >= index else "waiting", texts),)

@@ -40,7 +40,7 @@ class ValueChip(msgspec.Struct, frozen=True, gc=False):
     @property
     def words(self) -> str:
         """The value for a screen reader."""
-        return f"{self.text} on seat {self.seat}" if self.seat else self.text
+        return f"{self.text} in seat {self.seat}" if self.seat else self.text
 
 
 class MachineView(msgspec.Struct, frozen=True, gc=False):
@@ -152,8 +152,8 @@ def incoming_snapshot(state: StageState, host: Host) -> IncomingSnapshot | None:
         window = sender.flow.get(host.id) if type(sender) is Leader else None
         if window and window.transfer and window.transfer.last_included_index == index:
             share = size / len(window.transfer.text)
-            return IncomingSnapshot(index, share, _part_words(f"{int(100 * share)} %", index))
-    return IncomingSnapshot(index, 0, _part_words("a part", index))
+            return IncomingSnapshot(index, share, _part_words(f"{int(100 * share)}%", index))
+    return IncomingSnapshot(index, 0, _part_words("part", index))
 
 
 def _part_words(part: str, index: int) -> NotePart:

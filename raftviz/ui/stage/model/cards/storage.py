@@ -103,7 +103,7 @@ def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
 
 def _values(moment: Moment, state: Persistent) -> ShelfValues:
     term, secrecy = f"term {state.current_term}", moment.secrecy
-    vote = f"voted {moment.naming.name(state.voted_for)}" if state.voted_for else "no vote"
+    vote = f"voted for {moment.naming.name(state.voted_for)}" if state.voted_for else "no vote"
     hides_votes = not secrecy.shows_votes and secrecy.question_hides_votes
     return ShelfValues(term * secrecy.shows_terms, "" if hides_votes else vote)
 
@@ -138,7 +138,7 @@ def _listed(title: str, *values: str) -> str:
 
 
 def _snapshot(log: Log) -> str:
-    return f"snapshot to #{log.snapshot_index}" if log.snapshot_index else ""
+    return f"snapshot up to #{log.snapshot_index}" if log.snapshot_index else ""
 
 
 def _entries(first: int, log: Log) -> str:

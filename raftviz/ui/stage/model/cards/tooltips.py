@@ -36,7 +36,7 @@ def cell_details(state: StageState, row: LogRow, index: int) -> list[str]:
 
         if row.body.known is not None and index <= log.last_index:
             is_known = index <= row.body.known
-            return ["You know that it is committed." if is_known else "You have not committed it."]
+            return ["You know it's committed." if is_known else "You haven't marked it committed."]
         return [seen_entry_text(state.moment, row.server, index)]
     if "log" in host.unknown or not log.snapshot_index < index <= log.last_index:
         return []
@@ -68,10 +68,10 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     first = state.moment.committed.first_entry_at(index) if "commits" in state.details else None
     if first and first.term and _has_rival(shown_log(host), first):
         other = entry_words(first, naming)
-        template = "Not committed. Another entry was committed at this index: {other}."
+        template = "Not committed. A different entry was committed at this index: {other}."
         if index <= (known_commit(state, host) or 0):
             template = (
-                "{me} treats it as committed, but another entry was committed first: {other}."
+                "{me} treats it as committed, but a different entry was committed first: {other}."
             )
         lines.append(say(template, me=naming.mention(host.id), other=other))
     elif "commits" in state.details:
@@ -84,25 +84,25 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
             held = "no entry" if term is None else say("an entry[ from <term> {term}]", term=term)
             lines.append(
                 say(
-                    "The leader {leader} has {held} at this index.",
+                    "The leader, {leader}, has {held} at this index.",
                     leader=naming.mention(leader.id),
                     held=held,
                 )
             )
     known = known_commit(state, host) or 0
     if server.last_applied < index <= known and "last_applied" not in host.unknown:
-        lines.append(say("{server} has not applied the entry yet.", server=naming.mention(host.id)))
+        lines.append(say("{server} hasn't applied this entry yet.", server=naming.mention(host.id)))
     return lines
 
 
 def _disk_words(state: StageState, host: Host, index: int) -> str:
     if "durable" in host.unknown:
-        return "The recording does not show whether the entry is on disk."
+        return "The recording doesn't show whether this entry is on disk."
     if index <= durable_index(host):
         return "On disk."
     if state.moment.secrecy.hides_explanations:
         return "Not on disk yet."
-    return "Not on disk yet. The entry would be lost if the server crashed now."
+    return "Not on disk yet. If the server crashed now, it would lose this entry."
 
 
 def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
@@ -122,15 +122,13 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
         if committer or not state.moment.secrecy.shows_known_commits:
             return f"{committer} committed this entry." if committer else "Committed."
         if knowing:
-            return say("Committed. Servers that know about the commit: {knowing}.", knowing=knowing)
-        return "Committed, but no running server knows about the commit."
+            return say("Committed, and known to be committed on {knowing}.", knowing=knowing)
+        return "Committed, but none of the running servers know that."
     if knowing and state.moment.secrecy.shows_known_commits:
-        return say(
-            "Not committed. Servers that treat the entry as committed: {knowing}.", knowing=knowing
-        )
+        return say("Not committed, but treated as committed by {knowing}.", knowing=knowing)
     if all("commit_index" not in other_host.unknown for other_host in hosts):
         return "Not committed."
-    return "The recording does not show whether the entry is committed."
+    return "The recording doesn't show whether this entry is committed."
 
 
 def _has_rival(log: Log, committed: Entry) -> bool:

@@ -17,7 +17,7 @@ from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.ui.stage.model.cards.notes import ComparisonPart, Lines
 from raftviz.ui.stage.model.state import StageState
 
-CHANGED_RULE, AS_REQUESTED = "by the changed rule", "from the request"
+CHANGED_RULE, AS_REQUESTED = "under the changed rule", "based on the request"
 
 
 def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
@@ -48,7 +48,9 @@ def _reason_lines(state: StageState, answer: VoteAnswer, *, is_past: bool) -> Li
             return (_note(state, answer, "led" if is_past else "leads"),)
         return (_note(state, answer, "follows" if voter.leader_id else ""),)
     if answer.reason is why.REFUSE_VOTE_STALE_TERM:
-        return (_note(state, answer) if is_past else _compared("term", term, voter.current_term),)
+        candidate = state.moment.naming.name(answer.request.candidate_id)
+        lower = _compared(candidate, "term", term, voter.current_term)
+        return (_note(state, answer) if is_past else lower,)
     if answer.reason is why.REFUSE_VOTE_ALREADY_VOTED:
         is_of_term = answer.other_vote and may_cite(state.moment, voter.id, "vote_in_term")
         return (_note(state, answer, "" if is_of_term else "other_term"),)
@@ -94,18 +96,19 @@ def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lin
     """Return the numbers by which a voter has decided. The answer ``differs`` if it is not that of Raft."""
     moment, request, log = state.moment, answer.request, answer.voter.log
     last = request.last_log_index, request.last_log_term
+    name = moment.naming.name(request.candidate_id)
     source = () if may_cite(moment, request.candidate_id, "last_log") else (AS_REQUESTED,)
     # For a vote that Raft forbids, both comparisons show what the changed rule has overlooked.
     if has_secret_bug(moment) or (differs and answer.is_granted):
-        return *source, *compared_logs(*last, log, both=True)
+        return *source, *compared_logs(name, *last, log, both=True)
     if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
-        return *source, *compared_by_rule(*last, answer.voter, answer.rules)
+        return *source, *compared_by_rule(name, *last, answer.voter, answer.rules)
     is_untaught = "log_checks" in moment.secrecy.untaught
     if (is_untaught or state.has_brief_notes) and not source and last[::-1] < _end(log)[::-1]:
         case = "untaught" if is_untaught else "higher_term"
         cases = words_for(why.REFUSE_VOTE_LOG_BEHIND).cases
         return (cases["longer_log" if request.last_log_term == log.last_term else case],)
-    return *source, *compared_logs(*last, log)
+    return *source, *compared_logs(name, *last, log)
 
 
 def _shows_compared_logs(state: StageState, answer: VoteAnswer) -> bool:
@@ -121,22 +124,30 @@ def _end(log: Log) -> tuple[int, int]:
     return log.last_index, log.last_term
 
 
-def compared_logs(last_index: int, last_term: int, of_voter: Log, *, both: bool = False) -> Lines:
+def compared_logs(
+    name: str, last_index: int, last_term: int, of_voter: Log, *, both: bool = False
+) -> Lines:
     """Compare the last terms of a candidate and a voter. If they are equal, or with ``both``, also the lengths."""
-    terms = _compared("last term", last_term, of_voter.last_term)
+    terms = _compared(name, "last term", last_term, of_voter.last_term)
     if last_term != of_voter.last_term and not both:
         return (terms,)
-    return terms, _compared("log length", last_index, of_voter.last_index, short="length")
+    return terms, _compared(name, "log", last_index, of_voter.last_index)
 
 
-def compared_by_rule(last_index: int, last_term: int, voter: Server, rules: ElectionRules) -> Lines:
+def compared_by_rule(
+    name: str, last_index: int, last_term: int, voter: Server, rules: ElectionRules
+) -> Lines:
     """Return only the comparisons that the changed rule of a voter makes."""
-    both = compared_logs(last_index, last_term, voter.log, both=True)
+    both = compared_logs(name, last_index, last_term, voter.log, both=True)
     return tuple(compress(both, rules.compares(voter)))
 
 
-def _compared(what: str, of_candidate: int, of_voter: int, short: str = "") -> ComparisonPart:
-    sign = "=" if of_candidate == of_voter else "<" if of_candidate < of_voter else ">"
-    start = f"{short or what} {of_candidate} {sign}"
-    whole = f"{what} {of_candidate} {sign} my {of_voter}"
-    return ComparisonPart(whole, f"{start} my {of_voter}", f"{start} {of_voter}")
+def _compared(name: str, what: str, of_candidate: int, of_voter: int) -> ComparisonPart:
+    """Say how the log or a term of the candidate ``name`` compares with the voter's."""
+    if of_candidate == of_voter:
+        same = "same log length" if what == "log" else f"same {what}"
+        return ComparisonPart(f"{same} ({of_voter})", f"{same} ({of_voter})", same)
+    less, more = ("shorter", "longer") if what == "log" else ("lower", "higher")
+    word, numbers = less if of_candidate < of_voter else more, f"({of_candidate} vs. {of_voter})"
+    short = f"{word} {what}"
+    return ComparisonPart(f"{name}'s {what} is {word} {numbers}", f"{short} {numbers}", short)

@@ -19,9 +19,8 @@ from raftviz.ui.stage.model.servers import is_candidate
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.tallies import label_of
 
-AWAITS_APPLY = "waits to apply #{}"
-AWAITS_RESEND = "waits to resend to {}"
-_UNCONFIRMED = "not confirmed yet"
+AWAITS_APPLY = "waiting to apply #{}"
+AWAITS_RESEND = "waiting to resend to {}"
 
 
 class NotePart(str):
@@ -108,7 +107,7 @@ def saving_words(state: StageState, host: Host) -> Iterator[NotePart]:
     if host.disk.writes and shows_saving(state, host):
         what = _unsaved(state, host)
         if host.disk.full:
-            yield NotePart(f"disk full: waits to save {what}", "disk full")
+            yield NotePart(f"disk full: waiting to save {what}", "disk full")
         else:
             yield NotePart(f"saving {what}")
 
@@ -122,7 +121,7 @@ def _unsaved(state: StageState, host: Host) -> str:
     if log.snapshot_index > stored.log.last_index:
         return "a snapshot"
     if log.last_index and stored.log.term_at(log.last_index) != log.last_term:
-        return f"up to #{log.last_index}"
+        return f"entries up to #{log.last_index}"
     if log.snapshot_index != stored.log.snapshot_index:
         return "a snapshot"
     return "its term" if has_new_term and "terms" in state.details else "its state"
@@ -130,12 +129,12 @@ def _unsaved(state: StageState, host: Host) -> str:
 
 def leadership_words(state: StageState, count: QuorumCount, *, is_done: bool) -> NotePart:
     """Say which servers have confirmed a leader for a read, and how many more it needs."""
-    confirmed = _confirmed(state, count)
+    confirmed = f"confirmed by {_names(state, count.agreed)}"
     if is_done:
         return NotePart(f"leadership {confirmed}", confirmed, "still leader")
     # A leader counts itself, but this alone says nothing about its leadership.
     if len(count.agreed) < 2:
-        return _with_need(state, count, f"leadership {_UNCONFIRMED}", "not confirmed")
+        return _with_need(state, count, "leadership not confirmed yet", "not confirmed")
     return _with_need(state, count, f"leadership {confirmed}", confirmed)
 
 
@@ -149,26 +148,29 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
     is_known = not (hides_rules(state.moment) or has_own_rule(moment, count.what))
     if None in count.missing and is_known and _needs_own_entry(state, server):
         if committed < log.last_index:
-            newer = f"an entry of term {term}" if "terms" in state.details else "a newer entry"
-            short = f"needs a t{term} entry" if "terms" in state.details else f"needs {newer}"
+            newer = f"an entry from term {term}" if "terms" in state.details else "a newer entry"
+            short = f"needs a term {term} entry" if "terms" in state.details else f"needs {newer}"
             sign = "entry " if state.has_brief_notes else "#"
-            yield NotePart(f"{sign}{log.last_index} waits for {newer}", f"waits for {newer}", short)
+            yield NotePart(
+                f"{sign}{log.last_index} is waiting for {newer}", f"waiting for {newer}", short
+            )
         return
     subject = entry
-    copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
+    copies, names = counted(len(count.agreed), "copy"), _names(state, count.agreed)
+    whole = f"{entry} acknowledged by {names}" if names else f"{entry} not acknowledged yet"
     if state.has_brief_notes:
         # The class can see copies of which the leader does not know.
         copies = f"{copies} counted"
         subject = entry.replace("#", "entry ")
         whole = f"{subject}: {copies}"
     if _is_on_ring(state, server, count):
-        yield _need(count, "confirmation", subject)
+        yield _need(count, "acknowledgment", subject)
     else:
         yield _with_need(state, count, whole, f"{entry}: {copies}", title=entry)
     if server.id not in count.voters:
-        yield f"{moment.naming.name(server.id)} does not count"
+        yield f"{moment.naming.name(server.id)} doesn't count"
     if index > max(first, committed + 1) and is_known:
-        yield f"#{index - 1} waits for #{index}"
+        yield f"#{index - 1} is waiting for #{index}"
 
 
 def _needs_own_entry(state: StageState, leader: Server) -> bool:
@@ -180,9 +182,9 @@ def _needs_own_entry(state: StageState, leader: Server) -> bool:
 def _transfer_words(state: StageState, leader: Server) -> Iterator[str]:
     if transfer := leader.as_leader.tasks.transfer:
         target = state.moment.naming.name(transfer.target)
-        goal = "start an election" if transfer.is_asked else f"confirm #{leader.log.last_index}"
+        goal = "start an election" if transfer.is_asked else f"acknowledge #{leader.log.last_index}"
         yield NotePart(
-            f"leadership transfer: waits for {target} to {goal}", f"transfer to {target}"
+            f"leadership transfer: waiting for {target} to {goal}", f"handing over to {target}"
         )
 
 
@@ -237,9 +239,9 @@ def _follower_words(state: StageState, leader: Server) -> Iterator[str]:
     """Yield the learners that must catch up, and the followers that receive a snapshot."""
     role = leader.as_leader
     if names := _names(state, lagging_learners(state, leader)):
-        yield NotePart(f"waits for {names} to catch up", f"waits for {names}")
+        yield NotePart(f"waiting for {names} to catch up", f"waiting for {names}")
     if names := _names(state, [server for server, window in role.flow.items() if window.transfer]):
-        yield NotePart(f"waits for {names} to confirm the snapshot", f"waits for {names}")
+        yield NotePart(f"waiting for {names} to acknowledge the snapshot", f"waiting for {names}")
 
 
 def _is_on_ring(state: StageState, server: Server, count: QuorumCount) -> bool:
@@ -251,47 +253,41 @@ def _is_on_ring(state: StageState, server: Server, count: QuorumCount) -> bool:
 
 
 def _need(count: QuorumCount, noun: str, subject: str = "") -> CountPart:
-    """Say how many slots are empty, such as “#7 needs 1 more confirmation”."""
-    lacks = [(size, age) for size, age in zip(count.missing, ("old", "new"), strict=False) if size]
-    number, age = lacks[0]
-    short = f"needs {number} more" if count.agreed else f"needs {number}"
-    whole = f"{short} {noun}s" if number > 1 else f"{short} {noun}"
-    if count.members.outgoing:
-        whole += f" from the {age} list"
-        short += f" {age}"
-    if lacks[1:]:
-        whole += f", {lacks[1][0]} from the new"
-        short = f"needs {number} old, {lacks[1][0]} new"
+    """Say how many slots are empty, such as “#7 needs 1 more acknowledgment”."""
+    whole = short = _missing_words(count)
+    if not count.members.outgoing:
+        whole += f" {noun}" if count.missing[0] == 1 else f" {noun}s"
     return CountPart(f"{subject} {whole}".strip(), f"{subject} {short}".strip(), short)
+
+
+def _missing_words(count: QuorumCount) -> str:
+    """Say how many servers a count lacks, such as “needs 1 more” or “needs 1 old and 2 new voters”."""
+    more = " more" if count.agreed else ""
+    if not count.members.outgoing:
+        return f"needs {count.missing[0]}{more}"
+    old, new = count.missing
+    if old and new:
+        return f"needs {old}{more} old and {new}{more} new {'voter' if new == 1 else 'voters'}"
+    voter = f"{more} {'old' if old else 'new'} voter".strip()
+    return f"needs {counted(old or new or 0, voter)}"
 
 
 def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = "") -> NotePart:
     """Add to each wording how many more servers are needed. ``title`` begins the shortest wording."""
     if state.moment.secrecy.hides_conclusions or hides_rules(state.moment):
         return CountPart(*texts)
-    more = " more" if count.agreed else ""
     if has_own_rule(state.moment, count.what):
-        need = short = "needs an unknown number"
+        need = "needs an unknown number"
     elif None in count.missing:
-        need = short = "no number is enough"
+        need = "can never get enough"
     elif not any(count.missing):  # A changed rule or another program has not acted on this count.
         return CountPart(*texts)
-    elif count.missing[1:]:
-        old, new = count.missing
-        need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
-        if state.has_brief_notes and not (old and new):
-            voter = f"{more} {'old' if old else 'new'} voter".strip()
-            need = f"needs {counted(old or new or 0, voter)}"
     else:
-        need = short = f"needs {count.missing[0]}{more}"
+        need = _missing_words(count)
     separator = ", " if state.has_brief_notes else " · "
     return CountPart(
-        *[f"{text}{separator}{need}" for text in texts], f"{title}: {short}" if title else short
+        *[f"{text}{separator}{need}" for text in texts], f"{title} {need}" if title else need
     )
-
-
-def _confirmed(state: StageState, count: QuorumCount) -> str:
-    return f"confirmed by {_names(state, count.agreed)}" if count.agreed else _UNCONFIRMED
 
 
 def _names(state: StageState, servers: Sequence[int]) -> str:

@@ -71,7 +71,7 @@ def _onto_server(moment: Moment, sender: int, receiver: int) -> DragEffect:
     """Return the move in which the request of a dragged server reaches another. It never cuts a link."""
     role, name = moment.state.hosts[sender].server.role, moment.naming.name
     if not moment.network.is_whiteboard:
-        return DragEffect(f"Drag {name(sender)} to an empty place")
+        return DragEffect(f"Drag {name(sender)} to an empty spot")
     if isinstance(role, Candidate):
         offer, words = vote_offer(moment, sender, receiver), f"ask {name(receiver)} to vote"
     elif isinstance(role, Leader):
@@ -95,7 +95,7 @@ def _of_server(
     # A server that is already alone goes to the nearest side.
     side = _side_at(picture, path, is_nearest_enough=alone is None)
     if not leaves_side(picture, server, path) or server in side or not (side or alone):
-        way = "across the tear" if picture.sides else "out of the ring"
+        way = "across the partition" if picture.sides else "out of the ring"
         return DragEffect(f"Drag {name} {way}")
     if not side:
         return DragEffect(f"Release to isolate {name}", alone)
