@@ -203,6 +203,7 @@ REWORDED = (
     ("answer arrives", "response arrives"),
     ("answered earlier", "responded earlier"),
     ("again", "retry"),
+    ("{server} would need", "a majority for {server}"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -123,7 +123,7 @@ def defeat_argument(
         voters, key=lambda s: (s not in (candidate, voter.id), s not in reached, s in against, s)
     )
     asked = frozenset(best[: majority(len(voters))])
-    groups = group, ServerGroup(asked, f"{me} would need", term if refusing else 0)
+    groups = group, ServerGroup(asked, f"a majority for {me}", term if refusing else 0)
     section = "§5.4.1" if against is newer else "§5.2"
     return MajorityArgument(groups, voter.id, phrase, section, premises_of(moment.state))
 
