@@ -7,7 +7,7 @@ from raftviz.raft.extensions import reasons as extensions
 
 ROWS: Rows = {
     why.ALREADY_DURABLE: ReasonWords(
-        "{me} finished writing to disk. If it crashes now, it will still have its <term>, its vote, and its log.",
+        "{me} finished writing to disk. If {me} crashes now, it will still have its <term>, its vote, and its log.",
         plain="{me} finished writing to disk.",
     ),
     extensions.RESEND_LOST_ENTRIES: ReasonWords(
@@ -73,9 +73,9 @@ ROWS: Rows = {
         "anything since the backup.",
         fact="{me}'s disk was restored from a backup.",
     ),
-    faults.BACKUP: "{me}'s disk was backed up with {disk_content}.",
+    faults.BACKUP: "{me}'s disk was copied to a backup, which has {disk_content}.",
     faults.DAMAGE: ReasonWords(
-        "{me}'s disk is corrupted because one bit flipped. {me} will detect this when it restarts.",
+        "{me}'s disk is corrupted: one bit has flipped. {me} will detect this when it restarts.",
         label="disk damaged",
     ),
     faults.FULL: "{me}'s disk is full, so it can't acknowledge new data. {me} can't save that data and would "

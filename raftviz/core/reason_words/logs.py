@@ -51,7 +51,7 @@ ROWS: Rows = {
         "{index:entry}.",
         plain="{me} changed its log after a request from {leader}. The two logs had different <terms> for "
         "{conflict:entry}.",
-        cause="{its} log{s} conflicted with {other}'s",
+        cause="{its} log{s} conflicted with {other}'s log",
         result="accepts",
     ),
     why.DELETE_ENTRIES: ReasonWords(
@@ -76,7 +76,7 @@ ROWS: Rows = {
         "in <term> {term}].",
         exception="{me} rejected a message from <leader> {other}, even though {other}'s <term> ({their_term}) "
         "wasn't stale. Raft would accept that message.",
-        cause="the request was stale (<term> {their_term})",
+        cause="{other}'s <term> ({their_term}) was stale",
         reply="your term is stale\nI'm in term {term}",
         result="rejects",
     ),

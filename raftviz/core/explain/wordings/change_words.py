@@ -115,7 +115,7 @@ WORDINGS = {
     Kind.FINISHED_WRITE: Wording("{me} finished writing to disk"),
     # Responses: {me} has sent them to {other}, so that their senders can share a clause.
     Kind.CONFIRMATION: Wording("{other} counted the acknowledgment{s} from {me} for {entries}"),
-    Kind.BACK_OFF: Wording("{me} said no, so {other} is retrying from {index:entry}"),
+    Kind.BACK_OFF: Wording("{other} went back to {index:entry} after the rejection{s} from {me}"),
 }
 
 LABELS = {

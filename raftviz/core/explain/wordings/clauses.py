@@ -21,6 +21,8 @@ from raftviz.raft.sentences import (
     enumerated,
     filled,
     paragraph,
+    say,
+    split_reason,
 )
 
 _FORMS = {"it": "it|they|you", "its": "its|their|your", "s": "|s|"}
@@ -134,12 +136,15 @@ def join_clauses(texts: Sequence[Text]) -> Phrase:
     has_one_subject = all(_share_subject(first, other) for other in others)
     parts: list[Text] = [first]
     # A comma keeps the last “and” apart from a list or a reason before it.
-    is_simple = not (others[1:] or "subclause" in first.ideas or re.search(",| and ", str(first)))
+    predicate = str(first).removeprefix(str(subject_name(first)))
+    is_simple = not (others[1:] or "subclause" in first.ideas or re.search(",| and ", predicate))
     last_joint = " and" if has_one_subject and is_simple else ", and"
     for other in others:
-        name = subject_name(other) if has_one_subject else None
+        fact, reason = split_reason(other)  # In a list of predicates, a reason can't come first.
+        words = say("{fact}[ <because> {reason}]", fact=fact, reason=reason) if reason else other
+        name = subject_name(words) if has_one_subject else None
         parts.append(last_joint if other is others[-1] else ",")
-        parts += (other.replaced(name, ""),) if name else (" ", other)
+        parts += (words.replaced(name, ""),) if name else (" ", other)
     return JoinedClauses(tuple(parts), first.kind, clauses=clauses)
 
 

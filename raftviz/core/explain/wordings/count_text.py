@@ -20,7 +20,7 @@ from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.split_vote import awaits_votes, split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import ANSWER_READS
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, joined, needing, paragraph, say
 from raftviz.raft.server import Follower, Persistent
 from raftviz.system.plurals import counted
 
@@ -97,12 +97,17 @@ def voters_words(change: Change, moment: Moment) -> Phrase:
     template = "It got {votes}."
     if concludes(moment) and count.is_reached:
         if count.needs_majority:
-            template = "It got {votes}, which is a majority."
+            template = "It got {votes}. That's a <majority>."
         elif count.is_plain:
             template = "It got {votes} and needed {needed}."
     if change.server.id not in count.voters:
         template += " Its own <vote> doesn't count."
-    votes = _votes_of(moment, {*count.agreed})
+    others = sorted({*count.agreed} - {change.server.id})
+    if change.server.id not in count.agreed:
+        votes = _votes_of(moment, {*others})
+    else:
+        voters = enumerated((*map(moment.naming.mention, others), "itself"))
+        votes = say("<votes> from {voters}" if others else "its own <vote>", voters=voters)
     return paragraph(
         say(template, votes=votes, needed=count.needed_text), late_votes(change, moment)
     )
@@ -140,8 +145,9 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     last = change.entries[-1]
     servers = holders(last, moment, moment.count)
     # The sentence stays below the stage while further copies arrive.
-    template = "At that point, {servers} had"
-    template += " the last one" if change.entries[1:] else " it"
+    template = (
+        "At that point, " + ("the last one" if change.entries[1:] else "it") + " was on {servers}"
+    )
     # A leader can send entries while it still writes them (dissertation §10.2.1).
     is_saving = concludes(moment) and saving_words(change, moment, change.source) == SAVING
     saving = [change.source] if is_saving else []
@@ -152,7 +158,7 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     is_known = not (hides_rules(moment) or has_own_rule(moment, count.what))
     if concludes(moment) and is_counted and is_known:
         if kind is MilestoneKind.FIRST_COPY:
-            template += " A <commit> takes {needed}"
+            template += " A <commit> needs {needed} copies"
             template += ", not counting {uncounted}." if count.uncounted else "."
         elif kind is MilestoneKind.MAJORITY and isinstance(change.server.role, Follower):
             template += " The <leader> only knows about acknowledged copies."
@@ -275,7 +281,7 @@ def commit_rule(change: Change, moment: Moment) -> Phrase:
     if not because or because.form != "usual" or has_secret_bug(moment):
         return NOTHING_SAID
     template = words_for(why.LEADER_COMMITS).cases["own_term"]
-    template += ", so it is safe." if guarantees_hold(moment) else "."
+    template += ", so it's safe." if guarantees_hold(moment) else "."
     if change.entries[0].index < change.value:
         template += " That commits the entries before it too."
     return say(template, term=change.term)
