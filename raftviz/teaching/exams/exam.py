@@ -15,7 +15,7 @@ from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import BOXES, SUBJECTS, TOPICS
 
 TITLE = "Exam: The Raft Consensus Algorithm"
-EXAM_SUBJECTS = {**SUBJECTS, "puzzles": ("Puzzles about logs", (*PUZZLES,))}
+EXAM_SUBJECTS = {**SUBJECTS, "puzzles": ("Log puzzles", (*PUZZLES,))}
 USUAL_TOPICS = ("elections", "replication", "commit")
 QUESTIONS, GROUPS = 3, 2
 """The usual numbers of questions and groups."""
@@ -46,7 +46,7 @@ class ExamChoices:
         """Return the id in ``TOPICS`` or ``PUZZLES`` of each question. Raises ValueError with a message for the user."""
         if not self.saved and self.questions > (most := most_questions(self.topics)):
             raise ValueError(
-                f"these topics give at most {counted(most, 'question')}, not {self.questions}. "
+                f"you asked for {self.questions} questions, but these topics only have enough for {most}. "
                 "Choose more topics or fewer questions"
             )
         by_topic = [topics_of([name]) for name in self.topics]
@@ -57,7 +57,7 @@ class ExamChoices:
         for number in self.replaced:
             if not 1 <= number <= self.questions:
                 raise ValueError(
-                    f"question {number} cannot be replaced, because the exam has {counted(self.questions, 'question')}"
+                    f"can't replace question {number} because the exam has only {counted(self.questions, 'question')}"
                 )
             old = chosen[number - 1]
             rules = next((group for group in by_topic if old in group), (old,))
@@ -110,9 +110,7 @@ def topics_of(names: Iterable[str]) -> tuple[str, ...]:
     found: list[str] = []
     for name in names:
         if name not in EXAM_SUBJECTS and name not in TOPICS:
-            raise ValueError(
-                f"there is no topic “{name}”. The topics are {', '.join(EXAM_SUBJECTS)}"
-            )
+            raise ValueError(f"unknown topic “{name}”. Choose from {', '.join(EXAM_SUBJECTS)}")
         found += EXAM_SUBJECTS[name][1] if name in EXAM_SUBJECTS else (name,)
     return (*dict.fromkeys(found),)
 

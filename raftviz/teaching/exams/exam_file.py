@@ -67,19 +67,23 @@ def read_exam(path: Path) -> Exam:
         return _parse(decode_text(read_start(path, MAX_SIZE + 1), kind="saved exam"))
     except (OSError, ValueError) as error:
         cause = getattr(error, "strerror", None) or getattr(error, "cause", error)
-        raise ScriptError(f"{path} cannot be opened: {cause}") from error
+        raise ScriptError(f"can't open {path}: {cause}") from error
 
 
 def _parse(text: str) -> Exam:
     if f'"{_FORMAT}"' not in text:
-        raise ValueError(f"it is not a saved exam, such as exam{DocumentKind.EXAM.ending}")
+        raise ValueError(
+            f"it isn't a saved exam. Choose a file such as exam{DocumentKind.EXAM.ending}"
+        )
     try:
         version = msgspec.json.decode(text, type=_Header).version
         if version == _VERSION:
             return _checked(msgspec.json.decode(text, type=Exam))
     except (ValueError, RecursionError) as error:
-        raise ValueError(f"the exam is damaged ({error}). Use another copy of the file") from error
-    raise ValueError(f"the exam has version {version}, which needs a newer version of raftviz")
+        raise ValueError(f"the exam is damaged ({error}). Try another copy of the file") from error
+    raise ValueError(
+        f"the exam uses file format {version}, so you need a newer version of raftviz to open it"
+    )
 
 
 def _checked(exam: Exam) -> Exam:
@@ -87,5 +91,5 @@ def _checked(exam: Exam) -> Exam:
     for question in exam.questions:
         check_name("topic", question.topic, [*TOPICS, *PUZZLES])
         if len(question.parts) != exam.groups:
-            raise ValueError("its questions have different numbers of groups")
+            raise ValueError("its questions don't all have the same number of groups")
     return exam

@@ -90,8 +90,8 @@ def _prompt(puzzle: Puzzle) -> str:
     if puzzle.topic == WINNERS:
         return "Which servers can win?"
     if puzzle.topic == SAFE:
-        return f"Up to which index is the log of {name(puzzle.server)} safe?"
+        return f"Up to which index is {name(puzzle.server)}'s log safe?"
     if puzzle.topic == OCCUR:
         return "Can these logs occur?"
-    entry = f"the entry of term {puzzle.entry[-1]} at index {len(puzzle.entry)}"
-    return f"Lose {entry} in {len(puzzle.solution)} moves."
+    entry = f"entry {len(puzzle.entry)} from term {puzzle.entry[-1]}"
+    return f"Remove {entry} in {len(puzzle.solution)} moves."

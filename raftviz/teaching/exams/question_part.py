@@ -33,13 +33,13 @@ _PROMPTS = {
     d.STEP_DOWN: "Does {me} remain the leader?",
     d.ACCEPT: "Does {me} accept the request?",
     d.SAVE: "Must {me} write to disk first?",
-    d.COMMIT: "commitIndex of {me} afterwards:",
-    d.DELETE: "Log afterwards:",
+    d.COMMIT: "{me}'s commitIndex afterward:",
+    d.DELETE: "Log afterward:",
     d.EXECUTE: "Does {me} execute the command?",
     d.READ: "Does {me} answer the read now?",
     d.KEEP: "Indexes of the entries that stay:",
 }
-_CONFIRMED = "last confirmed index"
+_CONFIRMED = "last matching index"
 _WITHOUT_LOG = (d.LEAD, d.STEP_DOWN, d.EXECUTE, d.READ)
 
 
@@ -98,7 +98,7 @@ def part_of(asked: str, decision: OpenDecision, after: Server, servers: int) -> 
         answer = decision.right == (d.NO if asked == d.STEP_DOWN else d.YES)
     reason = applied_rule(decision, after, servers)
     if asked != decision.name:
-        reason += " So the request is rejected, and the log stays."
+        reason += " So the request is rejected, and the log doesn't change."
     return ExamPart(_given(asked, decision, servers), answer, RULES[decision.case], reason)
 
 
@@ -156,7 +156,7 @@ def _further_state(decision: OpenDecision) -> dict[str, str]:
     if read := decision.read:
         return {
             "commitIndex and lastApplied after this response": str(read.applied),
-            "term of the entry at this index": str(decision.server.log.term_at(read.applied)),
+            "term of the entry at that index": str(decision.server.log.term_at(read.applied)),
             "responses so far to requests sent after the read": _listed(read.confirmed) or "none",
         }
     if old := decision.members.outgoing:

@@ -8,54 +8,62 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Candidate, Server
 
-_STALE = "A server rejects a request whose term is lower than its currentTerm (§5.1)."
-_MAJORITY = "A candidate wins once a majority of all servers has voted for it in its term (§5.2)."
-_UP_TO_DATE = "at least as up-to-date as its own: the last terms decide, then the lengths (§5.4.1)."
-_HIGHER = "A leader steps down if, and only if, a message has a higher term than its own (§5.1)."
-_MATCH = "A server rejects the request if it has no entry at prevLogIndex with the term prevLogTerm (§5.3)."
+_STALE = "A server rejects any request with a term lower than its currentTerm (§5.1)."
+_MAJORITY = (
+    "A candidate wins once a majority of all servers have voted for it in its current term (§5.2)."
+)
+_UP_TO_DATE = (
+    "at least as up-to-date as its own. It compares last terms first, then lengths (§5.4.1)."
+)
+_HIGHER = "A leader steps down if and only if it sees a term higher than its own (§5.1)."
+_MATCH = "A server rejects the request unless it has an entry at prevLogIndex whose term is prevLogTerm (§5.3)."
 _FOLLOW = (
     "If leaderCommit > commitIndex, commitIndex becomes min(leaderCommit, index of the last new entry). "
-    "Otherwise it stays (Figure 2)."
+    "Otherwise, it doesn't change (Figure 2)."
 )
-_COPIES = (
-    "A leader commits an entry of its own term once a majority stores it, and no earlier (§5.3)."
-)
-_SAVE = "A server must write before it responds only if currentTerm, votedFor or its log changes (Figure 2)."
-_ONCE = "A server executes a command only if its serial number is higher than the last one of the same client (§8)."
-_SNAPSHOT = "Later entries stay only if the server's entry at lastIncludedIndex has the term lastIncludedTerm (§7)."
-_JOINT_VOTES = "A candidate needs a majority of the old and a majority of the new members (§6)."
-_JOINT_COPIES = "An entry needs a majority of the old and a majority of the new members (§6)."
+_COPIES = "A leader commits an entry from its own term once a majority has stored it, and no sooner (§5.3)."
+_SAVE = "A server has to write to disk before responding only if currentTerm, votedFor, or its log changes (Figure 2)."
+_ONCE = "A server executes a command only if its serial number is higher than the last one from that client (§8)."
+_SNAPSHOT = "A server keeps later entries only if its entry at lastIncludedIndex has the term lastIncludedTerm (§7)."
+_JOINT_VOTES = "A candidate needs votes from a majority of the old members and a majority of the new ones (§6)."
+_JOINT_COPIES = "To be committed, an entry must be on a majority of the old members and a majority of the new ones (§6)."
 
 RULES = {
     d.STALE_CANDIDATE: _STALE,
     d.STALE_LEADER: _STALE,
-    d.STALE_VOTE: "A vote counts only in the term in which it was granted (§5.1, §5.2).",
-    d.ALREADY_VOTED: "A server votes for at most one candidate in a term (§5.2).",
-    d.SAME_CANDIDATE: "A server votes again for the candidate in votedFor, if that log is at least as up-to-date (Figure 2).",
-    d.LOG_OUTDATED: f"A server votes only for a log that is {_UP_TO_DATE}",
-    d.LOG_UP_TO_DATE: f"A server gives its one vote of a term to a log {_UP_TO_DATE}",
+    d.STALE_VOTE: "A vote counts only in the term it was cast in (§5.1, §5.2).",
+    d.ALREADY_VOTED: "A server votes for at most one candidate per term (§5.2).",
+    d.SAME_CANDIDATE: "If the candidate in votedFor asks again and its log is at least as up-to-date, it gets "
+    "the vote again (Figure 2).",
+    d.LOG_OUTDATED: f"A server votes only for a candidate whose log is {_UP_TO_DATE}",
+    d.LOG_UP_TO_DATE: f"A server casts its one vote per term for a candidate whose log is {_UP_TO_DATE}",
     d.ENOUGH_VOTES: _MAJORITY,
     d.TOO_FEW_VOTES: _MAJORITY,
     d.HIGHER_TERM: _HIGHER,
     d.NO_HIGHER_TERM: _HIGHER,
     d.ENTRY_MISSING: _MATCH,
     d.ENTRY_DIFFERS: _MATCH,
-    d.LOGS_MATCH: "A server accepts if term ≥ currentTerm, and its entry at prevLogIndex has the term prevLogTerm (§5.1, §5.3).",
-    d.CONFLICT: "A follower deletes a conflicting entry and all that follow it, and appends the new entries (§5.3).",
-    d.NO_CONFLICT: "A follower deletes entries only at a conflict, and appends those that it lacks (§5.3).",
+    d.LOGS_MATCH: "A server accepts the request if term ≥ currentTerm and its entry at prevLogIndex has the "
+    "term prevLogTerm (§5.1, §5.3).",
+    d.CONFLICT: "A follower deletes a conflicting entry and everything after it, then appends the new entries (§5.3).",
+    d.NO_CONFLICT: "A follower deletes entries only when there's a conflict. It appends any entries it's "
+    "missing (§5.3).",
     d.LEADER_COMMIT: _FOLLOW,
     d.LAST_CHECKED: _FOLLOW,
     d.ENOUGH_COPIES: _COPIES,
     d.TOO_FEW_COPIES: _COPIES,
-    d.EARLIER_TERM: "A majority alone does not commit an entry of an earlier term (§5.4.2, Figure 8).",
-    d.OWN_TERM_ON_TOP: "A majority commits an entry of the leader's term, and with it all entries before it (§5.4.2).",
-    d.UNSAVED: "Changes of currentTerm, votedFor and the log must be on disk before the response (Figure 2).",
+    d.EARLIER_TERM: "An entry from an earlier term isn't committed just because a majority has it (§5.4.2, Figure 8).",
+    d.OWN_TERM_ON_TOP: "Once a majority has an entry from the leader's term, that entry and all earlier ones "
+    "are committed (§5.4.2).",
+    d.UNSAVED: "A server must write any change to currentTerm, votedFor, or its log to disk before responding "
+    "(Figure 2).",
     d.ALL_SAVED: _SAVE,
     d.NEW_REQUEST: _ONCE,
     d.REPEATED_REQUEST: _ONCE,
-    d.READ_CONFIRMED: "A read needs a committed entry of the current term, and a majority for requests sent after the read (dissertation §6.4).",
-    d.READ_UNCONFIRMED: "A majority must respond to requests that the leader sent after the read (§8).",
-    d.READ_BEHIND: "A leader must commit an entry of its own term before it answers a read (dissertation §6.4).",
+    d.READ_CONFIRMED: "The leader needs a committed entry from its term, and a majority must answer requests "
+    "sent after the read (dissertation §6.4).",
+    d.READ_UNCONFIRMED: "A majority must respond to requests the leader sent after the read arrived (§8).",
+    d.READ_BEHIND: "A leader must commit an entry from its own term before it answers a read (dissertation §6.4).",
     d.SNAPSHOT_MATCHES: _SNAPSHOT,
     d.SNAPSHOT_CONFLICTS: _SNAPSHOT,
     d.JOINT_ENOUGH_VOTES: _JOINT_VOTES,
@@ -92,7 +100,7 @@ def _in_figure_2(decision: OpenDecision, after: Server, servers: int) -> str:
         result = "steps down" if decision.case is d.HIGHER_TERM else "remains the leader"
         return f"{terms}, so {name(me.id)} {result}."
     if decision.case.topic == "terms":
-        return f"{terms}, so the message is out of date."
+        return f"{terms}, so the message is stale."
     if isinstance(message, messages.RequestVoteResponse):
         votes = _votes(me, decision.flight.source, message, servers)
         return votes if decision.case is d.TOO_FEW_VOTES else f"{terms}. {votes}"
@@ -104,7 +112,7 @@ def _in_figure_2(decision: OpenDecision, after: Server, servers: int) -> str:
 def _request(decision: OpenDecision, terms: str) -> str:
     me, request = decision.server, decision.flight.message
     if decision.case is d.ALL_SAVED:
-        return f"{terms}, and {_why_unchanged(me, request)}. So nothing must be saved."
+        return f"{terms}, and {_why_unchanged(me, request)}, so there's nothing to save."
     if isinstance(request, messages.RequestVoteRequest):
         return _vote(decision, request, terms)
     assert isinstance(request, messages.AppendEntriesRequest)
@@ -118,9 +126,9 @@ def _request(decision: OpenDecision, terms: str) -> str:
 def _votes(me: Server, voter: int, response: messages.RequestVoteResponse, servers: int) -> str:
     assert isinstance(me.role, Candidate)
     if not response.vote_granted:
-        return f"{name(voter)} refuses its vote. The votes are from {_counted({*me.role.granted}, servers)}."
-    again = f"The vote of {name(voter)} was already counted. " if voter in me.role.granted else ""
-    return f"{again}The votes are from {_counted({*me.role.granted, voter}, servers)}."
+        return f"{name(voter)} votes no. The only votes are from {_counted({*me.role.granted}, servers)}."
+    again = f"{name(voter)}'s vote was already counted. " if voter in me.role.granted else ""
+    return f"{again}{name(me.id)} has votes from {_counted({*me.role.granted, voter}, servers)}."
 
 
 def _sign(left: int, right: int) -> str:
@@ -135,8 +143,8 @@ def _compared(first: str, left: int, second: str, right: int) -> str:
 
 def _counted(group: set[int], servers: int) -> str:
     size, needed = len(group), servers // 2 + 1
-    sign = "<" if size < needed else "≥"
-    return f"{STANDARD_NAMING.names(sorted(group))}: {size} {sign} {needed} (the majority of {servers} servers)"
+    verdict = "not a majority" if size < needed else "a majority"
+    return f"{STANDARD_NAMING.names(sorted(group))} ({size} of {servers} servers, {verdict})"
 
 
 def _vote(decision: OpenDecision, request: messages.RequestVoteRequest, terms: str) -> str:
@@ -152,14 +160,14 @@ def _vote(decision: OpenDecision, request: messages.RequestVoteRequest, terms: s
     if decision.case is d.LOG_OUTDATED:
         return f"{logs}."
     if decision.case is d.SAME_CANDIDATE:
-        return f"{terms}, and votedFor is the candidate. {logs}."
-    return f"{terms}, and {name(me.id)} has not voted in term {request.term}. {logs}."
+        return f"{terms}, and votedFor is already this candidate. {logs}."
+    return f"{terms}, and {name(me.id)} hasn't voted in term {request.term}. {logs}."
 
 
 def _previous_entry(me: Server, request: messages.AppendEntriesRequest, terms: str) -> str:
     index, wanted = request.prev_log_index, request.prev_log_term
     if index > me.log.last_index:
-        return f"prevLogIndex {index} > {me.log.last_index}, the last index of {name(me.id)}."
+        return f"{name(me.id)}'s log ends at index {me.log.last_index}, so it has no entry at prevLogIndex {index}."
     term = me.log.term_at(index)
     if term != wanted:
         return f"Entry {index} has term {term} ≠ prevLogTerm {wanted}."
@@ -175,10 +183,11 @@ def _new_entries(me: Server, request: messages.AppendEntriesRequest) -> str:
     if first > log.last_index:
         return f"{start} The log ends there, so the new entry is appended at index {first}."
     if len(request.entries) > 1:
-        return f"{start} Entries {first} to {request.last_new_index} have the same terms as in the request, so the log stays."
-    return (
-        f"{start} Entry {first} has term {log.term_at(first)}, as in the request, so the log stays."
-    )
+        return (
+            f"{start} Entries {first} to {request.last_new_index} have the same terms as in the request, so "
+            "the log doesn't change."
+        )
+    return f"{start} Entry {first} has term {log.term_at(first)}, just as in the request, so the log doesn't change."
 
 
 def _follower_commit(me: Server, request: messages.AppendEntriesRequest) -> str:
@@ -187,7 +196,7 @@ def _follower_commit(me: Server, request: messages.AppendEntriesRequest) -> str:
     if told <= me.commit_index:
         return f"{start}, so commitIndex stays {me.commit_index}."
     index = f"{request.prev_log_index} + {len(request.entries)} = {last}"
-    return f"{start}. The last new entry has index {index}, and min({told}, {last}) = {min(told, last)}."
+    return f"{start}. The last new entry is at index {index}, and min({told}, {last}) = {min(told, last)}."
 
 
 def _copies(me: Server, after: Server, servers: int) -> str:
@@ -197,25 +206,31 @@ def _copies(me: Server, after: Server, servers: int) -> str:
     index = max(stored, me.commit_index + 1)
     holders = _counted({server for server, match in matches.items() if match >= index}, servers)
     if index > stored:
-        return f"Entry {index} is only on {holders}. So commitIndex stays {me.commit_index}."
+        return f"Entry {index} is only on {holders}, so commitIndex stays {me.commit_index}."
     terms = _compared("term", me.log.term_at(index) or 0, "currentTerm", me.current_term)
     if after.commit_index == me.commit_index:
-        return f"The last entry on a majority is entry {index}, and it has {terms}. So commitIndex stays {me.commit_index}."
-    text = f"Entry {index} is on {holders}, and no later entry is on a majority. Its {terms}, so commitIndex becomes {after.commit_index}"
+        return (
+            f"Entry {index} is the last one a majority has, but it has {terms}, so commitIndex stays "
+            f"{me.commit_index}."
+        )
+    text = (
+        f"Entry {index} is on {holders}, and no later entry is on a majority. It has {terms}, so commitIndex "
+        f"becomes {after.commit_index}"
+    )
     first = me.commit_index + 1
     if first < after.commit_index and (term := me.log.term_at(first)) != me.current_term:
-        text += f", which includes entry {first} of term {term}"
+        text += f". That also commits entry {first} from term {term}"
     return f"{text}."
 
 
 def _changes(me: Server, after: Server) -> str:
     server, vote = name(me.id), name(after.voted_for)
     if after.log.last_index > me.log.last_index:
-        return f"{server} accepts the request, and its log gains entry {after.log.last_index}."
+        return f"{server} accepts the request and appends entry {after.log.last_index}."
     if after.log.last_term != me.log.last_term:
-        return f"{server} accepts the request, and replaces its entry {after.log.last_index}."
+        return f"{server} accepts the request and replaces entry {after.log.last_index}."
     if after.current_term > me.current_term and not after.voted_for:
-        return f"{server} gives no vote and gains no entry, but it must save currentTerm = {after.current_term}."
+        return f"{server} doesn't cast a vote or append an entry, but it must save currentTerm = {after.current_term}."
     return f"{server} grants its vote, so it must save currentTerm = {after.current_term} and votedFor = {vote}."
 
 
@@ -223,19 +238,21 @@ def _why_unchanged(me: Server, request: messages.Message) -> str:
     if isinstance(request, messages.RequestVoteRequest):
         if me.voted_for:
             return f"votedFor is already {name(me.voted_for)}"
-        return f"{name(me.id)} refuses its vote"
+        return f"{name(me.id)} votes no"
     assert isinstance(request, messages.AppendEntriesRequest)
     if not request.entries:
         return "the request has no entries"
     if me.log.term_at(request.last_new_index) == request.entries[-1].term:
-        return f"the log already has entry {request.last_new_index} of the request"
+        return f"entry {request.last_new_index} from the request is already in the log"
     return f"{name(me.id)} rejects the request"
 
 
 def _serial_numbers(due: d.DueCommand) -> str:
     client, serial = name(due.command.client), due.command.serial
     last = due.sessions.get(due.command.session_key, 0)
-    return f"Serial number {serial} {_sign(serial, last)} {last}, the last one of {client}."
+    return (
+        f"Serial number {serial} {_sign(serial, last)} {last}, the last one in {client}'s session."
+    )
 
 
 def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
@@ -245,7 +262,10 @@ def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
         return f"The last committed entry has {terms}."
     sender, earlier = decision.flight.source, {me.id, *read.confirmed}
     if not read.is_fresh:
-        return f"The request to {name(sender)} is older than the read. This leaves {_counted(earlier, servers)}."
+        return (
+            f"The request to {name(sender)} was sent before the read, so this response doesn't count. That "
+            f"leaves {_counted(earlier, servers)}."
+        )
     again = f"{name(sender)} counts only once. " if sender in earlier else ""
     confirmed = f"{again}The leader counts {_counted({*earlier, sender}, servers)}"
     return (
@@ -271,7 +291,7 @@ def _joint_consensus(decision: OpenDecision, after: Server) -> str:
         votes = {*me.role.granted}
         if response.vote_granted:
             votes.add(decision.flight.source)
-        return f"The votes are from {_old_and_new(votes, members)}."
+        return f"{name(me.id)} has votes from {_old_and_new(votes, members)}."
     assert isinstance(response, messages.AppendEntriesResponse)
     # After the commit, the leader may have forgotten the copies on the old members.
     matches = {**me.as_leader.match_index, decision.flight.source: response.match_index}
@@ -285,7 +305,7 @@ def _joint_consensus(decision: OpenDecision, after: Server) -> str:
     if committed < me.log.last_index:
         later = range(committed + 1, me.log.last_index + 1)
         own = next(index for index in later if me.log.term_at(index) == me.current_term)
-        which = ", the first of the leader's term," if own > later[0] else ""
+        which = ", the first one from the leader's term," if own > later[0] else ""
         sentences.append(f"Entry {own}{which} is only on {holders(own)}.")
     return " ".join(sentences)
 
@@ -295,4 +315,4 @@ def _old_and_new(group: set[int], members: Configuration) -> str:
         f"{len(group & {*voters})} of {len(voters)}"
         for voters in (members.outgoing, members.voters)
     )
-    return f"{STANDARD_NAMING.names(sorted(group))}: {old} old and {new} new members"
+    return f"{STANDARD_NAMING.names(sorted(group))} ({old} old members and {new} new ones)"

@@ -44,7 +44,7 @@ def history_of(puzzle: Puzzle) -> Iterator[PuzzleScene]:
             deeds.append("restarts")
             moves += [f"crash {leader}", f"restart {leader}"]
         if failures := reign.term - previous.term - 1:
-            deeds.append(f"fails in {counted(failures, 'election')}")
+            deeds.append(f"loses {counted(failures, 'election')}")
             moves += [f"elect {leader}"] * failures
         deeds.append(f"wins term {reign.term}")
         moves.append(_election(reign.leader, logs))
@@ -70,7 +70,7 @@ def _election(candidate: int, running: Iterable[int]) -> str:
 def _defeat(running: Logs, losers: list[int]) -> PuzzleScene:
     """Return the election of the loser with the longest log, which looks most promising."""
     loser = max(losers, key=lambda server: len(running[server]))
-    sentence = f"{name(loser)} starts an election, and gets too few votes."
+    sentence = f"{name(loser)} starts an election but doesn't get enough votes."
     return PuzzleScene(sentence, [_election(loser, running)])
 
 
@@ -79,7 +79,7 @@ def _elections(puzzle: Puzzle) -> Iterator[PuzzleScene]:
     running = {server: logs[server] for server in logs if server not in puzzle.position.down}
     losers = [server for server in running if not is_majority(voters_for(running, server), logs)]
     yield _defeat(running, losers)
-    sentence = f"{name(puzzle.server)} starts the next election, and wins."
+    sentence = f"{name(puzzle.server)} starts the next election and wins."
     yield PuzzleScene(sentence, [_election(puzzle.server, running)])
 
 
@@ -91,18 +91,23 @@ def _loss(puzzle: Puzzle) -> Iterator[PuzzleScene]:
         moves += [f"request z={number} to {leader}"] * reign.appended
         moves += [f"copy {leader} -> {name(to)} up to {last}" for to, last in reign.copies.items()]
         yield PuzzleScene(
-            f"{leader} wins, and copies entries to {names(sorted(reign.copies))}.", moves
+            f"{leader} wins and copies entries to {names(sorted(reign.copies))}.", moves
         )
     winner = puzzle.loss[-1].leader
     leader, holders = name(winner), [server for server in logs if has(logs[server], puzzle.entry)]
-    yield PuzzleScene(f"{leader} wins without {command}.", [_election(winner, logs)])
+    yield PuzzleScene(
+        f"{leader} wins even though it doesn't have {command}.", [_election(winner, logs)]
+    )
     copy = f"copy {leader} -> {spaced(holders)}"
     if has(
         puzzle.entry, logs[winner]
     ):  # Without a conflicting entry, the followers delete nothing.
         sentence = (
-            f"{leader} appends a booking, and its log replaces {command} on {names(holders)}."
+            f"{leader} appends a new booking and then overwrites {command} on {names(holders)}."
         )
         yield PuzzleScene(sentence, [f"request y=1 to {leader}", copy])
     else:
-        yield PuzzleScene(f"The log of {leader} replaces {command} on {names(holders)}.", [copy])
+        yield PuzzleScene(
+            f"{leader} sends its own entries, which overwrite {command} on {names(holders)}.",
+            [copy],
+        )

@@ -25,26 +25,28 @@ PUZZLES = {
     WINNERS: PuzzleKind(
         "Who can win?",
         "up-to-date",
-        "There is no leader. Name every server that can win the next election. Crashed servers stay down.",
-        "A majority of all servers must vote. Voters compare the last term, then the length (§5.4.1).",
+        "There's no leader. List every server that can win the next election. Crashed servers stay down.",
+        "A winner needs votes from a majority of all servers. Voters compare last terms first, then log "
+        "lengths (§5.4.1).",
     ),
     SAFE: PuzzleKind(
         "Which entries are safe?",
         "figure-8",
-        "There is no leader. An entry is safe if no future can remove it from all logs.",
-        "An entry is safe only if no server without it can ever win an election (§5.4).",
+        "There's no leader. An entry is safe if it can never disappear from all the logs, no matter what happens next.",
+        "An entry is safe only if a server that's missing it can never win an election (§5.4).",
     ),
     OCCUR: PuzzleKind(
         "Can these logs occur?",
         "figure-8",
-        "Decide whether correct servers can have these logs at the same time.",
-        "A term has at most one leader. It needs a majority, and followers copy its log (§5.2 to §5.4).",
+        "Decide whether servers that follow Raft correctly can have these logs at the same time.",
+        "Each term has at most one leader. That leader needs a majority, and followers copy its log (§5.2 to §5.4).",
     ),
     LOSE: PuzzleKind(
         "Lose an entry",
         "figure-8",
-        "There is no leader. Remove the entry from all logs. A move is an election, a write, or copying to any followers.",
-        "A leader without the entry deletes it by sending a conflicting entry (§5.3).",
+        "There's no leader. Remove the entry from every log. A move is one election, one write, or one copy "
+        "to any set of followers.",
+        "A leader that doesn't have the entry can overwrite it by sending a conflicting one (§5.3).",
     ),
 }
 

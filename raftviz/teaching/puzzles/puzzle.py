@@ -136,9 +136,9 @@ def _who_can_win(draft: Puzzle, chance: Random) -> Puzzle | None:
     weakest = min(winners, key=lambda server: len(winners[server]))
     term, index = freshness(position.logs[weakest])
     reason = (
-        "Voters compare the last terms first, and then the lengths. "
-        f"The log of {name(weakest)} ends with term {term} at index {index}, so it gets the votes of "
-        f"{names(winners[weakest])}. With a less up-to-date log, {names(losers)} cannot get three votes."
+        f"Voters compare last terms first, then log lengths. {name(weakest)}'s log ends at index {index} with "
+        f"term {term}, so it can get {len(winners[weakest])} votes ({names(winners[weakest])}). "
+        f"{names(losers)} can't get a majority because too many voters have a more up-to-date log."
     )
     return attrs.evolve(
         draft, position=position, server=weakest, answer=names([*winners]), reason=reason
@@ -161,19 +161,23 @@ def _safe_entries(draft: Puzzle, server: int, *, has_trap: bool) -> Puzzle | Non
         return None
     if has_trap and draft.level < 3 and log[safe - 1] == 1:
         return None  # Otherwise, “only term 1 is safe” would solve most puzzles.
-    reason = f"All servers have entry {safe}."
+    reason = f"Every server has entry {safe}."
     if len(holders := _holders(position, log[:safe])) < len(SERVERS):
         reason = (
-            f"Entry {safe} is on {names(holders)}. No log without it can ever win: too many voters "
-            "have a higher last term, or the same one and a longer log."
+            f"Entry {safe} is on {names(holders)}. A server without it can never win because too many voters "
+            "have a higher last term, or the same last term and a longer log."
         )
     if safe < len(log):
         draft = attrs.evolve(draft, entry=entries[safe], loss=losses[safe].reigns)
         *helpers, winner = (reign.leader for reign in draft.loss)
-        start = f"After elections and copies of {names(sorted({*helpers}))}," if helpers else "But"
-        reason += f" {start} {name(winner)} can win without entry {safe + 1}, and replace it."
+        start = (
+            f"But if {names(sorted({*helpers}))} can first get elected and copy entries,"
+            if helpers
+            else "But"
+        )
+        reason += f" {start} {name(winner)} can win without entry {safe + 1} and overwrite it."
     if safe < on_majority:
-        reason += " Copies on a majority do not stop a candidate with a higher last term."
+        reason += " Even if a majority has an entry, a candidate with a higher last term can win without it."
     return attrs.evolve(draft, server=server, answer=f"up to index {safe}", reason=reason)
 
 
@@ -215,8 +219,9 @@ def _lose_an_entry(draft: Puzzle, entry: Terms) -> Puzzle | None:
         moves[f"request y=1 to {leader}"] = "write"
     moves[f"copy {leader} -> {spaced(holders)}"] = f"copy to {names(holders)}"
     reason = (
-        f"{names(lacking)} can win without the entry. For example, {leader} gets the votes of "
-        f"{names(winners[winner])}. Its {'new entry' if must_write else 'log'} then conflicts with {names(holders)}."
+        f"{names(lacking)} can win without the entry. For example, {leader} can get {len(winners[winner])} "
+        f"votes ({names(winners[winner])}). Its {'new entry' if must_write else 'log'} then conflicts with the "
+        f"entry on {names(holders)}."
     )
     answer = ", ".join(moves.values())
     return attrs.evolve(draft, entry=entry, solution=(*moves,), answer=answer, reason=reason)

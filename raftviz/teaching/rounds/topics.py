@@ -12,7 +12,7 @@ BOXES = _STATE, _REQUEST_VOTE, _APPEND_ENTRIES, _SERVERS = (
 )
 """The boxes of Figure 2, row by row."""
 
-FURTHER_BOXES = _CLIENTS, _LONG_RUNS = ("Client interaction", "Snapshots and members")
+FURTHER_BOXES = _CLIENTS, _LONG_RUNS = ("Client interaction", "Snapshots and membership")
 """The groups of the rules that Figure 2 leaves out."""
 
 
@@ -54,19 +54,22 @@ class Topic:
     form: QuestionForm
 
 
-_VOTE = "A server receives a RequestVote request. Decide whether it grants its vote."
-_COMMIT = "A follower responds that its log matches the leader's up to the “last confirmed index”. Give the leader's commitIndex afterwards."
+_VOTE = "A server receives a RequestVote request. Decide whether it votes for the candidate."
+_COMMIT = (
+    "A follower replies that its log matches the leader's up to the “last matching index”. Give the leader's "
+    "commitIndex afterward."
+)
 
 _TOPICS = (
     Topic(
-        "terms", "Messages from old terms",
+        "terms", "Messages with stale terms",
         RulePlace(_STATE, "accepts_leader", ("terms-and-heartbeats",)),
         QuestionForm("Handling messages", "A server receives a message. Decide how it reacts."),
     ),
     Topic(
         "one-vote", "One vote per term",
         RulePlace(_REQUEST_VOTE, "may_vote", ("a-leader-falls", "split-votes")),
-        QuestionForm("Requests for votes", _VOTE),
+        QuestionForm("Handling vote requests", _VOTE),
     ),
     Topic(
         "majority", "Winning an election",
@@ -80,8 +83,8 @@ _TOPICS = (
         "step-down", "Stepping down",
         RulePlace(_SERVERS, "", ("terms-and-heartbeats", "partitions")),
         QuestionForm(
-            "Remaining the leader",
-            "A leader receives a message. Decide whether it remains the leader.",
+            "Staying leader",
+            "A leader receives a message. Decide whether it's still the leader afterward.",
         ),
     ),
     Topic(
@@ -97,7 +100,8 @@ _TOPICS = (
         RulePlace(_APPEND_ENTRIES, "merge_entries", ("repairing-a-follower",)),
         QuestionForm(
             "Updating the log",
-            "A server receives an AppendEntries request. Write the terms of its whole log afterwards into the boxes.",
+            "A server receives an AppendEntries request. Fill in the boxes with the term of every entry in "
+            "its log afterward.",
             asked=d.DELETE,
         ),
     ),
@@ -110,8 +114,9 @@ _TOPICS = (
         "follower-commit", "When a follower commits",
         RulePlace(_APPEND_ENTRIES, "commit_index_from", ("replicating-a-command",)),
         QuestionForm(
-            "Committing at a follower",
-            "Give the server's commitIndex after the request. If there are no entries, the last new entry is the one at prevLogIndex.",
+            "Committing on a follower",
+            "Give the server's commitIndex after the request. If the request has no entries, the last new "
+            "entry is the one at prevLogIndex.",
             asked=d.COMMIT,
         ),
     ),
@@ -121,24 +126,25 @@ _TOPICS = (
         QuestionForm("Granting a vote", _VOTE),
     ),
     Topic(
-        "figure-8", "Entries of earlier terms",
+        "figure-8", "Entries from earlier terms",
         RulePlace(_SERVERS, "leader_commit_index", ("what-is-committed",)),
-        QuestionForm("Committing at the leader", _COMMIT),
+        QuestionForm("Committing on the leader", _COMMIT),
     ),
     Topic(
         "saving", "Saving before responding",
         RulePlace(_STATE, "must_persist", ("what-must-be-on-disk",)),
         QuestionForm(
             "Persistent state",
-            "A server receives a request. Decide whether it must write to its disk (stable storage) before it responds.",
+            "A server receives a request. Decide whether it has to write to disk (stable storage) before it responds.",
         ),
     ),
     Topic(
-        "clients", "Repeated requests",
+        "clients", "Duplicate requests",
         RulePlace(_CLIENTS, "", ("clients",)),
         QuestionForm(
             "Applying a command",
-            "A server with client sessions applies a committed entry. Does it execute the command? (“append x A” adds the letter A to x.)",
+            "A server with client sessions applies a committed entry. Does it execute the command? (“append x "
+            "A” adds the letter A to x.)",
             traps=("equal-command-skipped", "one-serial-for-all", "only-leader-skips"),
         ),
     ),
@@ -147,7 +153,7 @@ _TOPICS = (
         RulePlace(_CLIENTS, "", ("reads-with-read-index",)),
         QuestionForm(
             "Answering a read",
-            "A leader uses ReadIndex, and a read is waiting. Decide whether the leader answers it after this response.",
+            "A leader that uses ReadIndex has a read waiting. Decide whether it answers the read after this response.",
             traps=("old-responses-confirm", "majority-suffices", "whole-log-applied"),
             basic_mistake="leader-knows-best",
         ),
@@ -157,7 +163,8 @@ _TOPICS = (
         RulePlace(_LONG_RUNS, "", ("snapshots",)),
         QuestionForm(
             "Installing a snapshot",
-            "A server receives a complete snapshot, and installs it. Give the entries that stay in its log, or write “none”.",
+            "A server receives a complete snapshot and installs it. List the entries that stay in its log, or "
+            "write “none”.",
             traps=("snapshot-and-last-term", "entry-and-message-term"),
         ),
     ),
@@ -165,8 +172,9 @@ _TOPICS = (
         "members", "Joint consensus",
         RulePlace(_LONG_RUNS, "", ("changing-members",)),
         QuestionForm(
-            "Changing the members",
-            "A server in joint consensus receives a response. Decide how it reacts while it uses the members shown.",
+            "Changing membership",
+            "A server in joint consensus receives a response. Decide how it reacts while the membership shown "
+            "is in effect.",
             traps=("old-majority", "new-majority"),
         ),
     ),
@@ -181,9 +189,9 @@ SUBJECTS = {
     "replication": ("Log replication", ("consistency", "conflicts")),
     "commit": ("Committing entries", ("figure-8", "follower-commit", "leader-commit")),
     "persistence": ("Persistence", ("saving",)),
-    "clients": ("Repeated requests", ("clients",)),
+    "clients": ("Duplicate requests", ("clients",)),
     "reads": ("Reads", ("reads",)),
     "snapshots": ("Snapshots", ("snapshots",)),
-    "members": ("Changes of members", ("members",)),
+    "members": ("Membership changes", ("members",)),
 }
 """The broad topics that teachers choose for exams and tests, by name: a title and the ids of ``TOPICS``."""

@@ -53,10 +53,10 @@ def confine_to(folder: str) -> None:
 
     def check(event: str, arguments: tuple[Any, ...]) -> None:
         if event.startswith(_REFUSED):
-            raise PermissionError(f"homework cannot use {event}")
+            raise PermissionError(f"homework code isn't allowed to use {event}")
         if event == "open" and not isinstance(arguments[0], int) and arguments[2] & _WRITING_FLAGS:
             path = Path(os.fsdecode(arguments[0])).resolve()
             if not path.is_relative_to(inside):
-                raise PermissionError(f"homework cannot write to {path}")
+                raise PermissionError(f"homework code isn't allowed to write to {path}")
 
     sys.addaudithook(check)

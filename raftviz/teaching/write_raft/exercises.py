@@ -39,7 +39,7 @@ UNTRIED, TRYING = "", "trying"
 MARKS = {UNTRIED: "○", TRYING: "…", VIOLATES: "✗", SURVIVED: "✓", ERROR: "✗", NOT_CHECKED: "?"}
 """The symbol for each result or state."""
 
-NOT_WRITTEN = "this rule is not written yet"
+NOT_WRITTEN = "this rule hasn't been written yet"
 
 
 @attrs.frozen
@@ -68,28 +68,27 @@ _ALL = (
         "may_vote",
         "Can this server vote for the candidate?",
         "§5.2",
-        "Return whether a server can vote for a candidate.\n\n"
-        "candidate_id is the candidate that asks for the vote. voted_for is the server for which this server "
-        "has already voted in the current term. It is 0 if the server has not voted yet. If the same candidate "
-        "asks twice, it receives the same answer twice. Other rules compare the terms and the logs.",
+        "Return whether this server can vote for a candidate.\n\ncandidate_id is the candidate asking for the "
+        "vote. voted_for is who this server already voted for in the current term, or 0 if it hasn't voted "
+        "yet. If the same candidate asks twice, it should get the same answer both times. You don't need to "
+        "compare terms or logs here, since other rules do that.",
         ("may_vote(0, 2)", "may_vote(1, 2)", "may_vote(2, 2)"),
     ),
     Exercise(
         "vote_in_term",
         "What happens to the vote in a new term?",
         "§5.1, Figure 2",
-        "Return the server for which this server has voted in new_term, or 0 if it has not voted.\n\n"
-        "voted_for is the server for which it has voted in current_term, or 0. Usually, new_term is higher "
-        "than current_term. But if a candidate becomes a follower again in the same term, both are equal.",
+        "Return who this server has voted for in new_term, or 0 if it hasn't voted.\n\nvoted_for is who it "
+        "voted for in current_term, or 0. Usually new_term is higher than current_term. But the two are equal "
+        "when a candidate goes back to being a follower in the same term.",
         ("vote_in_term(3, 4, 5)", "vote_in_term(3, 4, 4)"),
     ),
     Exercise(
         "log_is_up_to_date",
         "Is the candidate's log up-to-date?",
         "§5.4.1",
-        "Return whether the candidate's log is at least as up-to-date as this server's log.\n\n"
-        "log is the log of this server. The last entry of the candidate's log has the index last_log_index "
-        "and the term last_log_term.",
+        "Return whether the candidate's log is at least as up-to-date as this server's.\n\nlog is this "
+        "server's log. last_log_index and last_log_term are the index and term of the candidate's last entry.",
         (
             "log_is_up_to_date(Log.of_terms(1, 1), 2, 1)",
             "log_is_up_to_date(Log.of_terms(1, 1), 1, 1)",
@@ -101,9 +100,8 @@ _ALL = (
         "quorum",
         "Are these servers a majority?",
         "§5.2",
-        "Return whether the servers in voters are a majority of the cluster.\n\n"
-        "For example, voters are the servers that have voted for a candidate. configuration.voters contains "
-        "all servers of the cluster.",
+        "Return whether the servers in voters make up a majority of the cluster.\n\nFor example, voters could "
+        "be the servers that voted for a candidate. configuration.voters lists every server in the cluster.",
         (
             "quorum({1, 2}, Configuration((1, 2, 3)))",
             "quorum({1, 2}, Configuration((1, 2, 3, 4)))",
@@ -114,18 +112,18 @@ _ALL = (
         "accepts_leader",
         "Does a server accept this leader?",
         "§5.1",
-        "Return whether a server accepts a message from a leader. It rejects messages from old leaders.\n\n"
-        "current_term is the term of the server that receives the message. leader_term is the term of the "
-        "leader that sent it.",
+        "Return whether a server accepts a message from a leader. It should reject messages from stale "
+        "leaders.\n\ncurrent_term is the receiving server's term, and leader_term is the term of the leader "
+        "that sent the message.",
         ("accepts_leader(3, 3)", "accepts_leader(3, 4)", "accepts_leader(3, 2)"),
     ),
     Exercise(
         "entries_match",
         "Do the new entries fit the follower's log?",
         "§5.3",
-        "Return whether a follower's log matches the leader's log up to the entry before the new entries.\n\n"
-        "log is the log of the follower. In the leader's log, the entry before the new entries has the index "
-        "prev_log_index and the term prev_log_term. If the new entries begin with entry 1, both are 0.",
+        "Return whether a follower's log matches the leader's up to the point where the new entries start.\n\n"
+        "log is the follower's log. prev_log_index and prev_log_term are the index and term of the leader's "
+        "entry just before the new ones. If the new entries start at index 1, both are 0.",
         (
             "entries_match(Log.of_terms(1, 1), 2, 1)",
             "entries_match(Log.of_terms(1, 1), 1, 1)",
@@ -138,12 +136,12 @@ _ALL = (
         "merge_entries",
         "How does a follower store new entries?",
         "§5.3",
-        "Return the follower's log after it has stored the new entries.\n\n"
-        "log is the log until now. entries contains at least one entry. The first new entry belongs at the "
-        "end of the log or replaces an entry, so there is never a gap.\n\n"
-        "If an entry in the log conflicts with a new one (same index but different terms), delete this entry "
-        "and all entries after it. Then append the new entries that the log lacks. Requests can arrive late "
-        "or twice. So if no entry conflicts, keep the entries after the new ones.",
+        "Return the follower's log after it stores the new entries.\n\nlog is the log so far, and entries "
+        "holds at least one entry. The first new entry either goes at the end of the log or has the index of "
+        "an existing entry, so there's never a gap.\n\nIf an existing entry conflicts with a new one (same "
+        "index but different terms), delete it and everything after it. Then append any new entries that "
+        "aren't already in the log. Requests can arrive late or twice, so if nothing conflicts, keep any "
+        "entries that come after the new ones.",
         (
             "merge_entries(Log.of_terms(1), (Entry(index=2, term=2),))",
             "merge_entries(Log.of_terms(1, 1, 1), (Entry(index=2, term=2),))",
@@ -154,13 +152,13 @@ _ALL = (
         "commit_index_from",
         "What does a follower commit?",
         "§5.3, Figure 2",
-        "Return the follower's new commit index after an AppendEntries request.\n\n"
-        "log is the follower's log after it has stored the entries of the request. commit_index is its commit "
-        "index until now. request.leader_commit is the commit index of the leader.\n\n"
-        "request.last_new_index is the index of the last entry in the request, or prev_log_index if the request "
-        "has no entries. Up to this index, the follower's log matches the leader's log. Later entries can be "
-        "different. Requests can arrive late, but the commit index never decreases.\n\n"
-        "The other attributes of request are the arguments of AppendEntries in Figure 2.",
+        "Return the follower's new commit index after an AppendEntries request.\n\nlog is the follower's log, "
+        "with the request's entries already stored. commit_index is the follower's commit index so far, and "
+        "request.leader_commit is the leader's.\n\nrequest.last_new_index is the index of the last entry in "
+        "the request, or prev_log_index if the request has no entries. The follower's log matches the "
+        "leader's up to that index, but later entries may differ. Requests can arrive late, and the commit "
+        "index must never go down.\n\nThe other attributes of request are the AppendEntries arguments from "
+        "Figure 2.",
         (
             "commit_index_from(request, Log.of_terms(1, 1, 1), 1)",
             "commit_index_from(request, Log.of_terms(1, 1, 1), 3)",
@@ -173,15 +171,14 @@ _ALL = (
         "back_off",
         "How does the leader repair a follower's log?",
         "§5.3",
-        "Return the index of the first entry that the leader sends after a follower has rejected entries.\n\n"
-        "The follower rejected them because its log does not match before these entries. So the leader must "
-        "begin with an earlier entry. log is the leader's log.\n\n"
-        "match_index is the index of the last entry that the follower is known to store. The result must be "
-        "higher, also if the response arrives late.\n\n"
-        "response.conflict_index is an optional optimization that is not in Figure 2. "
-        "It tells the leader where to try again. If the follower's log is too short, it is "
-        "the index after the follower's last entry. Otherwise, response.conflict_term is the term of the entry "
-        "that does not match, and conflict_index is the follower's first entry from this term.",
+        "Return the index of the first entry the leader should send after a follower rejects its entries.\n\n"
+        "The follower rejected them because the two logs don't match before those entries, so the leader has "
+        "to start from an earlier one. log is the leader's log.\n\nmatch_index is the index of the last entry "
+        "the leader knows the follower has. Your result must be higher than that, even if the response "
+        "arrives late.\n\nresponse.conflict_index tells the leader where to retry. It's an optional "
+        "optimization that isn't in Figure 2. If the follower's log is too short, it's the index just past "
+        "the follower's last entry. Otherwise, response.conflict_term is the term of the entry that didn't "
+        "match, and conflict_index points to the follower's first entry from that term.",
         (
             "back_off(Log.of_terms(1, 1, 4, 4), 1, response)",
             "back_off(Log.of_terms(1, 1, 4, 4), 3, response)",
@@ -192,12 +189,12 @@ _ALL = (
     ),
     Exercise(
         "replicated_index",
-        "Which entries does a majority store?",
+        "Which entries does a majority have?",
         "§5.3",
-        "Return the index of the last entry that a majority of the servers stores.\n\n"
-        "leader.match_index is a dictionary. For each server, including the leader, it contains the index of "
-        "the last entry that this server is known to store. configuration.voters contains all servers of the "
-        "cluster. This rule does not need the other attributes of leader.",
+        "Return the index of the last entry that's stored on a majority of the servers.\n\nleader.match_index "
+        "is a dictionary. It maps each server, including the leader, to the index of the last entry that "
+        "server is known to have. configuration.voters lists every server in the cluster. You won't need the "
+        "other attributes of leader.",
         (
             "replicated_index(leader, Configuration((1, 2, 3)))",
             "replicated_index(leader_of_4, Configuration((1, 2, 3, 4)))",
@@ -209,11 +206,10 @@ _ALL = (
         "leader_commit_index",
         "What does the leader commit?",
         "§5.4.2, Figure 8",
-        "Return the leader's new commit index.\n\n"
-        "log is the leader's log. replicated is the index of the last entry that a majority of the servers is "
-        "known to store. current_term is the leader's term, and commit_index is its commit index until now. A "
-        "new leader does not know yet what the other servers store, so replicated can be lower than "
-        "commit_index.",
+        "Return the leader's new commit index.\n\nlog is the leader's log. replicated is the index of the "
+        "last entry known to be stored on a majority. current_term is the leader's term, and commit_index is "
+        "its commit index so far. A new leader doesn't know yet which entries the other servers have, so "
+        "replicated can be lower than commit_index.",
         (
             "leader_commit_index(Log.of_terms(1, 2), 2, 2, 0)",
             "leader_commit_index(Log.of_terms(1, 2), 2, 3, 0)",
@@ -222,13 +218,13 @@ _ALL = (
     ),
     Exercise(
         "must_persist",
-        "What must be on disk before a server answers?",
+        "What must be on disk before a server replies?",
         "Figure 2",
-        "Return whether a server must write its state to disk before it confirms the changes to other servers.\n\n"
-        "before and after are the states of the server before and after an event, such as a message that it "
-        "received. They have the attributes current_term, voted_for, log, commit_index and others.\n\n"
-        "After a crash, the server remembers only what is on its disk. It does not need its old commit index, "
-        "because the next leader sends it again.",
+        "Return whether a server must write its state to disk before it acknowledges the changes to other "
+        "servers.\n\nbefore and after are the server's state before and after an event, such as receiving a "
+        "message. Their attributes include current_term, voted_for, log, and commit_index.\n\nAfter a crash, "
+        "a server remembers only what's on its disk. It doesn't need to save its commit index because the "
+        "next leader will send it again.",
         (
             "must_persist(Server(id=1, current_term=3), Server(id=1, current_term=4))",
             "must_persist(Server(id=1, voted_for=0), Server(id=1, voted_for=2))",
@@ -247,7 +243,7 @@ def exercise_of(rule: str) -> Exercise:
         return EXERCISES[rule]
     told = inspect.getdoc(getattr(RULES, rule)) or ""
     task = " ".join(told.partition("\n\n")[0].replace("``", "").split())
-    return Exercise(rule, f"The rule “{rule}”", "", task, ())
+    return Exercise(rule, f"The “{rule}” rule", "", task, ())
 
 
 _TYPES = (
@@ -289,5 +285,5 @@ def wrong_example(rule: str, function: Callable[..., Any]) -> str:
     results = zip(results_of(exercise, function), correct_results(exercise), strict=True)
     for call, (result, expected) in zip(exercise.examples, results, strict=True):
         if result != expected:
-            return f"In the example {call}, the result must be {expected!r}, but is {result!r}."
+            return f"The example {call} should return {expected!r}, but it returned {result!r}."
     return ""

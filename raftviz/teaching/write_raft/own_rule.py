@@ -50,9 +50,9 @@ _SLOW_AFTER_S = 3.0
 
 _WORDS = {
     bool: "True or False",
-    int: "a whole number",
+    int: "an integer",
     type(None): "None",
-    Log: "a Log with numbers as terms",
+    Log: "a Log whose terms are numbers",
 }
 
 _LAST_ENTRIES = 32
@@ -113,7 +113,7 @@ class OwnRule:
         result = self._call(arguments)
         if arguments != before:
             raise RuleError(
-                f"{self.name} changes its arguments. Calculate a new value instead", self.line
+                f"{self.name} modifies its arguments. Return a new value instead", self.line
             )
         if len(self._results) < _REMEMBERED:
             self._results.setdefault(packed, result)
@@ -138,7 +138,7 @@ class OwnRule:
         return result
 
 
-NOT_REPEATABLE = "returned different results for the same arguments. The result must depend only on the arguments"
+NOT_REPEATABLE = "returned different results for the same arguments. Its result must depend only on its arguments"
 """The end of an error message about a rule that, for example, uses random numbers."""
 
 
@@ -170,9 +170,9 @@ def _has_terms(log: Log) -> bool:
 
 def _type_error(result: object, expected: Any) -> str:
     """Return an error message that says which type a rule must return, and what it returned."""
-    told = f"returned {_short(result)}, but must return {_type_words(expected)}"
+    told = f"should return {_type_words(expected)}, but it returned {_short(result)}"
     # A function that ends without "return" returns None.
-    return f"{told}. Is a “return” missing?" if result is None else told
+    return f"{told}. Did you forget a “return”?" if result is None else told
 
 
 def _type_words(expected: Any) -> str:

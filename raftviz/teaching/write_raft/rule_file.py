@@ -25,32 +25,32 @@ from raftviz.teaching.write_raft.exercises import NAMES
 NESTED_TOO_DEEPLY = "the code is nested too deeply"
 """The reason if Python has too little memory for its parser."""
 
-UNKNOWN_REASON = "check the spelling and the punctuation in this line"
+UNKNOWN_REASON = "check the spelling and punctuation on this line"
 """The reason for all mistakes that only some versions of Python can name."""
 
 _REASONS = {
     r"nested|too many levels of indentation": NESTED_TOO_DEEPLY,
-    r"null bytes": "the file contains a zero byte",
-    r"forgot a comma": "a comma may be missing in this line",
-    r"you meant ['\"]==": "“=” sets a variable. To compare two values, write “==”",
-    r"^expected ':'": "a colon “:” is missing in this line",
-    r"^'(.)' was never closed": r"the bracket “\1” is never closed",
-    r"unmatched '(.)'": r"the bracket “\1” is never opened",
-    r"'(.)' does not match opening parenthesis '(.)'": r"the bracket “\2” is closed with “\1”",
-    r"^unterminated": "the closing quotation mark of a string is missing",
-    r"^expected an indented block": "after a line that ends with “:”, indent the next line",
-    r"^unindent does not match": "indent this line as far as an earlier line",
+    r"null bytes": "the file contains a null byte",
+    r"forgot a comma": "this line may be missing a comma",
+    r"you meant ['\"]==": "“=” assigns a value. To compare two values, use “==”",
+    r"^expected ':'": "this line is missing a colon (“:”)",
+    r"^'(.)' was never closed": r"this “\1” is never closed",
+    r"unmatched '(.)'": r"this “\1” has no opening bracket",
+    r"'(.)' does not match opening parenthesis '(.)'": r"the closing “\1” doesn't match the opening “\2”",
+    r"^unterminated": "a string is missing its closing quotation mark",
+    r"^expected an indented block": "indent the line after one that ends with “:”",
+    r"^unindent does not match": "this line's indentation doesn't match any earlier line",
     r"^unexpected indent": "this line is indented too far",
-    r"tabs and spaces": "to indent lines, use either spaces or tabs, but not both",
+    r"tabs and spaces": "indent with either spaces or tabs, not both",
     r"^'(return|yield|await)' outside": r"“\1” must be inside a function",
     r"^'(break|continue)' ": r"“\1” must be inside a loop",
-    r"^duplicate \w+ '(.+)' in function": r"two parameters have the name “\1”",
-    r"default (argument )?follows": "parameters with a default value must be the last ones",
-    r"^invalid character '(.)' \((.+)\)": r"replace the character \1 (\2), which Python does not know",
+    r"^duplicate \w+ '(.+)' in function": r"two parameters are both named “\1”",
+    r"default (argument )?follows": "parameters with default values must come last",
+    r"^invalid character '(.)' \((.+)\)": r"Python doesn't recognize the character \1 (\2), so replace it",
     r"^invalid non-printable character (.+)": r"delete the invisible character \1",
-    r"^Missing parentheses in call to '(\w+)'": r"write parentheses after “\1”",
-    r"^positional argument follows": "in a call, put arguments with a name at the end",
-    r"^expected 'except'": "after the block of “try”, write “except” or “finally”",
+    r"^Missing parentheses in call to '(\w+)'": r"“\1” needs parentheses around its arguments",
+    r"^positional argument follows": "in a function call, keyword arguments must come last",
+    r"^expected 'except'": "a “try” block needs an “except” or “finally” after it",
 }
 """Our sentences, by a regular expression that matches the text of every Python version."""
 
@@ -76,14 +76,14 @@ MAX_SIZE = 10**6
 _MOST_CHARACTERS = 200
 """The maximum number of characters that an error message shows of an exception's text."""
 
-_READS_INPUT = "this code reads input, but a rule can use only its arguments"
+_READS_INPUT = "this code reads input, but a rule can only use its arguments"
 
 _SENTENCES = {
     "BdbQuit": _READS_INPUT,
     "EOFError": _READS_INPUT,
-    "MemoryError": "this code needs too much memory",
+    "MemoryError": "this code uses too much memory",
     "RecursionError": "this function calls itself too many times",
-    "SystemExit": "this code ends the program. A rule must return a value instead",
+    "SystemExit": "this code exits the program. A rule must return a value instead",
 }
 """Explanations for students, by the name of the exception. Python's own texts for these exceptions
 are missing or unclear.
@@ -121,9 +121,9 @@ def read_rules(path: Path) -> str:
             data = file.read(MAX_SIZE + 1)
     except (OSError, ValueError) as error:
         reason = getattr(error, "strerror", None) or error
-        raise RuleFileError(f"{path} cannot be read: {reason}") from error
+        raise RuleFileError(f"can't read {path}: {reason}") from error
     try:
-        return decode_text(data, MAX_SIZE, "file with rules")
+        return decode_text(data, MAX_SIZE, "rules file")
     except ScriptError as error:
         raise RuleFileError(f"{path}: {error}") from error
 
@@ -140,7 +140,7 @@ def find_rules(text: str, file_name: str) -> list[WrittenRule]:
     except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
         line = getattr(error, "lineno", None) or 1
         raise RuleFileError(
-            f"{file_name}, line {line}: this is not valid Python: {reason_of(error)}"
+            f"{file_name}, line {line}: this isn't valid Python: {reason_of(error)}"
         ) from error
     found: dict[str, WrittenRule] = {}
     others: list[str] = []
@@ -152,7 +152,7 @@ def find_rules(text: str, file_name: str) -> list[WrittenRule]:
     if not found:
         hint = next(filter(None, (did_you_mean(name, RULE_NAMES) for name in others)), "")
         raise RuleFileError(
-            f"{file_name} defines no rule of Raft, such as “log_is_up_to_date”{hint or '.'}"
+            f"{file_name} doesn't define any Raft rules, such as “log_is_up_to_date”{hint or '.'}"
         )
     return list(found.values())
 
@@ -195,14 +195,14 @@ def load_rule(text: str, file_name: str, name: str, line: int = 1) -> Callable[.
     if not callable(function) or inspect.isclass(function):
         raise RuleError(f"{name} must be a function", line)
     if any(is_special(function) for is_special in _SPECIAL_FUNCTIONS):
-        raise RuleError(f"{name} must be a function without “async” and “yield”", line)
+        raise RuleError(f"{name} must be a regular function, without “async” or “yield”", line)
     expected = inspect.signature(getattr(RULES, name))
     try:
         inspect.signature(function).bind(*expected.parameters)
     except (TypeError, ValueError):
         parameters = ", ".join(expected.parameters) or "no parameters"
         count = counted(len(expected.parameters), "parameter")
-        raise RuleError(f"{name} must have {count}: {parameters}", line) from None
+        raise RuleError(f"{name} must take {count}: {parameters}", line) from None
     return function  # type: ignore[no-any-return]
 
 
@@ -224,7 +224,7 @@ def error_in_file(error: BaseException, file_name: str, line: int) -> RuleError:
             line, function = at, frame.f_code.co_name
     told = _text_of(error)
     if isinstance(error, NotImplementedError) and not told:
-        return RuleError(f"{function} is not written yet", line)
+        return RuleError(f"{function} hasn't been written yet", line)
     kind = type(error).__name__
     return RuleError(_SENTENCES.get(kind) or (f"{kind}: {told}" if told else kind), line)
 

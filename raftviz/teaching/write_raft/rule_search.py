@@ -46,10 +46,10 @@ violate no property, so a longer search could be useless.
 CALL_S = 1.0
 """The maximum time of one call in seconds. Correct rules need a few microseconds."""
 
-ENDLESS = "this code does not end. It may be an endless loop"
-CRASHED = "this code makes Python crash"
-VANISHED = "this code ends the program"
-TOO_MUCH_MEMORY = "this rule needs too much memory"
+ENDLESS = "this code never finishes. It may have an infinite loop"
+CRASHED = "this code crashes Python"
+VANISHED = "this code exits the program"
+TOO_MUCH_MEMORY = "this rule uses too much memory"
 
 _CONTROL_RUNS = 32
 
@@ -57,9 +57,11 @@ _STARTED = "started;"
 
 _EXITED = "exited;"
 
-INTERNAL = "raftviz has an internal error: "
+INTERNAL = "internal error in raftviz: "
 
-INTERRUPTED = "the process of the test was ended or stopped, for example for lack of memory"
+INTERRUPTED = (
+    "the test process was killed or suspended, possibly because the computer ran out of memory"
+)
 
 RuleSearch = Generator[SearchProgress, None, SearchFinding | SearchFailed]
 
@@ -156,7 +158,9 @@ def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSea
             # was different. So the rule is not repeatable, although ``OwnRule`` did not notice this.
             return SearchFailed(f"{name} {own_rule.NOT_REPEATABLE}", line)
         reason = f"{type(error).__name__}: {error}"
-        return SearchFailed(f"a result of {name} causes an error in the algorithm: {reason}", line)
+        return SearchFailed(
+            f"{name} returned a value that caused an error in the algorithm: {reason}", line
+        )
     if wrong and not finding.found:
         return SearchFailed(wrong, line)
     return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())

@@ -113,7 +113,7 @@ _REMEMBERED = 10_000
 same arguments.
 """
 
-_ENDED = "the process that runs your rules ended unexpectedly"
+_ENDED = "the process running your rules quit unexpectedly"
 
 
 @attrs.frozen
@@ -186,7 +186,7 @@ class RuleServer:
                 self.failures = {written.rule: written for written in self._connection.recv()}
                 self.is_ready = True
             elif time.monotonic() - self._began_s > _START_S:
-                self._fail_to_start("the code in this file does not end")
+                self._fail_to_start("the code in this file never finishes")
         except (EOFError, OSError):
             self._fail_to_start(_ENDED)
         return self.is_ready or self.has_ended
@@ -290,4 +290,8 @@ def _packed_result(sender: LogSender, rule: OwnRule, arguments: tuple[Any, ...])
     except RuleError as error:
         return pickle.dumps(RuleFailure(rule.name, str(error), error.line))
     except Exception as error:  # noqa: BLE001 - the result can contain objects that cannot be pickled
-        return pickle.dumps(RuleFailure(rule.name, f"the result is not usable: {error}", rule.line))
+        return pickle.dumps(
+            RuleFailure(
+                rule.name, f"raftviz can't use the value this rule returned: {error}", rule.line
+            )
+        )

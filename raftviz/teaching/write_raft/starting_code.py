@@ -25,43 +25,43 @@ from raftviz.teaching.write_raft.exercises import (
 
 _WIDTH = 88
 
-_HEADER = '''"""Implement the rules of Raft yourself.
+_HEADER = '''"""Write Raft's rules yourself.
 
 Each function in this file is one rule of the Raft algorithm. Replace the line "raise
-NotImplementedError" with your code. The examples in the docstrings show correct
-results. A text such as (§5.2) names the section of the Raft paper about this rule.
+NotImplementedError" with your code. The examples in each docstring show the correct
+results, and references like (§5.2) point to sections of the Raft paper.
 
-To test your code, save this file. Then use a terminal or the window of raftviz:
+To test your code, save this file and use either a terminal or the app:
 
 - In a terminal, run: {program} lab check {name}
-- In the window, choose Home › Build your own Raft › Write Raft, and open this file.
-  From then on, raftviz tests your code each time you save the file.
+- In the app, choose Home › Build your own Raft › Write Raft and open this file. After
+  that, raftviz tests your code every time you save.
 
-raftviz tries one rule at a time, in many random runs of a cluster. It supplies all
-other rules. If your rule is wrong, you can watch a short run in which it fails.
+raftviz tests one rule at a time on many random runs, using its own code for the other
+rules. If your rule has a bug, you can watch a short run where it fails.
 
-A rule calculates its result only from its arguments. It must not change them, and must
-not remember anything for the next call. raftviz does not show what a rule prints. To
-see a value, raise an exception that contains it, for example: raise ValueError(log)
+A rule's result must depend only on its arguments. Don't modify them, and don't keep any
+state between calls. You won't see anything a rule prints, so to inspect a value, raise
+an exception that contains it. For example: raise ValueError(log)
 
-Servers have the numbers 1, 2, 3 and so on. Terms and log entries are numbered from 1,
-too. A log has these attributes and methods:
+Servers are numbered 1, 2, 3, and so on. Terms and log indexes also start at 1. A log
+has these attributes and methods:
 
     log.last_index            the index of the last entry, or 0 if the log is empty
     log.last_term             the term of the last entry, or 0 if the log is empty
-    log[index]                the entry with this index, or an IndexError
-    log.term_at(index)        the term of the entry with this index, or None if there
-                              is no such entry. For index 0, the term is 0.
-    log.append(entries)       returns a new log with more entries at the end. entries
-                              is a tuple.
-    log.truncate_from(index)  returns a new log without the entry with this index and
-                              without all later entries
-    for entry in log: ...     goes through all entries
+    log[index]                the entry at this index; raises IndexError if it's missing
+    log.term_at(index)        the term of the entry at this index, or None if there's
+                              no such entry. The term at index 0 is 0.
+    log.append(entries)       returns a new log with these entries added at the end.
+                              entries is a tuple.
+    log.truncate_from(index)  returns a new log with the entry at this index and all
+                              later entries removed
+    for entry in log: ...     loops over the entries
 
-An entry has the attributes entry.index and entry.term.
+Each entry has the attributes entry.index and entry.term.
 
-Log() is an empty log. Log.of_terms(1, 1, 2) is a log with three entries: the first two
-are from term 1, and the last one is from term 2.
+Log() is an empty log. Log.of_terms(1, 1, 2) is a log with three entries: two from
+term 1, followed by one from term 2.
 """
 
 {imports}

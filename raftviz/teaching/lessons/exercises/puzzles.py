@@ -17,10 +17,13 @@ from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, W
 from raftviz.teaching.puzzles.puzzle import Puzzle
 
 _INTRODUCTIONS = {
-    WINNERS: "The puzzle begins without a leader. Only running servers vote.",
-    SAFE: "The puzzle begins without a leader. An entry is safe if no future can remove it from all logs.",
-    OCCUR: "Look only at the terms of the entries. Any server may have crashed, and any message may have been lost.",
-    LOSE: "An election with all its votes is one move. So is a write, and so is copying to any number of followers.",
+    WINNERS: "There's no leader when the puzzle starts. Only servers that are running can vote.",
+    SAFE: "There's no leader when the puzzle starts. An entry is safe if it can never disappear from all the "
+    "logs, no matter what happens next.",
+    OCCUR: "Only the entries' terms matter here. Any server may have crashed along the way, and any message "
+    "may have been lost.",
+    LOSE: "An election counts as one move, including all its votes. So does a write, and so does copying "
+    "entries to any number of followers.",
 }
 
 _CLICK = "{window: Click | else: Choose}"
@@ -47,8 +50,8 @@ def example_lesson_of(puzzle: Puzzle) -> str:
     It needs a run of its own, because a history before the question would give the answer away.
     """
     return with_passengers(
-        f"{_header(puzzle, ['whiteboard on'])}# How these logs occur\n\n"
-        f"A new run builds the logs of the puzzle:\n\n{_table(puzzle)}\n{_plays(history_of(puzzle))}"
+        f"{_header(puzzle, ['whiteboard on'])}# How these logs can occur\n\n"
+        f"Let's start a new run and build the puzzle's logs:\n\n{_table(puzzle)}\n{_plays(history_of(puzzle))}"
     )
 
 
@@ -70,7 +73,10 @@ def puzzle_step(
     """Return a step with one question. The arguments are those of ``round_step``."""
     if puzzle.topic == OCCUR:
         # No moves lead to impossible logs, so the text has them.
-        text = f"The cluster is still empty. This table shows later logs, with the term of each entry.\n\n{_table(puzzle)}"
+        text = (
+            "The cluster is still empty. Suppose that later its logs look like this. The table shows each "
+            f"entry's term.\n\n{_table(puzzle)}"
+        )
         moves = ["whiteboard on"]
     else:
         text, moves = _INTRODUCTIONS[puzzle.topic], _history(puzzle)
@@ -119,11 +125,15 @@ def _question(puzzle: Puzzle, settings: Sequence[str] = ()) -> str:
         return directive_text("predict", [*answers, "shuffle: no", *ending], text)
     if puzzle.topic == SAFE:
         server, length = name(puzzle.server), len(puzzle.position.logs[puzzle.server])
-        text = f"{_CLICK} every safe entry in the log of {server}."
+        text = f"{_CLICK} every safe entry in {server}'s log.\nwas: {_CLICK} every safe entry in the log of {server}."
         lines = [f"entries: {server} 1-{length}", "where: not it.can_be_lost"]
     elif puzzle.topic == LOSE:
         command = written_commands(puzzle.reigns)[puzzle.entry]
-        text = f"Remove {command} from all logs in at most 3 moves. {_CLICK} every server that you could elect for this."
+        text = (
+            f"You have 3 moves to remove {command} from every log. {_CLICK} each server you could elect to do "
+            f"it.\nwas: Remove {command} from all logs in at most 3 moves. {_CLICK} every server that you "
+            "could elect for this."
+        )
         lines = ["servers: all", f'where: can_win(it) and not has(it, "{command}")']
     else:
         text = f"{_CLICK} every server that can win the next election."
@@ -134,5 +144,5 @@ def _question(puzzle: Puzzle, settings: Sequence[str] = ()) -> str:
 def _task(puzzle: Puzzle) -> str:
     text = f"Remove {puzzle.passenger}'s booking from all logs."
     task = directive_text("until", [f'copies("book {puzzle.passenger}") == 0'], text)
-    result = "The booking was not safe, because a server without it could still win."
+    result = "A server without the booking could still win an election, so the booking wasn't safe."
     return f"{task}\n{result}\n\n{directive_text('solution', puzzle.solution)}"

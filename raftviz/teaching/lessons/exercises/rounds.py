@@ -49,8 +49,11 @@ def round_lesson(drawn: Round, title: str = "Practice", text: str = "") -> str:
 def case_lesson(drawn: Round, rule: WrongRule) -> str:
     """Return a lesson with a round in which a wrong rule and Raft give different answers."""
     deed = drawn.decision.deed(rule.answer(drawn.decision, drawn.servers))
-    text = f"This rule is wrong: “{rule.text}” With it, you would {deed}. Choose that answer to compare it with Raft's."
-    return round_lesson(drawn, "A wrong rule", text)
+    text = (
+        f"Here's a bad rule: “{rule.text}” If you followed it, you would {deed}. Choose that answer to see how "
+        "it compares with Raft's."
+    )
+    return round_lesson(drawn, "A bad rule", text)
 
 
 def round_step(
@@ -66,11 +69,11 @@ def round_step(
     ``start`` must mark a new cluster. ``settings`` are further lines of ``{decide}``, such as ``id``.
     """
     statements = f'branch "{branch}" from "{start}"', *drawn.statements
-    text = "Make the decision that Raft would make."
+    text = "Decide the way Raft would."
     if (members := drawn.decision.server.log.configuration) and not members.outgoing:
         text = (
-            f"The cluster has been reduced to {names(sorted(members.voters))}. "
-            f"The entry “joint” and the entry with “−” record this change. {text}"
+            f"The cluster has shrunk to just {names(sorted(members.voters))}. "
+            f"The entries marked “joint” and “−” record that change. {text}"
         )
     return (
         f"# {title}\n\n{text}\n\n{directive_text('do', statements)}\n{_question(drawn, **settings)}"

@@ -66,21 +66,19 @@ def next_leader(build: ScenarioBuilder) -> GeneratedQuestion:
     build.require(longest > index or build.random.happens(50))
     rivals = [server for server in others if build.last_entry(server)[0] == term]
     if rivals:
-        reason = (
-            f"no last entry has a higher term, and its log is longer than that of {names(rivals)}"
-        )
+        reason = f"no running server has a higher last term, and it has a longer log than {names(rivals)}"
     else:
-        reason = "its last entry has the highest term"
+        reason = "its last entry has the highest term among the running servers"
     return GeneratedQuestion(
         lesson="who-may-lead",
-        text=f"{names(build.crashed)} have crashed. The other servers have no leader yet.",
+        text=f"{names(build.crashed)} have crashed, and the rest don't have a leader yet.",
         question="Which server becomes the next leader?",
         answer="leader",
         expected=winner,
         until="any_leader",
         within="3 s",
-        because=f"A leader needs three votes, so both other servers must vote for it. Only {name(winner)} gets "
-        f"these votes: {reason}.",
+        because="A candidate needs three votes, so it can't win unless all three running servers vote for it. "
+        f"Only {name(winner)} can get those votes because {reason}.",
         alternatives=[[f"timeout {name(server)}"] for server in running],
     )
 
@@ -116,7 +114,7 @@ def votes(build: ScenarioBuilder) -> GeneratedQuestion:
     earlier = [f"{name(server)} has already voted in term {term}." for server in decided]
     return GeneratedQuestion(
         lesson="who-may-lead",
-        text=" ".join(["There is no leader.", *build.crashes, *earlier]),
+        text=" ".join(["There's no leader.", *build.crashes, *earlier]),
         question=f"{me} starts an election for term {term}. Which other servers vote for {me}?",
         choices={
             names(some) if some else "None": " and ".join(
@@ -138,12 +136,12 @@ def _refusal(build: ScenarioBuilder, candidate: int, voter: int) -> str:
     if build.term(voter) > term:
         return "a higher current term"
     if build.term(voter) == term and build.host(voter).server.voted_for:
-        return f"an earlier vote in term {term}"
+        return f"already voted in term {term}"
     (last_term, last_index), (own_term, own_index) = map(build.last_entry, (candidate, voter))
     if own_term > last_term:
         return "a last entry with a higher term"
     is_longer = own_term == last_term and own_index > last_index
-    return "the same last term and a longer log" if is_longer else ""
+    return "the same last term but a longer log" if is_longer else ""
 
 
 def _refusals_text(refusals: Mapping[int, str], candidate: int) -> str:
@@ -151,9 +149,10 @@ def _refusals_text(refusals: Mapping[int, str], candidate: int) -> str:
     sentences = []
     for reason in dict.fromkeys(filter(None, refusals.values())):
         servers = [server for server in refusals if refusals[server] == reason]
-        do = "does" if len(servers) == 1 else "do"
-        refuses = f"{names(servers)} {do} not vote for {name(candidate)}"
-        sentences.append(f"{refuses} because of {reason}.")
+        has, it = ("has", "it") if len(servers) == 1 else ("have", "they")
+        sentences.append(
+            f"{names(servers)} {has} {reason}, so {it} won't vote for {name(candidate)}."
+        )
     return " ".join(sentences)
 
 
@@ -173,16 +172,16 @@ def partition(build: ScenarioBuilder) -> GeneratedQuestion:
     build.run("partition " + " | ".join(" ".join(map(name, sorted(part))) for part in parts))
     winners = [at for at, part in enumerate(alive) if len(part) >= MAJORITY]
     if winners:
-        because = f"{names(alive[winners[0]])} can elect a leader."
+        because = f"{names(alive[winners[0]])} can still reach each other, so one of them can win."
     else:
-        because = "No part of the network has three running servers."
+        because = "Neither side of the partition has three servers running."
     choices = {
         f"Yes, {listed(map(name, part), 'or')}": " or ".join(
             f"leader == {name(server)}" for server in part
         )
         for part in alive
     }
-    start = f"A partition divides the network. {name(leader)} is the leader."
+    start = f"The network is partitioned, and {name(leader)} is the leader."
     return GeneratedQuestion(
         lesson="partitions",
         text=" ".join([start, *build.crashes]),
@@ -192,7 +191,7 @@ def partition(build: ScenarioBuilder) -> GeneratedQuestion:
         after=[f"crash {name(leader)}"],
         until="any_leader",
         within="800 ms",
-        because=f"A leader needs the votes of three of the five servers. {because}",
+        because=f"To win, a candidate needs votes from three of the five servers. {because}",
         panel="cluster",
         speed="1/10",
         alternatives=[
@@ -221,15 +220,13 @@ def deleted_entries(build: ScenarioBuilder) -> GeneratedQuestion:
     build.require(len(own) > 1)
     build.require(kept < len(own) or build.random.happens(20))
     me = name(follower)
-    because = f"The leader has all entries of {me}, so no entry conflicts."
+    because = f"Every entry in {me}'s log is also in the leader's, so nothing conflicts."
     if kept < len(own):
-        because = (
-            f"The leader has another entry at the index of {own[kept]}, so {me} deletes {own[kept]}"
-        )
-        because += " and all entries after it." if kept < len(own) - 1 else "."
+        because = f"Where {me} has {own[kept]}, the leader has a different entry. So {me} deletes {own[kept]}"
+        because += " and everything after it." if kept < len(own) - 1 else "."
     return GeneratedQuestion(
         lesson="repairing-a-follower",
-        text=f"{name(leader)} is the leader. {me} had crashed, and restarts now.",
+        text=f"{name(leader)} is the leader. {me} crashed earlier and is about to restart.",
         question=f"Which entries does {me} delete when the leader repairs its log?",
         choices=_endings(own, f"has({me}, ", kept),
         expected=len(own) - kept,
@@ -251,7 +248,7 @@ def lost_entries(build: ScenarioBuilder) -> GeneratedQuestion:
         build.cut(leader, reached[count:])
         reached = reached[:count]
         build.write(leader, reached)
-    facts = f"{name(leader)} is the leader. It does not receive the messages of the other servers."
+    facts = f"{name(leader)} is the leader, but messages from the other servers aren't reaching it."
     return _loss(build, leader, [], facts)
 
 
@@ -296,7 +293,8 @@ def _loss(
     return GeneratedQuestion(
         lesson="what-is-committed",
         text=facts,
-        question=f"{name(leader)} crashes now{then}. Which entries of {name(leader)} can be lost?",
+        question=f"{name(leader)} crashes now{then}. Which of {name(leader)}'s entries can be lost?\nwas: "
+        f"{name(leader)} crashes now{then}. Which entries of {name(leader)} can be lost?",
         choices=_endings(entries, "has(leader, ", safe),
         expected=len(entries) - safe,
         after=[*actions, *_candidacy(build, worst, voters)],
@@ -320,12 +318,12 @@ def _safety_text(build: ScenarioBuilder, entries: list[str], safe: int, worst: i
         [server for server in SERVERS if entry in build.commands(server)] for entry in entries
     ]
     kept = entries[safe - 1]
-    reason = f"Every new leader has {kept}, because it is on {names(holders[safe - 1])}."
+    reason = f"{kept} is on {names(holders[safe - 1])}, so any new leader will have it."
     if safe == len(entries):
         return reason
     reason += f" But {name(worst)} can win an election without {entries[safe]}"
     has_majority = len(holders[safe]) >= MAJORITY
-    return reason + (", because its last entry has a higher term." if has_majority else ".")
+    return reason + (" because its last entry has a higher term." if has_majority else ".")
 
 
 def _common(entries: list[str], others: list[str]) -> int:
@@ -366,20 +364,22 @@ def remaining_crashes(build: ScenarioBuilder) -> GeneratedQuestion:
         after += [f"crash {name(victim)}", f"request {command} to {name(leader)}", "run 60ms"]
     commits = [f'committed("{command}")' for command in sent]
     isolation = [
-        f"{name(server)} is running, but cannot reach the other servers." for server in isolated
+        f"{name(server)} is running but can't reach any other server." for server in isolated
     ]
     left = len(victims) + 1 - MAJORITY
     return GeneratedQuestion(
         lesson="replicating-a-command",
         text=" ".join([f"{name(leader)} is the leader.", *build.crashes, *isolation]),
-        question=f"{name(leader)} must still commit new commands. How many of {names(victims)} can crash?",
+        question=f"How many of {names(victims)} can crash without stopping {name(leader)} from committing new "
+        f"commands?\nwas: {name(leader)} must still commit new commands. How many of {names(victims)} can "
+        "crash?",
         choices={_HOW_MANY[count]: exactly(count, commits) for count in range(len(victims) + 1)},
         expected=left,
         is_shuffled=False,
         after=after,
         within="1 ms",
-        because=f"{name(leader)} needs a majority, which is three of five servers. With {name(leader)}, "
-        f"{_NUMBERS[len(victims) + 1]} servers are connected, so {_NUMBERS[left]} of them can crash.",
+        because=f"To commit, {name(leader)} needs three of the five servers. Including {name(leader)}, "
+        f"{_NUMBERS[len(victims) + 1]} are still connected, so {_NUMBERS[left]} of them can crash.",
         panel="cluster",
     )
 
@@ -418,15 +418,15 @@ def restarted_server(build: ScenarioBuilder) -> GeneratedQuestion:
         shown = {text: f"not {condition}" for text, condition in shown.items()}
     return GeneratedQuestion(
         lesson="what-must-be-on-disk",
-        text=f"{name(leader)} is the leader. {me} will crash and restart at once.",
+        text=f"{name(leader)} is the leader. {me} is about to crash and restart right away.",
         question=f"All these statements about {me} are true now. Which one is "
         f"{'no longer' if asks_for_lost else 'still'} true directly after the restart?",
         choices=shown,
         expected=3 if asks_for_lost else 0,
         after=[f"crash {me}", f"restart {me}"],
         within="1 ms",
-        because=f"Only the term, the vote and the log are on the disk. {me} must learn the commit "
-        "index again, and then applies its entries again.",
+        because=f"Only the term, the vote, and the log are on disk. {me} has to relearn the commit index "
+        "before it can apply its entries again.",
     )
 
 
@@ -450,21 +450,22 @@ def repeated_request(build: ScenarioBuilder) -> GeneratedQuestion:
     build.run("run 30ms")
     survives = command in build.commands(following)
     me = name(following)
-    sessions = "The servers recognize" if has_sessions else "These servers do not recognize"
+    sessions = "These servers detect" if has_sessions else "These servers don't detect"
     if survives:
-        copies = (
-            f"The log of {me} already contained the command, so now it contains the command twice."
-        )
+        copies = f"{me} already had the command in its log, so the retry adds a second copy."
     else:
-        copies = f"The log of {me} did not contain the first request, so {me} executes only the second one."
+        copies = (
+            f"The first request never made it into {me}'s log, so {me} executes only the retry."
+        )
     if survives and has_sessions:
-        copies += f" But {me} recognizes the second request and does not execute it again."
+        copies += f" But {me} detects the duplicate and doesn't execute it again."
     return GeneratedQuestion(
         lesson="clients",
-        text=f"C3 sent the command *{command}* to {name(leader)}. It adds the letter A to the value of x, "
-        f"which is still empty. {name(leader)} crashed before it could respond. Now {me} is the leader. {sessions} "
-        "repeated requests.",
-        question=f"C3 sends its request again. How often will {me} execute the command?",
+        text=f"C3 sent {name(leader)} the command *{command}*, which adds the letter A to x. So far, x is "
+        f"empty. {name(leader)} crashed before it could reply, and now {me} is the leader. {sessions} "
+        "duplicate requests.",
+        question=f"C3 retries its request. How many times will {me} execute the command?\nwas: C3 sends its "
+        f"request again. How often will {me} execute the command?",
         choices={
             "Never": f'value({me}, "x") != "A" and value({me}, "x") != "AA"',
             "Once": f'value({me}, "x") == "A"',

@@ -43,15 +43,15 @@ def read_link(link: str, line: int = 0) -> QuizLink:
     keys = {"topics", "questions", "edition"} if edition else {"topics", "questions"}
     if not (edition or kind in (TEST, ROUNDS)) or len(settings.keys() & keys) < len(pairs):
         example = link_of(Selection(("elections", "commit"), 5))
-        raise ScriptError(f"write the link to a test as “{TEST}” or “{example}”", line, 1)
+        raise ScriptError(f"write a test link as “{TEST}” or “{example}”", line, 1)
     names = settings.get("topics", ",".join(CORE_TOPICS)).split(",")
     if unknown := [name for name in names if name not in TOPIC_NAMES]:
         known = ", ".join(TOPIC_NAMES)
-        raise ScriptError(f"there is no topic “{unknown[0]}”; the topics are {known}", line, 1)
+        raise ScriptError(f"unknown topic “{unknown[0]}”. Choose from {known}", line, 1)
     if edition and (later := [name for name in names if name not in CORE_TOPICS]):
         current = ROUNDS if kind == old_tests.ROUNDS else TEST
         raise ScriptError(
-            f"the topic “{later[0]}” needs a link that begins with “{current}”", line, 1
+            f"to use the topic “{later[0]}”, start the link with “{current}”", line, 1
         )
     count = settings.get("questions", str(QUESTIONS))
     if count not in map(str, range(1, MOST_QUESTIONS + 1)):

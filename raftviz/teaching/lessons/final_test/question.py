@@ -19,7 +19,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World, new_history
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import name, names
 from raftviz.raft.server import Leader
 from raftviz.teaching.lessons.exercises.puzzles import puzzle_step
 from raftviz.teaching.lessons.exercises.rounds import round_step
@@ -183,8 +183,8 @@ def _answer_after(
     """Continue the simulation from ``start`` with these statements, and return the correct answer."""
     draft = ScenarioDraft(run.lesson.settings)
     first = read_statements("\n".join(statements), draft, 1)
-    history, names = run.session.history, run.session.server_aliases
-    return find_correct_answer(history, start, question, first, names).value
+    history, aliases = run.session.history, run.session.server_aliases
+    return find_correct_answer(history, start, question, first, aliases).value
 
 
 def lesson_text(title: str, questions: Sequence[GeneratedQuestion | RoundQuestion]) -> str:
@@ -270,8 +270,9 @@ class ScenarioBuilder:
 
     @property
     def crashes(self) -> list[str]:
-        """A sentence for each crashed server."""
-        return [f"{name(server)} has crashed." for server in self.crashed]
+        """A sentence that names the crashed servers, if there are any."""
+        has = "has" if len(self.crashed) == 1 else "have"
+        return [f"{names(self.crashed)} {has} crashed."] if self.crashed else []
 
     def term(self, server: int) -> int:
         """Return the current term of a server."""

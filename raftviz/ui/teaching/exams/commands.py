@@ -23,7 +23,7 @@ def show_exam(context: AppContext, name: str = "") -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "exam", "Print an exam…", "Lessons", (),
-        "Create sheets on the topics you choose, for several groups and with a separate key.",
+        "Pick topics and get printable exams for several groups, plus an answer key.",
         show_exam,
     ),
 )  # fmt: skip

@@ -28,9 +28,7 @@ from raftviz.ui.base.widgets.plain_text import set_plain
 from raftviz.ui.teaching.exams.pages import PAPERS, ExamSheet, exam_files, local_paper
 from raftviz.ui.teaching.exams.preview import ExamPreview
 
-_FILES = (
-    "You get the sheets of all groups, the key, and a file from which you can print both again."
-)
+_FILES = "You'll get an exam for each group, the answer key, and a file for reprinting both."
 
 
 class ExamDialog(Dialog):
@@ -53,25 +51,29 @@ class ExamDialog(Dialog):
             opened.title if opened else exams.TITLE, maxLength=exams.LONGEST_TITLE
         )
         self.topics = {name: CheckBox(title) for name, (title, _) in exams.EXAM_SUBJECTS.items()}
-        self.questions = SpinBox(1, exams.MOST_QUESTIONS, exams.QUESTIONS, "Each has three parts.")
+        self.questions = SpinBox(
+            1, exams.MOST_QUESTIONS, exams.QUESTIONS, "Each question has three parts."
+        )
         self.groups = SpinBox(
             1,
             MOST_GROUPS,
             exams.GROUPS,
-            "With up to three groups, no two groups have the same solution to a whole question.",
+            "With up to three groups, any two differ in at least one answer to each question.",
         )
         self.others = push_button(
-            "Other questions", self._draw_others, tip="Draw all questions again."
+            "New questions",
+            self._draw_others,
+            tip="Replace all the questions with new random ones.",
         )
         self.paper = ComboBox("Paper", ((paper, paper) for paper in PAPERS), local_paper())
-        self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
+        self.group, self.key = ComboBox("Preview"), CheckBox("Show answer key")
         self.group.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.preview, self.note = ExamPreview(self.replace), text_label()
         self.undo = push_button(
-            "Undo replace", self._undo, tip="Bring back the question that you replaced last."
+            "Undo replace", self._undo, tip="Bring back the last question you replaced."
         )
         self._open = push_button(
-            "Open the sheets", self._open_sheets, tip="Open them to print them."
+            "Open exam", self._open_sheets, tip="Open the PDF so you can print it."
         )
         self._save = push_button("Save…", self.ask_to_save)
         self._save.setProperty("primary", "true")
@@ -162,7 +164,7 @@ class ExamDialog(Dialog):
         def drawing() -> Generator[None, None, None]:
             self.exam = yield from exams.drawing_exam(choices, self._cache)
 
-        self._tell("Preparing the questions …")
+        self._tell("Preparing the questions…")
         self._drawing.begin_now(drawing())
 
     def _show(self) -> None:
@@ -181,7 +183,7 @@ class ExamDialog(Dialog):
         omitted = ", ".join(
             exams.EXAM_SUBJECTS[name][0] for name in self._chosen().omitted_topics()
         )
-        self._tell(f"Add questions to cover these topics: {omitted}." if omitted else _FILES)
+        self._tell(f"Add more questions to cover these topics: {omitted}." if omitted else _FILES)
 
     def _tell(self, text: str, tone: str = "muted") -> None:
         self._open.hide()
@@ -203,7 +205,10 @@ class ExamDialog(Dialog):
         if existing := [file.path.name for file in beside if not file.is_writable()]:
             replace = ("replace", "Replace", partial(self._write, path, files))
             answers = (replace, ("cancel", "Cancel", lambda: None))
-            details = "The exam and its key are saved beside the sheets. Once you replace another exam, you can't print it again."
+            details = (
+                "The exam file and answer key are saved next to the PDF. If you overwrite a different exam, "
+                "you won't be able to reprint it."
+            )
             ConfirmDialog(f"Replace {listed(existing)}?", details, answers, self).open()
         else:
             self._write(path, files)
@@ -216,13 +221,13 @@ class ExamDialog(Dialog):
             for file, data in files.items():
                 write_atomically(file.path, data)
         except OSError as error:
-            self._tell(f"{file.path} cannot be written: {error.strerror or error}.", "broken")
+            self._tell(f"Can't write {file.path}: {error.strerror or error}.", "broken")
         else:
             self._saved = path
             self._context.preferences.add_recent(str(exam_path(path).absolute()))
             self._show()
             assert self.exam is not None
-            saved = f"Saved {listed(file.path.name for file in files)} in {path.parent}."
+            saved = f"Saved {listed(file.path.name for file in files)} to {path.parent}."
             self._tell(f"{saved} {missing_font_message(self.exam.title)}".rstrip(), "")
             self._open.show()
 

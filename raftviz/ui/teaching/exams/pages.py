@@ -31,17 +31,19 @@ _TALLEST_PART, _PART_GAP = 190, 15
 _BLOCKS_PER_PAGE = 2
 """A question adapts its height to the paper, so all papers have the same page breaks."""
 
-_TASK = "Each part is a separate situation: it shows {shown}. Give your decision, and explain it in one or two sentences."
+_TASK = "Each part is a separate situation that shows {shown}. Give your answer and explain it in a sentence or two."
 _POINTS = (
-    f"Each part is worth {PART_POINTS} points: 1 for the decision, 1 for the rule of Raft that determines it, and 1 "
-    "for naming the given values that decide."
+    f"Each part is worth {PART_POINTS} points: 1 for your answer, 1 for the Raft rule behind it, and 1 for "
+    "pointing out which of the given values decide it."
 )
-_TILES = "Each tile is one log entry, and shows the entry's term: t3 means term 3. Log indexes start at 1."
+_TILES = (
+    "Each tile is one log entry, labeled with its term: t3 means term 3. Log indexes start at 1."
+)
 _SCORING = (
-    "1 point for the decision, as marked.",
-    "1 point for stating the rule, in any words. The section of the Raft paper is not required.",
-    "1 point for the deciding fact: the answer compares or counts the values that decide.",
-    "A wrong decision can still earn the point for the rule. Any other correct reason earns full points.",
+    "1 point for the answer shown in this key.",
+    "1 point for stating the rule, in any wording. Students don't need to cite a section of the Raft paper.",
+    "1 point for the deciding fact: the student compares or counts the values that matter.",
+    "A wrong answer can still earn the point for the rule. Any other valid reasoning earns full credit.",
 )
 
 
@@ -84,17 +86,17 @@ class ExamSheet:
         parts = [part for question in self.exam.questions for part in question.parts[self.group]]
         givens = [part.given for part in parts if isinstance(part, ExamPart)]
         has_puzzles = len(givens) < len(parts)
-        shown = ["one server and what it handles next"] if givens else []
+        shown = ["one server and what it has to handle next"] if givens else []
         if has_puzzles:
-            shown.append("the logs of all servers")
-        extensions = "without extensions"
+            shown.append("every server's log")
+        extensions = "with no extensions"
         if self.exam.has_extensions:
-            extensions = "and the extension that a question names"
+            extensions = "plus any extension named in the question"
         rules = f"The servers follow Figure 2 of the Raft paper, {extensions}."
         if any(given.servers for given in givens):
             rules += " The number of servers includes the leader."
         if any(given.decision == SAVE for given in givens):
-            rules += " The term, vote and log shown are already on the server's disk."
+            rules += " The term, vote, and log shown are already on the server's disk."
         has_tiles = has_puzzles or any(given.log is not None for given in givens)
         paragraphs = [_TASK.format(shown=", or ".join(shown)), _POINTS, rules]
         return [*paragraphs, _TILES] if has_tiles else paragraphs
@@ -119,7 +121,7 @@ class ExamSheet:
         for question, box in self.question_boxes(page).items():
             self._paint_question(paper, question, box)
         if not self.pages[page]:
-            text = "Additional space. Write the number of the question before each answer."
+            text = "Extra space. Label each answer with its question number."
             paper.text(QRectF(area.left(), area.top() + 36, _WIDTH, 18), text)
             for y in range(round(area.top()) + 90, round(area.bottom()), 28):
                 paper.line(area.left(), area.right(), y, 0.4)
@@ -158,14 +160,14 @@ class ExamSheet:
                 QRectF(left, top + 70, _WIDTH, 30), "ANSWER KEY: do not hand out", 22, bold=True
             )
             text = (
-                f"The file {self.file} contains this exam with its answers, so keep it secret.\n"
-                "To print the exam again or to replace a question, open this file in raftviz."
+                f"The file {self.file} contains this exam and its answers, so keep it private.\nTo reprint the "
+                "exam or replace a question, open that file in raftviz."
             )
             paper.text(QRectF(left, top + 108, _WIDTH, 80), text, 13, TOP)
         else:
             _paint_name_fields(paper, left, top + 100)
             self._paint_points(paper, left, top + 122)
-        heading = f"Points: {PART_POINTS} for each part, {self.exam.points} in total"
+        heading = f"Scoring: {PART_POINTS} points per part, {self.exam.points} in total"
         y = top + 206
         paper.text(
             QRectF(left, y, _WIDTH, 18), heading if self.is_key else "Instructions", 14, bold=True

@@ -24,9 +24,9 @@ class ExamPreview(QWidget):
     def __init__(self, replace: Callable[[int], object]) -> None:
         super().__init__()
         self.sheet: ExamSheet | None = None
-        self.setAccessibleName("Preview of the exam")
+        self.setAccessibleName("Exam preview")
         self.buttons = []
-        tip = "Draw another question on this topic for all groups. It can be about another rule."
+        tip = "Give every group a new question on this topic. It may test a different rule."
         for number in range(1, MOST_QUESTIONS + 1):
             button = small_button(f"replace-{number}", "Replace", partial(replace, number), tip)
             button.setAccessibleName(f"Replace question {number}")

@@ -134,7 +134,7 @@ class OwnRulesCluster(QObject):
             if self._plays_next and self.starts_playing:
                 self._controller.play()
             elif not self._plays_next:
-                self._controller.show_status("The cluster uses your new rules for all new events.")
+                self._controller.show_status("From now on, the cluster uses your new rules.")
         self._plays_next = False
         self.changed.emit()
 

@@ -199,7 +199,7 @@ class LabController(QObject):
         elif str(path) in self._context.preferences.own_code:
             self._take(path, then)
         else:
-            what = "this file now and each time it is saved"
+            what = "this file now and every time you save it"
             ask_to_run(window, path.name, path, what, lambda: self._take(path, then))
 
     def _take(self, path: Path, then: Then | None) -> None:
@@ -240,8 +240,8 @@ class LabController(QObject):
             self._take(self.last_file, add)
         else:
             self._ask(
-                "In which file do you want to write your code?",
-                "You implement the rules of Raft in a Python file, with your own editor.",
+                "Which file do you want to write your code in?",
+                "You'll write Raft's rules in a Python file, using your own editor.",
                 ("new-file", "New file…", lambda: self.ask_new_file(add)),
                 ("open-file", "Open file…", lambda: self.ask_file(add)),
                 ("cancel", "Cancel", nothing),
@@ -254,7 +254,7 @@ class LabController(QObject):
         try:
             before = read_rules(self.path)
         except RuleFileError as error:
-            self._controller.show_status(f"The rule was not added: {error}.")
+            self._controller.show_status(f"Couldn't add the rule: {error}.")
             return
         after = with_starting_code(before, rule, variant)
         if after == before or self._write(self.path, after.encode()):
@@ -274,9 +274,7 @@ class LabController(QObject):
         try:
             write_atomically(path, data)
         except OSError as error:
-            self._controller.show_status(
-                f"{path.name} cannot be written: {error.strerror or error}."
-            )
+            self._controller.show_status(f"Can't write {path.name}: {error.strerror or error}.")
             return False
         return True
 
@@ -393,7 +391,7 @@ class LabController(QObject):
         result = self.results.get(last.name, last)
         if (result.verdict, result.message) != (last.verdict, last.message):
             self._last_verdict = result
-            self._controller.show_status(f"New result of {result.name}: {result.message}")
+            self._controller.show_status(f"New result for {result.name}: {result.message}")
 
     @property
     def is_watching(self) -> bool:

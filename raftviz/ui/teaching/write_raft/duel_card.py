@@ -20,8 +20,9 @@ from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
 _TASK = (
-    "Read the code, and make the cluster violate a property of Raft in as few actions as you can. "
-    "You can write values, crash, pause and time out servers, and disturb the network. Waiting is free."
+    "Read the code, then make the cluster violate one of Raft's properties in as few actions as you can. You "
+    "can write values, disrupt the network, and crash, pause, or time out servers. Waiting doesn't count as "
+    "an action."
 )
 
 
@@ -34,19 +35,17 @@ class DuelCard(QWidget):
         self._shown: tuple[object, ...] = ()
         self._title = text_label(bold=True)
         self.score, self.record = text_label(tone="accent"), text_label()
-        self.page = PageBrowser("The code of the duel")
+        self.page = PageBrowser("The duel's code")
         self.player = QLineEdit(
             context.preferences.student, placeholderText="Your name", maxLength=40
         )
-        self.servers = ComboBox(
-            "Size of the cluster", [(f"{size} servers", size) for size in SIZES]
-        )
+        self.servers = ComboBox("Cluster size", [(f"{size} servers", size) for size in SIZES])
         self.servers.activated.connect(self._resize_cluster)
         again = push_button("Try again", duels.cluster.restart)
         save = push_button(
             "Save duel…",
             self._ask_for_file,
-            tip="Save the rule and the record for another student.",
+            tip="Save the rule and the current record so another student can try to beat it.",
         )
         end = push_button("End", duels.end)
         who = row_layout(
@@ -65,22 +64,20 @@ class DuelCard(QWidget):
         used = counted(len(attempt.actions), "action")
         failure = duels.cluster.failures.get(duels.duel.rule)
         if attempt.forbidden:
-            score = f"Not allowed in a duel: {attempt.forbidden}. Go back in time, or try again."
+            score = f"Not allowed in a duel: {attempt.forbidden}. Go back in time or try again."
         elif attempt.violated:
-            score = f"You have violated {attempt.violated} with {used}."
+            score = f"You violated {attempt.violated} in {used}."
             duels.note_violation(
                 DuelRecord(self.player.text().strip() or "a guest", attempt.actions)
             )
         elif failure is not None:
-            score = (
-                f"The cluster now uses the correct rule, because the code failed: {failure.message}"
-            )
+            score = f"The code failed, so the cluster switched to the correct rule. The error was: {failure.message}"
         else:
-            score = f"You have used {used}."
+            score = f"You've used {used}."
         duel = duels.duel
         self.score.setText(score)
         self.record.setText(
-            f"Record: {duel.record.text}." if duel.record else "The rule is unbroken."
+            f"Record: {duel.record.text}." if duel.record else "No one has broken this rule yet."
         )
         self._title.setText(f"Duel: {exercise_of(duel.rule).title}")
         self.servers.setCurrentIndex(SIZES.index(duel.servers))

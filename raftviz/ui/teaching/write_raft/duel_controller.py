@@ -38,13 +38,11 @@ class DuelController:
                 rule for rule in find_rules(duel.code, _FILE_NAME) if rule.name == duel.rule
             )
         except RuleFileError as error:
-            self._controller.show_open_failure(
-                f"The duel was not opened: {str(error).rstrip('.')}."
-            )
+            self._controller.show_open_failure(f"Couldn't open the duel: {str(error).rstrip('.')}.")
             return
         if not any(rule.is_written for rule in rules):
             self._controller.show_open_failure(
-                f"The duel was not opened: it has no code for {duel.rule}."
+                f"Couldn't open the duel because it has no code for {duel.rule}."
             )
             return
         cluster, self.duel = self.cluster, duel

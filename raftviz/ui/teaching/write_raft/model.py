@@ -51,10 +51,10 @@ def rule_rows(
 def _row(rule: str, result: RuleResult | None, runs: int | None) -> RuleRow:
     title = exercise_of(rule).title
     if result is None and runs is not None:
-        text = f"trying: {counted(runs, 'run')} so far" if runs else "trying…"
+        text = f"testing: {counted(runs, 'run')} so far" if runs else "testing…"
         return RuleRow(rule, title, TRYING, text)
     if result is None or result.message == NOT_WRITTEN:
-        return RuleRow(rule, title, UNTRIED, "not written")
+        return RuleRow(rule, title, UNTRIED, "not written yet")
     return RuleRow(
         rule,
         title,
@@ -68,7 +68,7 @@ def _row(rule: str, result: RuleResult | None, runs: int | None) -> RuleRow:
 
 def _result_text(result: RuleResult) -> str:
     if result.verdict == ERROR:
-        return f"error in line {result.line}"
+        return f"error on line {result.line}"
     if result.verdict == NOT_CHECKED:
         return NOT_CHECKED
     if result.verdict == SURVIVED:
@@ -85,8 +85,10 @@ def summary(rows: Collection[RuleRow], used: AbstractSet[str]) -> str:
     exercises = [row for row in rows if row.rule in EXERCISES]
     survived = [row for row in exercises if row.state == SURVIVED]
     if len(survived) == len(exercises) and used >= EXERCISES.keys():
-        return "All your rules survived all test runs. The cluster now uses only your rules."
-    text = f"{len(survived)} of {counted(len(exercises), 'rule')} survived all test runs."
+        return (
+            "All your rules survived every test run. The cluster now runs entirely on your rules."
+        )
+    text = f"{len(survived)} of {counted(len(exercises), 'rule')} survived every test run."
     if used:
-        text += f" The cluster uses {len(used)} of your rules."
+        text += f" The cluster is using {len(used)} of your rules."
     return text

@@ -68,8 +68,8 @@ def _code(code: str, theme: Theme) -> str:
 
 
 _START = (
-    "Implement the rules of Raft yourself, in Python and in your own editor. Each time you save your file, "
-    "raftviz tests your code. If your code is wrong, you can watch a short run that shows the error."
+    "Write Raft's rules yourself in Python, using your own editor. raftviz tests your code every time you "
+    "save. If there's a bug, you can watch a short run that shows what goes wrong."
 )
 
 
@@ -90,16 +90,16 @@ class LabView(View):
             label.setProperty("tone", "strong")
         self.status = text_label()
         self.new_button = small_button(
-            "new-rules", "New file…", lab.ask_new_file, "Create a file with all exercises."
+            "new-rules", "New file…", lab.ask_new_file, "Create a file with all the exercises."
         )
         open_button = small_button(
             "open-rules",
             "Open file…",
             lab.ask_file,
-            "Open a file with your code for the rules of Raft.",
+            "Open a file with the Raft rules you've written.",
         )
         self.continue_button = small_button(
-            "continue-rules", "", self._continue, "Open this file again, and run your code."
+            "continue-rules", "", self._continue, "Reopen this file and run your code."
         )
         self.restart_button = link_button(
             "Restart cluster", lab.cluster.restart, tip="Start a new cluster that runs your code."
@@ -115,13 +115,13 @@ class LabView(View):
             "watch-rule",
             "Watch",
             self._watch,
-            "Watch a run that shows the error in your code, beside the same run with the correct code.",
+            "Watch a run where your code fails, side by side with the same run using the correct code.",
         )
         self.duel_button = small_button(
             "duel-rule",
             "Duel",
             self._duel,
-            "Let another student try to break your rule, on this computer or with a file.",
+            "Challenge another student to break your rule, either on this computer or by sending them a file.",
         )
         self.check_button = small_button(
             "check-implementation",
@@ -211,7 +211,7 @@ class LabView(View):
         self.file.show_text(lab.path.name if lab.path is not None else "No file")
         self.file.setToolTip(str(lab.path or ""))
         if lab.fault:
-            text = f"{with_full_stop(lab.fault)} The cluster still uses your previous rules."
+            text = f"{with_full_stop(lab.fault)} The cluster is still using your previous rules."
         else:
             text = summary(self.list.rules.rows, lab.cluster.rules) if has_file else _START
         self.status.setText(text)
@@ -241,7 +241,7 @@ class LabView(View):
         failed = self.lab.cluster.failures.get(row.rule)
         failure = ""
         if failed is not None:
-            failure = "The cluster uses the correct rule until you save the file again."
+            failure = "The cluster will use the correct rule until you save the file again."
             if failed.message != row.message:
                 failure += f" Line {failed.line}: {with_full_stop(failed.message)}"
         shown = row.rule, row.state, row.message, failure, self._theme, self.lab.editor_note
