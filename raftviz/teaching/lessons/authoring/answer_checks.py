@@ -32,7 +32,9 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 
-VISIBLE_ANSWER = "the screen already shows the answer; ask what an action or an event will change"
+VISIBLE_ANSWER = (
+    "students can already see the answer on screen; ask what an action or event will change instead"
+)
 
 _SHOWN_WITH: dict[Detail, str] = {
     "other_servers": "and or not it id index server servers crashed paused up partitioned has copies "
@@ -67,8 +69,8 @@ def _without_until(question: Question) -> str:
     if question.until is not None or not question.is_simulated:
         return ""
     return (
-        f". The question is judged after {in_ms(question.within_us):g} ms. To judge it at an event, "
-        "add a line such as “until: any_leader”"
+        f". The question is graded after {in_ms(question.within_us):g} ms. To grade it when something happens "
+        "instead, add a line such as “until: any_leader”"
     )
 
 
@@ -83,7 +85,7 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
         if isinstance(question, PointQuestion):
             asked = StateCursor(run.session.history, answer.branch, answer.asked_at.count)
             for missing in [target for target in question.targets if not target.picked(asked)][:1]:
-                message = f"“{missing.text()}” does not exist when the question is asked"
+                message = f"“{missing.text()}” doesn't exist when the question is asked"
                 yield LessonFault(question.line, message)
         if isinstance(question, DecisionQuestion):
             if value is None:
@@ -91,13 +93,13 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
                 return  # The next decisions depend on this one.
             question = attrs.evolve(question, because=question.own_because)
         elif value is None:
-            message = (
-                "the question needs exactly one correct answer; check the conditions of its answers"
-            )
+            message = "this question needs exactly one correct answer; check the conditions on its answers"
             yield LessonFault(question.line, message + _without_until(question))
         elif question.belief(value):
             option = question.options[int(value)]
-            message = f"the answer “{option.text}” is correct; delete “believes: {option.belief}”"
+            message = (
+                f"“{option.text}” is the correct answer, so delete its “believes: {option.belief}”"
+            )
             yield LessonFault(option.line, message)
         yield from _check_ideas(answer, run)
         if answer.correct.is_visible and _is_on_screen(question, run):
@@ -111,7 +113,7 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
 def _check_ideas(answer: Answer, run: LessonRun) -> Iterator[LessonFault]:
     for at, option in enumerate(answer.question.options):
         if option.idea and at == answer.correct.value:
-            message = f"the answer “{option.text}” is correct; delete its “believes”"
+            message = f"“{option.text}” is the correct answer, so delete its “believes”"
             yield LessonFault(option.line, message)
         elif option.idea and (error := idea_error(option.idea, run.session, answer.asked_at)):
             yield LessonFault(error.line, error.message)
@@ -128,7 +130,7 @@ def wrong_numbers(question: Question, answer: Answer, scene: StateCursor) -> Ite
     value = answer.correct.value
     if value is not None and not names_answer(question, value):
         words = answer_words(question, value)
-        yield f"the explanation contains numbers, but not the correct answer “{words}”"
+        yield f"the explanation mentions numbers, but not the correct answer, “{words}”"
     running, servers = sum(host.is_up for host in hosts), len(hosts)
     for total in numbers_in(SHARE, text) - {running, servers // 2 + 1, servers}:
         yield f"the explanation says “of {total}”, but the cluster has {counted(servers, 'server')}"

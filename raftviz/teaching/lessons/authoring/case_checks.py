@@ -23,26 +23,26 @@ def _error(case: CaseQuestion, run: LessonRun) -> str:
     if not case.moves:
         return why_no_moves(end, len(case.own_reasons))
     if any(found.wrong_functions for found in comparisons(end, 0, case.moves[0].first)):
-        return "the bug acts before the first move of the case; change the preparation"
+        return "the bug already has an effect before the case's first move; change the setup"
     if not illegal:
-        return "Raft decides the same in each move; enable a bug in “start”, and let it act once"
+        return "every move follows Raft's rules; turn on a bug in “start” and make sure it affects one move"
     if len(illegal) > 1:
         numbers = listed(str(move + 1) for move in illegal)
-        return f"Raft decides differently in the moves {numbers}; let the bug act in only one move"
+        return f"moves {numbers} each break Raft's rules; make sure the bug only affects one move"
     if not harmful(run.session.checker.violations_at(end.branch, end.count)):
-        return "the run violates no property of Raft; add the moves that lead to the harm"
+        return "the run doesn't violate any of Raft's properties; add the moves that lead to a violation"
     return _rule_error(case, illegal[0])
 
 
 def _rule_error(case: CaseQuestion, move: int) -> str:
     broken = [f"“{case.rules[at]}”" for at in case.rules_broken_by(move)]
     if len(broken) > 1:
-        return f"move {move + 1} fits the rules {listed(broken)}; offer only one of them"
+        return f"move {move + 1} breaks the rules {listed(broken)}; list only one of them"
     if not broken:
         wrong = case.moves[move].wrong_functions
         fitting = " or ".join(f"“{rule}”" for rule in CASE_RULES if wrong & functions_of(rule))
-        advice = f"add {fitting}" if fitting else "choose a bug that breaks a rule of safety"
-        return f"move {move + 1} breaks none of the offered rules; {advice}"
+        advice = f"add {fitting}" if fitting else "choose a bug that breaks a safety rule"
+        return f"move {move + 1} doesn't break any of the listed rules; {advice}"
     if case.own_reasons[move]:
-        return f"move {move + 1} is the illegal one; move its explanation to the line “because: …”"
+        return f"move {move + 1} is the illegal one, so its explanation belongs on the “because: …” line"
     return ""

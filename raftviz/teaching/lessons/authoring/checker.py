@@ -43,7 +43,7 @@ MOST_WORDS = 90
 _REFERS_TO_ORDER = re.compile(r"\b(?:above|below)\b", re.IGNORECASE)
 
 NEEDS_NO_BUG = (
-    "the solutions also finish all tasks without the bug; add a condition that needs the bug"
+    "the solutions finish every task even without the bug; add a condition that depends on the bug"
 )
 
 SEEDS = 10
@@ -122,12 +122,12 @@ def _check_runs(
 def _check_words(lesson: Lesson) -> Iterator[LessonFault]:
     for goal in lesson.goals:
         if entry_of(goal) is None:
-            yield LessonFault(1, f"the goal “{goal}” is not in the glossary")
+            yield LessonFault(1, f"the goal “{goal}” isn't in the glossary")
     for step in lesson.steps:
         # An estimated number of words causes only a warning.
         title, words = f"the step “{step.title}”", words_of(step, only_spaced=True)
         if words > MOST_WORDS:
-            message = f"{title} has {words} words; shorten it to at most {MOST_WORDS}"
+            message = f"{title} has {words} words; shorten it to {MOST_WORDS} or fewer"
             yield LessonFault(step.line, message)
         if not step.all(Prose):
             yield LessonFault(step.line, f"{title} has no text for the student")
@@ -135,8 +135,8 @@ def _check_words(lesson: Lesson) -> Iterator[LessonFault]:
             for option in question.options if question.is_shuffled else ():
                 if _REFERS_TO_ORDER.search(option.text):
                     sentence = (
-                        f"the answer “{option.text}” refers to other answers; add “shuffle: no”, so that "
-                        "their order does not change"
+                        f"the answer “{option.text}” refers to other answers; add “shuffle: no” to keep them "
+                        "in order"
                     )
                     yield LessonFault(option.line, sentence)
 
@@ -162,7 +162,7 @@ def _check_play(lesson: Lesson, delay_us: int = 0) -> list[LessonFault]:
             # After an error, the next steps would begin in a wrong state and cause more errors.
             return found
         if number + 1 < len(lesson.steps) and not run.next():
-            return [*found, LessonFault(step.line, f"the step “{step.title}” cannot be finished")]
+            return [*found, LessonFault(step.line, f"the step “{step.title}” can't be finished")]
     return found
 
 
@@ -205,7 +205,7 @@ def _met_by_waiting(lesson: Lesson) -> LessonFault | None:
     _wait(run)
     if not run.current.is_done:
         return None
-    message = "the goal is reached without any action of the student"
+    message = "the goal is reached even if the student does nothing"
     return LessonFault(lesson.steps[0].line, message)
 
 
@@ -224,9 +224,9 @@ def _check_step(
     run: LessonRun, number: int, step: LessonStep, delay_us: int
 ) -> Iterator[LessonFault]:
     title = f"the step “{step.title}”"
-    yield from _finished_tasks(run, step.blocks, "when the step begins")
+    yield from _finished_tasks(run, step.blocks, "when the step starts")
     if run.current.is_done and (step.tasks or step.predictions):
-        yield LessonFault(step.line, f"{title} ends without any action of the student")
+        yield LessonFault(step.line, f"{title} ends even if the student does nothing")
         return
     played = run.current.action_to_play
     for _ in run.solving(step, delay_us):
@@ -238,19 +238,19 @@ def _check_step(
             return
     rules, left, result = run.lesson.rules, run.current, run.observer.challenge_result
     if rules is not None and (hindrance := run.observer.count_actions().obstacle(rules)):
-        yield LessonFault(step.line, f"the solution breaks the rules of the challenge: {hindrance}")
+        yield LessonFault(step.line, f"the solution breaks the challenge's rules: {hindrance}")
     elif result and run.lesson.lists_moves and result.acts < best_known(run.lesson):
-        message = f"the solution reaches the goal in move {result.acts}; delete the later moves"
+        message = f"the solution already reaches the goal in move {result.acts}; delete the moves after it"
         yield LessonFault(step.line, message)
     elif left.question is not None:
-        message = f"{title} cannot be finished: the last question is not answered"
+        message = f"{title} can't be finished: the last question never gets answered"
         yield LessonFault(left.question.line, message)
     elif not left.is_done:
         tasks = {at: task for at, task in left.current_tasks.items() if at not in left.done_tasks}
         line = tasks[min(tasks)].line if tasks else step.line
-        yield LessonFault(line, f"{title} cannot be finished: {_missing_solution(run, tasks)}")
+        yield LessonFault(line, f"{title} can't be finished: {_missing_solution(run, tasks)}")
     elif number != run.number:
-        message = f"the solution of {title} also finishes the next step; shorten it"
+        message = f"the solution for {title} also finishes the next step; shorten it"
         yield LessonFault(step.line, message)
 
 
@@ -263,12 +263,10 @@ def _missing_solution(run: LessonRun, tasks: Mapping[int, Task]) -> str:
     ]
     if not step.step.all(Solution):
         lines = f"the line {waits[0]}" if waits else "the actions, such as “crash S1”"
-        return f"the step has no solution; add a “{{solution}}” with {lines}"
+        return f"it has no solution; add a “{{solution}}” with {lines}"
     if waits:
-        return (
-            f"the solution ends too early; add the line {waits[0]} at its end, so that time passes"
-        )
-    return "the solution does not finish all tasks, even after some time; add the missing actions"
+        return f"the solution ends too early; add the line {waits[0]} at the end to let time pass"
+    return "the solution doesn't finish every task, even after waiting; add the missing actions"
 
 
 def check_file(source: LessonSource, names: set[str], runs: int = 0) -> list[LessonFault]:

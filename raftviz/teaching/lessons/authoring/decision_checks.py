@@ -20,7 +20,7 @@ _REFUSALS_BY_LOGS = (LOG_OUTDATED, ENTRY_MISSING, ENTRY_DIFFERS)
 def why_not_posed(session: Session, question: DecisionQuestion, answer: Answer) -> str:
     """Return why the lesson could not ask a decision."""
     found = [*arrivals(session.history, answer.asked_at, question)]
-    return why_not_chosen(found, question, "cause it with {do}")
+    return why_not_chosen(found, question, "trigger it with {do}")
 
 
 def tempting_consequence(session: Session, answer: Answer) -> Consequence | None:
@@ -35,12 +35,12 @@ def decision_warning(decision: OpenDecision, found: Consequence | None) -> str:
     """Return a message for the author if students cannot decide, or if a wrong answer has no effect."""
     given = other_answer(decision)
     if given is None or found is None:
-        return "every answer to this decision is right; ask about another message"
+        return "every answer to this decision is correct; ask about a different message"
     if "log_checks" in decision.untaught and decision.case in _REFUSALS_BY_LOGS:
-        return "the logs decide this question; add “show: log_checks” to the step's “{watch}”"
+        return "the answer depends on the logs; add “show: log_checks” to the step's “{watch}”"
     if found.kind != "none":
         return ""
     return (
-        f"students who {decision.deed(given)} see neither harm nor delay; prepare a cluster in which "
-        "this decision matters"
+        f"students who {decision.deed(given)} won't see any harm or delay; set up a cluster where this "
+        "decision matters"
     )

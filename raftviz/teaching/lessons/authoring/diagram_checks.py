@@ -8,7 +8,10 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps, walk_step
 from raftviz.teaching.lessons.running.step_diagrams import diagram_errors, request_at, start_of
 
-NEVER_SHOWN = "this diagram is never shown; before the next “diagram”, add a passage that does not need the stage"
+NEVER_SHOWN = (
+    "students never see this diagram; before the next “diagram”, add a passage that doesn't need the cluster "
+    "picture"
+)
 
 
 def check_diagrams(lesson: Lesson) -> Iterator[LessonFault]:

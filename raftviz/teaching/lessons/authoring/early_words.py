@@ -44,22 +44,20 @@ class LaterWords:
         details = self._lesson.steps[-1].details
         is_hidden = not details.postponed.isdisjoint(("terms", "log_checks"))
         if entry_of("consistency check") in self._numbers and not is_hidden:
-            message = (
-                "a later lesson introduces how servers compare logs; add “log_checks” to “hide”"
-            )
+            message = "students don't learn how servers compare logs until a later lesson; add “log_checks” to “hide”"
             yield LessonFault(1, message)
 
     def in_feedback(self, answer: Answer, found: Consequence | None) -> Iterator[LessonFault]:
         """Yield a warning for each of these words that raftviz writes after a wrong answer."""
         texts = _generated_texts(answer, found)
-        return self._warnings(texts, answer.question.line, "the story of a wrong answer")
+        return self._warnings(texts, answer.question.line, "the feedback for a wrong answer")
 
     def _warnings(self, texts: Iterable[str], line: int, place: str) -> Iterator[LessonFault]:
         for entry in words_in("\n".join(texts)) if self._numbers else ():
             if number := self._numbers.get(entry):
                 message = (
-                    f"{place} uses “{entry.word}”, which lesson {number} introduces; avoid the word, "
-                    f"or explain it with a link to “word:{entry.word}”"
+                    f"{place} uses “{entry.word}”, which isn't introduced until lesson {number}; avoid the "
+                    f"word or explain it with a link to “word:{entry.word}”"
                 )
                 yield LessonFault(line, message)
 

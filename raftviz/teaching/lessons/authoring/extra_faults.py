@@ -49,8 +49,8 @@ def _misfits(run: LessonRun, question: Question) -> Iterator[str]:
         if not fits_explanation(question, value, expected):
             answer = "no answer" if value is None else f"“{answer_words(question, value)}”"
             yield (
-                f"if a student also {words}, {answer} is correct, and the explanation does not fit; "
-                "the lesson then offers to return to the position of the question"
+                f"if a student also {words}, {answer} is correct and the explanation no longer fits. The "
+                "lesson will then offer to go back to the cluster the question is about"
             )
 
 

@@ -61,11 +61,9 @@ def _reveal_warnings(lesson: Lesson, later: LaterWords) -> Iterator[LessonFault]
 
 def _size_warnings(lesson: Lesson) -> Iterator[LessonFault]:
     if (steps := len(lesson.steps)) > _MOST_STEPS:
-        yield LessonFault(1, f"the lesson has {steps} steps; write at most {_MOST_STEPS} steps")
+        yield LessonFault(1, f"the lesson has {steps} steps; try to keep it to {_MOST_STEPS}")
     if (minutes := round(estimated_minutes(lesson))) > _MOST_MINUTES:
-        message = (
-            f"students need about {minutes} min for the lesson; plan at most {_MOST_MINUTES} min"
-        )
+        message = f"the lesson will take students about {minutes} minutes; try to keep it to {_MOST_MINUTES}"
         yield LessonFault(1, message)
 
 
@@ -74,13 +72,13 @@ def _step_warnings(lesson: Lesson) -> Iterator[LessonFault]:
         words = words_of(step)
         if words > RECOMMENDED_WORDS:
             message = (
-                f"the step “{step.title}” has {words} words; shorten it to {RECOMMENDED_WORDS}"
+                f"the step “{step.title}” has {words} words; try to keep it to {RECOMMENDED_WORDS}"
             )
             yield LessonFault(step.line, message)
         for task in step.tasks:
             if key := _ONLY_KEY.search(task.sentence):
                 message = (
-                    f"the task names only the key {key[1]}; name the button or the gesture, "
-                    "as in: Click S3, then “Crash” (K)"
+                    f"the task only mentions the {key[1]} key; say what to click or drag too, as in: Click S3, "
+                    "then “Crash” (K)"
                 )
                 yield LessonFault(task.line, message)

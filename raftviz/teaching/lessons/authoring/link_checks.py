@@ -41,16 +41,18 @@ def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> It
             try:
                 read_pointer(target, servers)
             except ScriptError as error:
-                yield LessonFault(line, f"cannot read the link “{target}”: {error.message}")
+                yield LessonFault(line, f"can't read the link “{target}”: {error.message}")
             continue
         if not is_safe_link(target):
-            message = f"“{target}” is not a link inside raftviz; write links like word:majority or https://…"
+            message = f"raftviz can't open the link “{target}”; use a link like word:majority or https://…"
             yield LessonFault(line, message)
             continue
         found = entry_of(thing) if scheme == "word" else scheme == "view" and panel_id(thing)
         if not found and thing not in known[scheme]:
             hint = "" if scheme == "server" else did_you_mean(thing, known[scheme])
-            yield LessonFault(line, f"the target of the link “{target}” does not exist{hint}")
+            yield LessonFault(
+                line, f"the link “{target}” points to something that doesn't exist{hint}"
+            )
 
 
 def link_warnings(links: Mapping[str, int], folders: Sequence[Path]) -> Iterator[LessonFault]:
@@ -67,8 +69,8 @@ def link_warnings(links: Mapping[str, int], folders: Sequence[Path]) -> Iterator
             lesson = LessonText.read(find_lesson(linked, folders, step)).parse()
             if found := lesson.replacement_of(step):
                 message = (
-                    f"the step of the link “{target}” has been removed, so the link opens the step "
-                    f"“{found.title}”; if this step fits, write “lesson:{lesson.name}#{found.id}”"
+                    f"the link “{target}” points to a step that was removed, so it opens “{found.title}” "
+                    f"instead. If that's the right step, write “lesson:{lesson.name}#{found.id}”"
                 )
                 yield LessonFault(line, message)
 
@@ -82,7 +84,7 @@ def check_pictures(lesson: Lesson) -> Iterator[LessonFault]:
         return
     for (kind, target), line in lesson.links.items():
         if kind == "picture" and target not in pictures:
-            sentence = f"“{target}” is not a PNG, SVG or JPEG file in the lesson's folder"
+            sentence = f"“{target}” isn't a PNG, SVG or JPEG file in the lesson's folder"
             yield LessonFault(line, sentence)
         if kind == "mistake":
             yield LessonFault(line, target)

@@ -18,7 +18,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Cluster
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 
-ELSEWHERE = "the current time is not after the start of the recording; go to a later time on the same branch"
+ELSEWHERE = "you have to be past the point where you started recording; go to a later time on the same branch"
 
 
 class RecordError(ValueError):

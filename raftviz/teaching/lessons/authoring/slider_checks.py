@@ -8,7 +8,7 @@ from raftviz.tools.experiments.studies import SliderStudy
 from raftviz.tools.experiments.sweep import run_study
 
 MET_AT_START = (
-    "the goal is met before the student moves a slider; begin with another line “prepare”"
+    "the goal is met before the student moves a slider; start with a different “prepare” line"
 )
 
 
@@ -17,7 +17,7 @@ def check_sliders(study: SliderStudy, line: int) -> Iterator[LessonFault]:
     results = [run_study(study, positions) for positions in study.prepared]
     if stopped := next((result for result in results if result.has_stopped), None):
         values = study.positions_text(stopped.positions)
-        yield LessonFault(line, f"the story does not reach its end ({values}). {stopped.notes[-1]}")
+        yield LessonFault(line, f"the story stops before its end ({values}). {stopped.notes[-1]}")
     elif results[0].meets_goal:
         yield LessonFault(line, MET_AT_START)
     elif study.goal and not any(result.meets_goal for result in results):

@@ -37,44 +37,45 @@ order: 100
 
 _FIRST_STEP = """# The first step
 
-Describe what the student sees, in a few short sentences. You can link a term to \
-the [glossary](word:leader). Each heading begins a step. The steps below are \
-examples of tasks and questions. Replace their texts with your own, and delete \
-the steps that you do not need.
+Describe what students see in a few short sentences. You can link a word to the \
+[glossary](word:leader). Each heading starts a new step. The steps below show \
+examples of tasks and questions. Replace the text with your own, and delete any \
+steps you don't need.
 """
 
 _EXAMPLES = """# A task
 
-A task asks the student to change the cluster. The task is done as soon as its \
-condition is true. Write a solution for each task. Students can watch it if they \
-are stuck, and raftviz uses it to check your lesson.
+A task asks the student to change the cluster, and it's done as soon as its \
+condition is true. Write a solution for each task. Students can watch it if they're \
+stuck, and raftviz uses it to check your lesson.
 
 {task}
 # What will happen?
 
-Ask the question before the event happens. raftviz simulates what follows to find \
-the correct answer. So the answer is correct even if the student has acted at \
-another time than your solution. Students read your explanation after the result.
+Ask your question before the event happens. raftviz finds the correct answer by \
+simulating what comes next, so it works even if a student's timing differs from your \
+solution's. Students see your explanation after the result.
 
 {question}
 # A question with your own answers
 
-A question needs no condition. Write two to eight answers, and mark the right one \
-with an x. Good wrong answers are mistakes that your students really make. Each \
+A question doesn't need a condition. Write two to eight answers and mark the right \
+one with an x. The best wrong answers are mistakes your students really make. Each \
 student sees the answers in a different order.
 
 ```{{predict}} Why does each server choose a random election timeout?
-- [x] So that one server usually starts an election before the others
-- [ ] So that the fastest server becomes the leader
-- [ ] So that the servers send fewer heartbeats
-because: If all servers timed out together, they would often split the votes.
+- [x] So one server usually starts an election before the others
+- [ ] So the fastest server becomes the leader
+- [ ] So the servers send fewer heartbeats
+because: If all the servers timed out together, they'd often split the vote.
 ```
 
 # A task with a hint
 
-Each step continues with the cluster of the previous step. A hint stays hidden \
-until the student opens it. Only teachers see the notes, for example on their own \
-screen during a class. A step can also add details to the picture, such as each server's vote.
+Each step starts with the cluster from the step before. Hints stay hidden until the \
+student opens them. Only teachers see the notes, for example on their own screen \
+during class. A step can also add details to the picture, such as each server's \
+vote.
 
 ```{{watch}}
 show: voted_for, disks
@@ -91,15 +92,15 @@ Ask the class what a server still knows after a restart.
 
 # Summary
 
-End with the idea that students should remember, in one or two sentences. A last \
-question shows whether they have understood it. Students need about ten minutes \
-for a lesson with eight steps and four questions.
+End with a sentence or two on what students should remember. One last question shows \
+whether they understood it. A lesson with eight steps and four questions takes about \
+ten minutes.
 
 ```{{predict}} What does a server keep when it crashes?
 - [x] Its current term, its vote and its log
 - [ ] Its role and its commit index
 - [ ] Nothing, because the leader sends everything again
-because: A server writes its term, its vote and its log to its disk before it responds.
+because: A server writes its term, its vote and its log to disk before it responds.
 ```
 """
 
@@ -113,14 +114,14 @@ acts: 6
 
 # The goal
 
-Describe the goal, and say which actions are not allowed.
+Describe the goal and say which actions aren't allowed.
 
 ```{until} Make another server the leader.
 any_leader and leader != S1
 ```
 
 ```{hint}
-A follower that receives no messages from the leader starts an election.
+A follower starts an election when it stops hearing from the leader.
 ```
 
 ```{solution}
@@ -132,7 +133,7 @@ until leader == S2 within 2s
 
 STEP = """# {title}
 
-Describe what the student sees, in a few short sentences.
+Describe what students see in a few short sentences.
 """
 
 _TASK = """```{{until}} {verb} {server}.
@@ -144,7 +145,7 @@ _TASK = """```{{until}} {verb} {server}.
 ```
 """
 
-_QUESTION = """```{{predict}} Will a higher term begin soon?
+_QUESTION = """```{{predict}} Will a new term start soon?
 - [x] Yes
 - [ ] No
 check: term > {term}

@@ -26,7 +26,7 @@ _FALSE_BACKTICK = re.compile(
 )
 _BARE_KEY = re.compile(r"\b(because|believes|explanation|feedback)[*_ ]{0,3}[:：].*", re.IGNORECASE)
 
-BARE_SETTING = "students see “{}” in this answer; write it at the end of the answer, between backticks: `{}: …`"
+BARE_SETTING = "students will see “{}” in this answer; to make it a setting, put it in backticks at the end: `{}: …`"
 
 
 def settings_in(text: str) -> list[tuple[str, str]]:
@@ -51,6 +51,6 @@ def shown_setting_warning(answer: str) -> str:
         return BARE_SETTING.format(bare[0], key)
     sign = "".join(found.groups(""))
     return (
-        f"students see “{text[found.start() :]}” in this answer; replace the "
-        f"{unicodedata.name(sign).lower()} ({sign}), so that a backtick (`) stands at both ends"
+        f"students will see “{text[found.start() :]}” in this answer; replace the "
+        f"{unicodedata.name(sign).lower()} ({sign}) so there's a backtick (`) at each end"
     )

@@ -177,15 +177,18 @@ def references(text: str) -> Iterator[tuple[str, str, int]]:
         for child in token.children or []:
             line += child.type in ("softbreak", "hardbreak")
             if child.type == "text" and "![" in child.content:
-                sentence = f"“{child.content}” is not a picture; write ![a plan](plan.png)"
+                sentence = f"“{child.content}” won't show as a picture; write it like this: ![a plan](plan.png)"
                 yield "mistake", sentence, line
             elif child.type == "text" and (broken := _BROKEN_LINK.search(child.content)):
-                sentence = f"“{broken[1]}” is not a link; write [majority](word:majority)"
+                sentence = f"“{broken[1]}” won't work as a link; write it like this: [majority](word:majority)"
                 yield "mistake", sentence, line
             elif child.type == "text" and (mistake := pointer_mistake(child.content)):
                 yield "mistake", mistake, line
             elif child.type == "text" and (tag := _HTML.search(child.content)):
-                sentence = f"students see “{tag[0]}” as text; use Markdown instead of HTML, such as ![a plan](plan.png)"
+                sentence = (
+                    f"students will see “{tag[0]}” as plain text; use Markdown instead of HTML, as in ![a "
+                    "plan](plan.png)"
+                )
                 yield "mistake", sentence, line
             if child.type == "link_open":
                 yield "link", str(child.attrGet("href") or ""), line

@@ -52,7 +52,7 @@ def pointers_in(text: str, first_line: int = 0) -> Iterator[tuple[str, int]]:
 def pointer_mistake(text: str) -> str:
     """If a pointer in a text does not end, return a sentence that says so."""
     found = re.search(_START, without_pointers(text))
-    return f"the link “{found[0]}…” lacks its closing parenthesis" if found else ""
+    return f"the link “{found[0]}…” is missing its closing parenthesis" if found else ""
 
 
 def without_pointers(text: str) -> str:

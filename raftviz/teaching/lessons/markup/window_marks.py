@@ -38,6 +38,6 @@ def mark_mistake(shown: str) -> str:
     if not any(found["start"] for found in _BROKEN_MARK.finditer(shown)):
         return ""
     return (
-        "students see “{window” as text; write {window: Click a server.} within one paragraph, "
-        "or in the first line of a task or a question"
+        "students will see “{window” as plain text; write it like {window: Click a server.} and keep it "
+        "within one paragraph or the first line of a task or question"
     )

@@ -19,40 +19,40 @@ from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.model.questions import Option, Question
 
 _BRIEF_RULES: Mapping[str, str] = {
-    "vote-once": "Vote only once in a term",
-    "voted-for": "Keep the vote until the term changes",
+    "vote-once": "Vote only once per term",
+    "voted-for": "Keep your vote until the term changes",
     "up-to-date": "Vote only for an up-to-date log",
     "count-votes": "Count each voter only once",
     "win": "Win only with a majority of votes",
-    "step-down": "Step down at a higher term",
-    "ignore-stale": "Ignore responses of earlier terms",
-    "refuse-old-leader": "Reject leaders of earlier terms",
-    "entries-match": "Accept only after a matching entry",
+    "step-down": "Step down when you see a higher term",
+    "ignore-stale": "Ignore responses from earlier terms",
+    "refuse-old-leader": "Reject leaders from earlier terms",
+    "entries-match": "Append only if the previous entry matches",
     "replace-entries": "Delete entries only if they conflict",
-    "follower-commits": "Commit only as far as a request matches",
+    "follower-commits": "Commit only as far as the request matches",
     "take-command": "Give a new entry the current term",
-    "count-copies": "Count only what a follower confirms",
-    "commit": "Commit only with a majority of copies",
+    "count-copies": "Count only what a follower acknowledges",
+    "commit": "Commit only what's stored on a majority",
     "own-term-only": "Commit an old entry only with a new one",
-    "persist-first": "Save before you respond",
+    "persist-first": "Save to disk before you respond",
     "restart": "Restart with the saved term, vote and log",
-    "answer-committed": "Give a result only after the commit",
-    "execute-once": "Execute a repeated request only once",
-    "confirm-leader": "Confirm the leadership before a read",
-    "read-index": "Read only after a commit in the own term",
+    "answer-committed": "Return a result only after committing",
+    "execute-once": "Don't execute a duplicate request again",
+    "confirm-leader": "Confirm you're the leader before a read",
+    "read-index": "Commit in your term before serving reads",
     "install": "Keep the entries that follow a snapshot",
-    "compact": "Put only applied entries into a snapshot",
-    "retry-apply": "Repeat a command that has failed",
+    "compact": "Put only applied entries in a snapshot",
+    "retry-apply": "Retry a command that failed",
     "append-configuration": "Use joint consensus for a large change",
-    "one-change": "Change the members one step at a time",
-    "own-entry-first": "Commit an own entry before a change",
+    "one-change": "Make one membership change at a time",
+    "own-entry-first": "Commit in your term before changing members",
     "expire-sessions": "Give each registration a new session",
 }
 """The rules that a case can offer, by their ids in the rule book."""
 
 CASE_RULES = tuple(_BRIEF_RULES)
 
-WRONG_RULE = "This move is illegal, but it does not break that rule."
+WRONG_RULE = "That move is illegal, but it doesn't break the rule you chose."
 
 
 def brief_rule(rule: str) -> str:
@@ -155,7 +155,7 @@ class CaseQuestion(Question):
     def verdict(self) -> str:
         """The sentences that name the illegal move and its rule."""
         if self.solution is None:
-            return "This run has no single illegal move."
+            return "This run doesn't have exactly one illegal move."
         move, rule = self.solution
         return (
             f"Move {move + 1} is illegal: {self.moves[move].title}. "

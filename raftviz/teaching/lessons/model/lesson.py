@@ -310,4 +310,4 @@ class Lesson:
         for number, known in enumerate(self.steps, 1):
             if id_from(step) in (str(number), id_from(known.title)):
                 hint = f". Did you mean “{known.id}”?"
-        return f"the lesson “{self.title}” has no step with the id “{step}”{hint}"
+        return f"the lesson “{self.title}” doesn't have a step with the ID “{step}”{hint}"

@@ -45,7 +45,7 @@ def read_pointer(link: str, servers: int) -> TextPointer:
         kind = "side"
     found = re.fullmatch(_FORMS[kind], target, re.IGNORECASE)
     if found is None:
-        raise _error(f"write it like {kind}:{POINTER_EXAMPLES.get(kind, 'S2')}")
+        raise _error(f"write it like this: {kind}:{POINTER_EXAMPLES.get(kind, 'S2')}")
     parts = found.groupdict("")
     server, words = _name(parts.get("server", ""), servers), parts.get("words", "")
     if kind == "fact":
@@ -53,7 +53,7 @@ def read_pointer(link: str, servers: int) -> TextPointer:
     if kind == "entry":
         indexes = range(int(parts["first"]), int(parts["last"] or parts["first"]) + 1)
         if not indexes:
-            raise _error("write the lower index first")
+            raise _error("put the lower index first")
         return TextPointer(kind, server, indexes=indexes)
     if kind == "message":
         known = known_word(words, MESSAGE_KINDS)
@@ -72,7 +72,7 @@ def _name(word: str, servers: int) -> str:
     if word.isalpha():
         return "leader"
     if not 1 <= int(word[1:]) <= servers:
-        raise _error(f"the cluster has no server {word}")
+        raise _error(f"there's no server {word} in this cluster")
     return f"S{int(word[1:])}"
 
 

@@ -289,7 +289,7 @@ class DecisionQuestion(Question):
         if (decision := self.decision) is None:
             return ()
         return (
-            f"You decide for {STANDARD_NAMING.name(decision.server.id)}.",
+            f"You're deciding for {STANDARD_NAMING.name(decision.server.id)}.",
             *map(str, decision_text.known_facts(decision, self.servers)),
             str(decision_text.arrival_text(decision)),
         )

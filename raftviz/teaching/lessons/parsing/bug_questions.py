@@ -27,55 +27,55 @@ from raftviz.teaching.lessons.model.questions import Option
 from raftviz.teaching.lessons.parsing.bug_evidence import wrong_accusation
 
 _CORRECT: Mapping[str, str] = {
-    "timer_after_vote_request": "After a “yes”, restart the timer. After a “no”, let it continue.",
-    "vote_request_recipients": "Before the first response, request every vote. After that, request none.",
-    "vote_in_term": "Delete the vote if the term changes.",
-    "last_log": "If the log has 3 entries, send the index 3.",
-    "must_persist": "Do not write to disk if only the role or the commit index has changed.",
+    "timer_after_vote_request": "Restart the timer after a “yes”. Let it keep running after a “no”.",
+    "vote_request_recipients": "Ask for every vote before the first response, and for none after it.",
+    "vote_in_term": "Clear the vote when the term changes.",
+    "last_log": "If the log has 3 entries, send index 3.",
+    "must_persist": "Don't write to disk if only the role or the commit index changed.",
     "accepts_term": "In term 5, accept responses from term 5 or higher.",
-    "log_is_up_to_date": "Compare the terms of the last entries first, and then the lengths.",
-    "merge_entries": "Skip entries that the log already has. At the first difference, replace the rest of the log.",
-    "leader_commit_index": "Commit up to an entry if a majority stores it and it is from the current term.",
-    "commit_index_from": "If the request ends at entry 3, the log at entry 4, and the leader has committed "
-    "entry 5, commit up to entry 3.",
-    "match_index_after_success": "The follower has all entries up to the end of the request that it answers.",
+    "log_is_up_to_date": "Compare the last entries' terms first, then the log lengths.",
+    "merge_entries": "Skip entries the log already has. At the first difference, replace the rest of the log.",
+    "leader_commit_index": "Commit up to an entry if a majority stores it and it's from the current term.",
+    "commit_index_from": "If the request ends at entry 3, the log ends at 4, and the leader has committed 5, "
+    "commit up to entry 3.",
+    "match_index_after_success": "The follower has every entry up to the end of the request it's answering.",
     "execute": "“apply” skips the command if the same client has already used its serial number.",
-    "may_answer": "If the entry is not committed yet, respond later, with the result of its execution.",
-    "applied_after_failure": "If a command fails, try the same command again.",
+    "may_answer": "If the entry isn't committed yet, respond later with the result of executing it.",
+    "applied_after_failure": "If a command fails, retry the same command.",
     "accepts_leader": "In term 5, accept requests from term 5 or higher.",
-    "entry_term": "Use the term that the server received with its election.",
-    "entries_match": "Accept if the previous entry exists and has the term that the request names.",
-    "recovered": "If the disk cannot be read, stay crashed.",
-    "replicated_index": "Find the last entry that three of four servers are known to store.",
+    "entry_term": "Use the term the server was elected in.",
+    "entries_match": "Accept if the previous entry exists and has the term given in the request.",
+    "recovered": "If the disk can't be read, stay crashed.",
+    "replicated_index": "Find the last entry known to be stored on three of the four servers.",
 }
 """For each rule, what the correct code does."""
 
 _MISTAKES: Mapping[str, str] = {
-    "timer_reset_by_anyone": "After a “yes” or a “no”, restart the timer.",
-    "votes_one_by_one": "Request one vote. After each response, request the next vote.",
-    "vote_never_reset": "Never delete the vote.",
-    "vote_reset_in_term": "Delete the vote, even if the term stays the same.",
-    "last_index_off_by_one": "If the log has 3 entries, send the index 2.",
-    "vote_not_persisted": "Do not write to disk if only the term or the vote has changed.",
-    "log_not_persisted": "Do not write to disk if only the log of a follower has changed.",
+    "timer_reset_by_anyone": "Restart the timer after a “yes”, and after a “no” too.",
+    "votes_one_by_one": "Ask for one vote. After each response, ask for the next one.",
+    "vote_never_reset": "Never clear the vote.",
+    "vote_reset_in_term": "Clear the vote even when the term stays the same.",
+    "last_index_off_by_one": "If the log has 3 entries, send index 2.",
+    "vote_not_persisted": "Don't write to disk if only the term or the vote changed.",
+    "log_not_persisted": "Don't write to disk if only a follower's log changed.",
     "stale_response_accepted": "In term 5, accept responses from any term.",
     "no_log_check": "Accept every log.",
-    "unconditional_truncate": "Replace the rest of the log, starting at the first entry of the request.",
+    "unconditional_truncate": "Replace the rest of the log, starting from the request's first entry.",
     "commit_any_term": "Commit up to an entry if a majority stores it.",
-    "commit_min_log_len": "If the request ends at entry 3, the log at entry 4, and the leader has committed "
-    "entry 5, commit up to entry 4.",
-    "match_is_current_len": "The follower has all entries up to the end of the leader's log.",
-    "no_sessions": "“apply” never skips the command, because it does not know the client.",
+    "commit_min_log_len": "If the request ends at entry 3, the log ends at 4, and the leader has committed 5, "
+    "commit up to entry 4.",
+    "match_is_current_len": "The follower has every entry up to the end of the leader's log.",
+    "no_sessions": "“apply” never skips the command because it doesn't know which client sent it.",
     "ack_before_commit": "Respond as soon as the entry is in the leader's log.",
     "apply_error_skips": "If a command fails, continue with the next command.",
     "stale_term_accepted": "In term 5, accept requests from any term.",
-    "caller_supplies_term": "Use the term in which the log began.",
-    "pipeline_unchecked": "Accept if the previous entry exists, whatever its term is.",
-    "corrupt_state_ignored": "If the disk cannot be read, start in term 0 with an empty log.",
-    "count_next_index": "Find the last entry that three of four servers store or were sent.",
-    "even_majority": "Find the last entry that two of four servers are known to store.",
-    "commit_needs_all": "Find the last entry that four of four servers are known to store.",
-    "vote_needs_better_log": "Compare the last terms, and then the lengths. If both are equal, reject.",
+    "caller_supplies_term": "Use the term the log started in.",
+    "pipeline_unchecked": "Accept if the previous entry exists, no matter what term it has.",
+    "corrupt_state_ignored": "If the disk can't be read, start in term 0 with an empty log.",
+    "count_next_index": "Find the last entry stored on or sent to three of the four servers.",
+    "even_majority": "Find the last entry known to be stored on two of the four servers.",
+    "commit_needs_all": "Find the last entry known to be stored on all four of the servers.",
+    "vote_needs_better_log": "Compare the last terms, then the log lengths. Reject if both are equal.",
 }
 """For each variant, what its code does."""
 
@@ -110,8 +110,8 @@ def _described(words: str, effect: str) -> Callable[[_Function], _Function]:
 
 
 @_described(
-    "After a “no”, restart the timer. After a “yes”, let it continue.",
-    "A server would still restart its timer when it rejects a candidate. So this candidate could delay all elections.",
+    "Restart the timer after a “no”. Let it keep running after a “yes”.",
+    "A server would still restart its timer when it rejects a candidate, so that candidate could delay every election.",
 )
 def timer_after_vote_request(granted: bool) -> Timer:  # noqa: FBT001 - same signature as the rule
     """Reset the election timer if the server refuses its vote, and not if the server votes."""
@@ -119,8 +119,8 @@ def timer_after_vote_request(granted: bool) -> Timer:  # noqa: FBT001 - same sig
 
 
 @_described(
-    "Request one vote. After each response, request one vote more than before.",
-    "A candidate would still wait for each response. So a crashed server could stop the election.",
+    "Ask for one vote. After each response, ask for one more than last time.",
+    "A candidate would still wait for each response, so one crashed server could block the election.",
 )
 def vote_request_recipients(others: tuple[int, ...], answered: frozenset[int]) -> tuple[int, ...]:
     """Send each vote request only after the response to the previous request."""
@@ -128,8 +128,8 @@ def vote_request_recipients(others: tuple[int, ...], answered: frozenset[int]) -
 
 
 @_described(
-    "If the log has 3 entries, send the index 4.",
-    "A candidate would describe its log as longer than it is. So it could win although it lacks an entry.",
+    "If the log has 3 entries, send index 4.",
+    "A candidate would claim a longer log than it has, so it could win even though it's missing an entry.",
 )
 def last_log(log: Log) -> tuple[int, int]:
     """Return an index that is too high by one."""
@@ -138,7 +138,7 @@ def last_log(log: Log) -> tuple[int, int]:
 
 @_described(
     "In term 5, accept responses from term 6 or higher.",
-    "A candidate would ignore the votes of its current election, so it could never win.",
+    "A candidate would ignore the votes from its current election, so it could never win.",
 )
 def accepts_term(current_term: int, message_term: int) -> bool:
     """Accept only messages from higher terms, and ignore messages from the current term."""
@@ -146,8 +146,8 @@ def accepts_term(current_term: int, message_term: int) -> bool:
 
 
 @_described(
-    "Compare only the lengths of the logs.",
-    "A server with many old entries could win, although it lacks newer committed entries.",
+    "Compare only the log lengths.",
+    "A server with many old entries could win even though it's missing newer committed ones.",
 )
 def log_is_up_to_date(log: Log, last_log_index: int, last_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
     """Prefer the longer log, and ignore the terms."""
@@ -155,7 +155,7 @@ def log_is_up_to_date(log: Log, last_log_index: int, last_log_term: int) -> bool
 
 
 @_described(
-    "Skip entries if the log already has an entry at their index. Append the others.",
+    "Skip an entry if the log already has one at that index. Append the rest.",
     "A follower would keep entries that conflict with the leader's log.",
 )
 def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
@@ -164,8 +164,8 @@ def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
 
 
 @_described(
-    "Commit up to an entry if a majority stores it and the last entry of the log is from the current term.",
-    "When the leader has appended a new entry, it would commit older entries too early.",
+    "Commit up to an entry if a majority stores it and the log's last entry is from the current term.",
+    "As soon as the leader appended a new entry, it would commit older entries too early.",
 )
 def leader_commit_index(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
     """Check the term of the last entry, and not of the entry that a majority stores."""
@@ -175,8 +175,8 @@ def leader_commit_index(log: Log, replicated: int, current_term: int, commit_ind
 
 
 @_described(
-    "If the request ends at entry 3, the log at entry 4, and the leader has committed entry 5, commit up to entry 5.",
-    "A follower would commit entries that this request has not checked.",
+    "If the request ends at entry 3, the log ends at 4, and the leader has committed 5, commit up to entry 5.",
+    "A follower would commit entries that this request didn't check.",
 )
 def commit_index_from(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:  # noqa: ARG001 - same signature as the rule
     """Trust the leader's commit index, although the follower may have other entries."""
@@ -184,8 +184,8 @@ def commit_index_from(request: AppendEntriesRequest, log: Log, commit_index: int
 
 
 @_described(
-    "The follower has one entry more than before.",
-    "The leader would count a new entry after each heartbeat, although the follower has not received one.",
+    "The follower has one more entry than before.",
+    "The leader would count a new entry after every heartbeat, even though the follower didn't get one.",
 )
 def match_index_after_success(
     server: Server,  # noqa: ARG001 - same signature as the rule
@@ -198,7 +198,7 @@ def match_index_after_success(
 
 @_described(
     "“apply” skips the command if any client has already used its serial number.",
-    "The servers would skip a new command if another client has already used the same serial number.",
+    "The servers would skip a new command if another client had already used the same serial number.",
 )
 def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
     """Use the same session for all clients, so that a new command can look like a repeated one."""
@@ -208,7 +208,7 @@ def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
 
 @_described(
     "Respond as soon as all earlier entries are committed.",
-    "The client would receive its response before its own entry is committed.",
+    "The client would get its response before its own entry was committed.",
 )
 def may_answer(index: int, commit_index: int) -> bool:
     """Respond to the client when the entry before the client's entry is committed."""
@@ -216,7 +216,7 @@ def may_answer(index: int, commit_index: int) -> bool:
 
 
 @_described(
-    "If a command fails, execute the previous command again, too.",
+    "If a command fails, execute the previous command again too.",
     "After a failure, a server would execute the previous command twice.",
 )
 def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001 - same signature as the rule
@@ -226,7 +226,7 @@ def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001
 
 @_described(
     "In term 5, accept requests from term 6 or higher.",
-    "A follower would reject the leader of its own term.",
+    "A follower would reject the leader in its current term.",
 )
 def accepts_leader(current_term: int, leader_term: int) -> bool:
     """Reject the leader of the current term, too."""
@@ -234,8 +234,8 @@ def accepts_leader(current_term: int, leader_term: int) -> bool:
 
 
 @_described(
-    "Use the term in which the server was before its election.",
-    "The previous leader could have created another entry with the same index and term.",
+    "Use the term the server had before its election.",
+    "The previous leader could have created a different entry with the same index and term.",
 )
 def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - same signature as the rule
     """Use a copy of the term that the election has outdated."""
@@ -243,8 +243,8 @@ def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - sa
 
 
 @_described(
-    "Accept if the last entry of the log has the term that the request names.",
-    "A follower would accept a request even if entries before the new entries are missing in its log.",
+    "Accept if the log's last entry has the term given in the request.",
+    "A follower would accept new entries even if it was missing some of the entries before them.",
 )
 def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
     """Compare the term of the last entry, and ignore the index."""
@@ -252,8 +252,8 @@ def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  #
 
 
 @_described(
-    "If the disk cannot be read or the log is empty, stay crashed.",
-    "A server that crashes before it has stored an entry could never restart, although its disk is intact.",
+    "If the disk can't be read or the log is empty, stay crashed.",
+    "A server that crashed before storing any entries could never restart, even though its disk is fine.",
 )
 def recovered(found: Persistent | None) -> Persistent | None:
     """Take an empty log for a sign of a damaged disk."""
@@ -328,7 +328,7 @@ def code_options(hidden: str, line: int, *, describes: bool = True) -> list[Opti
 def _code_option(function: _Function, rule: str, line: int, *, describes: bool) -> Option:
     """Return a function's code as an answer. If ``describes``, a comment says what the code does."""
     name, is_right = function.__name__, function is getattr(RULES, rule)
-    because = "" if is_right else f"With the code that you chose: {_effect(name)}"
+    because = "" if is_right else f"Here's the problem with the code you chose. {_effect(name)}"
     code, words = short_code(function, rule), CODE_DESCRIPTIONS.get(function)
     if not (describes and words):
         return _option(code, line, because, is_right=is_right)

@@ -30,7 +30,7 @@ FEWEST_MOVES, MOST_MOVES = 3, 14
 FEWEST_RULES, MOST_RULES = 4, 6
 
 SECOND_REASON = (
-    "only one line can begin with “because”; write the reason for a move in the move's line"
+    "only one line can start with “because”; to explain a move, put the reason on that move's line"
 )
 
 _REASON = re.compile(r"because\s*[:：]", re.IGNORECASE)
@@ -55,8 +55,7 @@ def parse_case(
     parser = QuestionParser(with_hyphens(directive), servers, links, _SETTINGS)
     if not FEWEST_MOVES <= len(parser.options) <= MOST_MOVES:
         raise directive.error(
-            f"“{{case}}” needs {FEWEST_MOVES} to {MOST_MOVES} moves, each in a line such as "
-            "“- elect S1 with S2 S3”"
+            f"“{{case}}” needs {FEWEST_MOVES} to {MOST_MOVES} moves, one per line, such as “- elect S1 with S2 S3”"
         )
     rules = _rules(directive, *parser.settings.get("rules", ("", -1)))
     moves = [_move(directive, draft, at, line) for at, line in parser.options]
@@ -83,7 +82,8 @@ def check_case_is_alone(blocks: list[Block]) -> None:
             for other in chain(filter(is_work, blocks), later):
                 if other is not case:
                     message = (
-                        "a step with a “{case}” has no other work; begin a new step for this block"
+                        "a step with a “{case}” can't have other questions, tasks or later actions; move this "
+                        "block to a new step"
                     )
                     raise ScriptError(message, other.line, 1)
 
@@ -94,14 +94,16 @@ def _rules(directive: Directive, text: str, at: int) -> tuple[str, ...]:
         if rule not in RULES:
             raise directive.unknown("rule", rule, CASE_RULES, at)
         if rule not in CASE_RULES:
-            message = f"a case cannot offer the rule “{rule}”; choose from {', '.join(CASE_RULES)}"
+            message = (
+                f"the rule “{rule}” can't be used in a case; choose from {', '.join(CASE_RULES)}"
+            )
             raise directive.error(message, at)
         if rule in rules[:number]:
             raise directive.error(f"the rule “{rule}” is listed twice", at)
     if not FEWEST_RULES <= len(rules) <= MOST_RULES:
         raise directive.error(
-            f"“{{case}}” needs the ids of {FEWEST_RULES} to {MOST_RULES} rules, as in "
-            "“rules: vote-once, up-to-date, count-copies, commit”",
+            f"“{{case}}” needs {FEWEST_RULES} to {MOST_RULES} rule IDs, as in “rules: vote-once, up-to-date, "
+            "count-copies, commit”",
             at,
         )
     return rules
@@ -115,15 +117,15 @@ def _move(
     assert found is not None  # any text after the hyphen matches
     settings = dict(settings_in(found["settings"]))
     if settings.keys() - {"because"}:
-        raise directive.error("a move can only end with `because: …`", at)
+        raise directive.error("the only setting allowed after a move is `because: …`", at)
     text = found["text"]
     if not settings and (bare := _BARE_REASON.fullmatch(text)):
         text, settings["because"] = bare["move"], bare["reason"].strip()
     read = read_statements(text, draft, directive.line_at(at))
     statement = read[0].statement if len(read) == 1 else None
     if not isinstance(statement, ActionStatement):
-        raise directive.error("a move must be one action, such as “copy S1 -> S2”", at)
+        raise directive.error("each move must be a single action, such as “copy S1 -> S2”", at)
     if isinstance(statement.act, VariantAction | Whiteboard):
-        message = "the bug and the whiteboard stay on during a case; move this line to “start”"
+        message = "the bug and the whiteboard have to stay on for the whole case; move this line to “start”"
         raise directive.error(message, at)
     return read[0], settings.get("because", "")

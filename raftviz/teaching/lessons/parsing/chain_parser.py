@@ -24,7 +24,10 @@ def read_chain(directive: Directive, links: dict[tuple[str, str], int]) -> ViewD
         if match := _LEADER.fullmatch(line):
             verb, name, colon, note = map(str.strip, match.groups())
             if not colon and _NAME_AND_NOTE.match(name):
-                sentence = f"“{name}” becomes the name of a leader; add a colon after the name, as in “has 2: commits it”"
+                sentence = (
+                    f"all of “{name}” is read as the leader's name; put a colon after the name, as in “has 2: "
+                    "commits it”"
+                )
                 links.setdefault(("mistake", sentence), directive.line_at(at))
             term = int(name) if _TERM.fullmatch(name) else 0
             has_entry = verb.lower() == "has"

@@ -30,7 +30,7 @@ def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRul
         for key in ("allow", "forbid", "moves", "count", "acts"):
             if head.has(key):
                 raise head.error(
-                    f"only challenges can have “{key}”; add “challenge: true” or delete this line",
+                    f"“{key}” only works in a challenge; add “challenge: true” or delete this line",
                     key,
                 )
         return None
@@ -44,12 +44,12 @@ def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRul
         raise head.error("“count” has no effect without “moves”; delete this line", "count")
     if rules.allowed and rules.forbidden:
         raise head.error(
-            "“forbid” has no effect together with “allow”; delete one of the two lines", "forbid"
+            "“forbid” has no effect when “allow” is set; delete one of the two lines", "forbid"
         )
     if len(steps) > 1:
-        raise ScriptError("a challenge can have only one step", steps[1].line, 1)
+        raise ScriptError("a challenge can only have one step", steps[1].line, 1)
     if steps and (steps[0].predictions or not steps[0].tasks):
-        message = "a challenge needs at least one task, and cannot have questions"
+        message = "a challenge needs at least one task and can't have questions"
         raise ScriptError(message, steps[0].line, 1)
     return rules
 
@@ -67,7 +67,7 @@ def _moves(head: FrontMatter) -> tuple[str, ...]:
     """Return the words that the list ``moves`` allows."""
     for key in ("allow", "forbid"):
         if head.has(key):
-            message = f"“{key}” has no effect together with “moves”; delete one of the two lines"
+            message = f"“{key}” has no effect when “moves” is set; delete one of the two lines"
             raise head.error(message, key)
     kinds = tuple(map(keyword, head.several("moves", "[elect, copy]")))
     if not kinds:

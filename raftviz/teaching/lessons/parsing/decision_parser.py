@@ -36,9 +36,7 @@ def parse_decision(
     name, at = settings.get("decision", ("", 0))
     name = keyword(name)
     if "decision" in settings and name not in DECISIONS:
-        raise directive.error(
-            f"unknown decision “{name}”; write one of: {', '.join(DECISIONS)}", at
-        )
+        raise directive.error(f"unknown decision “{name}”; choose from {', '.join(DECISIONS)}", at)
     lesson, at = settings.get("lesson", ("", 0))
     if lesson:
         links.setdefault(("link", f"lesson:{lesson}"), directive.line_at(at))

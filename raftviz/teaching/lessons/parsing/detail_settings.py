@@ -36,7 +36,7 @@ def read_details(
     spoiling = _SHELVES if "shelves" in hidden else frozenset()
     change = DetailChange(shown, details(hidden), named=shown, spoiling=spoiling)
     if both := change.shown & change.hidden:
-        message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
+        message = f"“{min(both)}” is in both “show” and “hide”; remove it from one of them"
         raise error(message, settings["hide"][1])
     return _implied(change).then(change)
 

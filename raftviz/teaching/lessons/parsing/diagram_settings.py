@@ -24,7 +24,8 @@ def read_diagram(
     if "diagram" not in settings:
         for key in sorted(settings.keys() & {*DIAGRAM_SETTINGS, "diagram_at"}):
             raise directive.error(
-                f"“{key}” needs a line such as “diagram: {_START}”", settings[key][1]
+                f"“{key}” only works with a diagram; add a line such as “diagram: {_START}”",
+                settings[key][1],
             )
         return None
 
@@ -56,7 +57,7 @@ def read_diagram(
     if bookmark is None and _bare(text) not in (_START, _OFF):
         hint = (
             did_you_mean(text, [*bookmarks, _START])
-            or f"; name a bookmark that is already set, or write “{_START}”"
+            or f"; use a bookmark you set earlier, or write “{_START}”"
         )
         raise directive.error(f"unknown bookmark “{text}”{hint}", at)
     is_off = bookmark is None and _bare(text) == _OFF

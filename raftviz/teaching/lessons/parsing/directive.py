@@ -25,9 +25,7 @@ SENTENCE = -1
 """The index of a directive's first line, which comes before its contents."""
 
 MISSING_COLON = "add a colon after “{}”"
-COLOR_CODES = (
-    "this line contains invisible color codes of a terminal; delete the line, and type it again"
-)
+COLOR_CODES = "this line contains invisible terminal color codes; delete it and type it again"
 
 
 @attrs.define
@@ -126,7 +124,7 @@ class Directive:
     def unused_rest(self) -> str:
         """A warning that the text after ``{name}`` has no effect, or "" if there is no text."""
         return self.rest and (
-            f"“{self.rest}” has no effect after “{{{self.name}}}”; move it to a line of its own"
+            f"“{self.rest}” has no effect after “{{{self.name}}}”; move it to its own line"
         )
 
     def is_yes(self, values: dict[str, tuple[str, int]], key: str, default: str) -> bool:
@@ -166,7 +164,7 @@ def read_directive(block: Token, first: int) -> Directive | None:
 
 def missing_end(line: int) -> ScriptError:
     """Return the error for a code block that begins in this line and has no closing fence."""
-    message = f"the closing fence of line {line} is missing; end this block with a line that contains only ```"
+    message = f"the block that starts on line {line} is never closed; end it with a line that contains only ```"
     return ScriptError(message, line, 1)
 
 
@@ -205,10 +203,8 @@ def heading_mistake(line: str) -> str:
     if match is None:
         return ""
     mark = "#" * len(match[1])
-    right = (
-        f"write “{mark} {match[2]}” at the beginning of a line, with a normal space after “{mark}”"
-    )
-    return f"“{line.strip()}” is not a heading; {right}"
+    right = f"write “{mark} {match[2]}” at the start of a line, with a regular space after “{mark}”"
+    return f"“{line.strip()}” isn't a heading; {right}"
 
 
 def directive_mistake(line: str, directives: Iterable[str]) -> str:
@@ -218,8 +214,10 @@ def directive_mistake(line: str, directives: Iterable[str]) -> str:
     pattern = rf"\s*(?:{_FENCE}\s*(?:{word})|[{{｛]\s*({name})\s*[}}｝])"
     if found := re.match(pattern, line, re.IGNORECASE):
         right = f"```{{{next(filter(None, reversed(found.groups()))).lower()}}}"
-        return f"“{line.strip()}” is not a directive; write {right} at the beginning of a line"
-    return f"“{line.strip()}” must be three backticks: ```" if _BROKEN_END.fullmatch(line) else ""
+        return f"“{line.strip()}” isn't a directive; write {right} at the start of a line"
+    return (
+        f"replace “{line.strip()}” with three backticks: ```" if _BROKEN_END.fullmatch(line) else ""
+    )
 
 
 def markup_mistakes(

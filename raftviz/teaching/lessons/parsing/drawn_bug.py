@@ -24,8 +24,8 @@ def read_candidates(head: FrontMatter) -> tuple[str, ...]:
         return ()
     if first != "hidden" or not names:
         message = (
-            "expected “hidden” and the names of bugs, such as “variant: hidden no_log_check no_sessions”. To "
-            "enable a certain bug, write “variant-on NAME” in “start”"
+            "expected “hidden” followed by bug names, as in “variant: hidden no_log_check no_sessions”. To "
+            "turn on one specific bug, put “variant-on NAME” in “start”"
         )
         raise head.error(message, "variant")
     for name in names:

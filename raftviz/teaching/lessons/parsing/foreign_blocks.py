@@ -13,7 +13,7 @@ _BEGINNING = re.compile(
     r"(?:(?P<colons>:{2,}+)|[!?]{3}\+?|\.\.(?= .*::))\s*+[{(\[]?\s*+\.?(?P<name>[\w-]+)"
 )
 
-FOREIGN_BLOCK = "“{}” is not a directive; begin the block with ```{{{}}}, and end it with a line that contains only ```"
+FOREIGN_BLOCK = "“{}” isn't a directive; start the block with ```{{{}}} and end it with a line that contains only ```"
 
 
 def foreign_block_warning(line: str, directives: Collection[str]) -> str:

@@ -26,14 +26,16 @@ _SETTING = re.compile(r"\w+\s*[:：]")
 def read_idea(directive: Directive, lesson: ScenarioDraft) -> WrongIdea:
     """Parse an idea, which can use the names and bookmarks of the ``lesson``. Raises ScriptError."""
     if POINTER.search(directive.text):
-        raise directive.error("“{idea}” cannot contain a link; write plain text")
+        raise directive.error("“{idea}” can't contain links; use plain text")
     lines = [list_item(line.strip()) for line in directive.lines]
     for key in _KEYS:
         directive.check_colon(key)
     own = attrs.evolve(directive, lines=[line if _SETTING.match(line) else "" for line in lines])
     settings = own.settings(_KEYS)
     if not all(settings.get(key, ("", 0))[0] for key in ("ending", "check")):
-        raise directive.error("“{idea}” needs the lines “ending: SENTENCE” and “check: CONDITION”")
+        raise directive.error(
+            "“{idea}” needs both an “ending: SENTENCE” line and a “check: CONDITION” line"
+        )
     lines = ["" if _SETTING.match(line) else line for line in lines]
     starts = [at for at, line in enumerate(lines) if line.startswith("- ")]
     if not 0 < len(starts) <= MOST_SCENES:
@@ -67,16 +69,18 @@ def read_idea(directive: Directive, lesson: ScenarioDraft) -> WrongIdea:
     bookmark, at = settings.get("from", ("", 0))
     bookmark = bookmark.strip('"“”„')
     if bookmark and is_new:
-        raise directive.error("a new cluster has no bookmarks; delete “from” or “cluster”", at)
+        raise directive.error(
+            "a new cluster has no bookmarks; delete either “from” or “cluster”", at
+        )
     if bookmark and bookmark not in lesson.bookmarks:
         raise directive.unknown("bookmark", bookmark, lesson.bookmarks, at)
     assert draft.settings is not None  # a line “cluster” has set them
     check, at = settings["check"]
     servers = draft.settings.servers + draft.new_servers
-    opening = "We go back, and try this answer." if bookmark else "We try this answer."
+    opening = "Let's go back and try this answer." if bookmark else "Let's try this answer."
     return WrongIdea(
         directive.line,
-        "We try this answer in another cluster." if is_new else opening,
+        "Let's try this answer on a different cluster." if is_new else opening,
         preparation,
         scenes,
         unescaped(settings["ending"][0]),
@@ -90,6 +94,6 @@ def _checked(statements: tuple[NumberedStatement, ...]) -> tuple[NumberedStateme
     """Return the statements without the names of bugs. Raises ScriptError if they open a branch."""
     for placed in statements:
         if isinstance(placed.statement, OpenBranch):
-            message = "“{idea}” cannot open a branch; to go back, write “from: BOOKMARK”"
+            message = "“{idea}” can't open a branch; to go back in time, write “from: BOOKMARK”"
             raise ScriptError(message, placed.line, 1)
     return tuple(map(without_name, statements))

@@ -15,7 +15,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 LONGEST_LABEL = 16
 """The maximum number of characters in a label, so that it fits beside a disc and on a card."""
 
-LABEL_FORM = "a line for each server, such as “S1: the voter”"
+LABEL_FORM = "one line per server, such as “S1: the voter”"
 
 _LINE = re.compile(r"(\w+) ?[:：] ?(.*)")
 
@@ -30,7 +30,7 @@ class LabelDirective(Block):
 def read_labels(directive: Directive, servers: int) -> LabelDirective:
     """Read the labels for a cluster of this size. Raises ScriptError."""
     if directive.rest:
-        raise directive.error("move the text after “{labels}” to a line of its own")
+        raise directive.error("move the text after “{labels}” to its own line")
     numbers = {server_name(server): server for server in range(1, servers + 1)}
     labels: dict[int, str] = {}
     for at, line in enumerate(directive.lines):
@@ -45,7 +45,7 @@ def read_labels(directive: Directive, servers: int) -> LabelDirective:
             raise directive.error(message, at)
         if numbers[name] in labels:
             raise directive.error(f"{name} has two labels; delete one of the lines", at)
-        if fault := name_fault(label, f"the label of {name}", LONGEST_LABEL):
+        if fault := name_fault(label, f"{name}'s label", LONGEST_LABEL):
             raise directive.error(fault, at)
         labels[numbers[name]] = label
     return LabelDirective(directive.line, tuple(sorted(labels.items())))
@@ -56,7 +56,7 @@ def split_labels(blocks: list[Block]) -> tuple[ServerLabels, list[Block]]:
     found = [block for block in blocks if isinstance(block, LabelDirective)]
     if len(found) > 1:
         message = (
-            f"this step already has “{{labels}}” in line {found[0].line}; move these lines there"
+            f"this step already has “{{labels}}” on line {found[0].line}; move these lines there"
         )
         raise ScriptError(message, found[1].line, 1)
     return found[0].labels if found else (), [block for block in blocks if block not in found]

@@ -71,7 +71,7 @@ class FrontMatter:
         """Read the settings at the beginning of the text. If they are invalid, raise ScriptError."""
         begin, self.end = front_matter_lines(lines)
         if not self.end:
-            message = "the file must begin with settings between two lines “---”"
+            message = "the file must start with its settings, between two “---” lines"
             raise ScriptError(message, 1, 1)
         keys = (*_KEYS, *more_keys)
         self._lines: dict[str, int] = {}
@@ -106,7 +106,7 @@ class FrontMatter:
         """The lesson's title."""
         title = self.words("title")
         if len(title) > _LONGEST_TITLE:
-            raise self.error(f"“title” can have at most {_LONGEST_TITLE} characters", "title")
+            raise self.error(f"“title” can't be longer than {_LONGEST_TITLE} characters", "title")
         return title
 
     @property
@@ -169,7 +169,7 @@ class FrontMatter:
         comment = _COMMENT_IN_TEXT if key in ("title", "part") else _COMMENT
         text = _plain("\n".join(lines), comment) or otherwise
         if text is None:
-            raise self.error(f"the line “{key}: …” is missing", key)
+            raise self.error(f"the “{key}: …” line is missing", key)
         return text
 
     def number(self, key: str, low: int, high: int, otherwise: int) -> int:
@@ -254,7 +254,7 @@ def own_or_derived_id(own_id: str | None, text: str, example: str, line: int) ->
     derived = id_from(text)
     if own_id is not None and (not own_id or own_id != id_from(own_id)):
         written = example.format(derived)
-        message = f"an id must be lower-case words joined by hyphens, such as {written}"
+        message = f"an ID must be lowercase words joined by hyphens, such as {written}"
         raise ScriptError(message, line, 1)
     return own_id or derived
 

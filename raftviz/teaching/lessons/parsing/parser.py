@@ -161,7 +161,7 @@ def _read_lesson(
         message = f"a lesson can have at most {MAX_STEPS} steps"
         raise ScriptError(message, steps[MAX_STEPS].line, 1)
     if not steps:
-        message = "a lesson needs at least one step; begin each step with a “# heading”"
+        message = "a lesson needs at least one step; start each step with a “# heading”"
         raise ScriptError(message, len(lines), 1)
     for warning in reader.draft.warnings:
         if warning.is_mistake:
@@ -275,7 +275,10 @@ class _LessonReader:
         for definition in (*found.get("references", {}).values(), *found.get("duplicate_refs", ())):
             if definition["href"] not in ("", "#"):  # “[//]: # (text)” is a comment.
                 line = first + definition["map"][0]
-                sentence = f"Markdown hides the line “{self.lines[line].strip()}”; write “\\” before its “[”"
+                sentence = (
+                    f"Markdown will hide the line “{self.lines[line].strip()}”; put a “\\” before the “[” to "
+                    "show it"
+                )
                 self.add_mistake(sentence, line + 1)
         fences = (_lines_of(token) for token in tokens if token.type == "fence")
         code = {first + at for begin, end in fences for at in range(begin, end)}
@@ -288,7 +291,7 @@ class _LessonReader:
         if parts and headings[:1] != [0]:
             line = first + _lines_of(tokens[parts[0]])[0]
             message = heading_mistake(self.lines[line]) or (
-                "text before the first step; begin the step with “#”, a space and a title"
+                "this text comes before the first step; start a step above it with “#”, a space and a title"
             )
             raise ScriptError(message, line + 1, 1)
         for number, following in pairwise([*headings, len(parts)]):
@@ -340,7 +343,7 @@ class _LessonReader:
     def _forget_ideas(self, used: Collection[WrongIdea | None]) -> None:
         for name, idea in self.ideas.items():
             if idea not in used:
-                sentence = f"no answer names this idea; add `believes: {name}` to the next question"
+                sentence = f"no answer uses this idea; add `believes: {name}` to an answer in the next question"
                 self.add_mistake(sentence, idea.line)
         self.ideas = {}
 
@@ -370,7 +373,7 @@ class _LessonReader:
             return True
         for name in names:
             if name not in self.candidates:
-                message = f"the line “variant: hidden …” does not contain “{name}”"
+                message = f"“{name}” isn't listed in the “variant: hidden …” line"
                 raise directive.error(message + did_you_mean(name, self.candidates))
         directive.rest = ""
         return self.hidden_variant in names
@@ -410,7 +413,7 @@ class _LessonReader:
             self.add_mistake(mistake, directive.line)
         for option in block.options if isinstance(block, Question) else ():
             if POINTER.search(option.source):
-                sentence = "an answer cannot contain a link; move the link to the question"
+                sentence = "answers can't contain links; move the link to the question"
                 self.add_mistake(sentence, option.line)
 
     def _condition(self, text: str, line: int) -> Condition:
@@ -429,7 +432,7 @@ class _LessonReader:
 
     def attempt(self, directive: Directive) -> Block:
         if POINTER.search(directive.rest):
-            self.add_mistake("“{attempt}” cannot contain a link; write plain text", directive.line)
+            self.add_mistake("“{attempt}” can't contain links; use plain text", directive.line)
         condition = self._condition(" ".join(directive.lines), directive.line + 1)
         return AttemptResult(directive.line, directive.sentence, condition)
 
@@ -455,7 +458,7 @@ class _LessonReader:
     def do(self, directive: Directive) -> Block:
         word, _, text = directive.rest.partition(" ")
         if directive.rest and (word != "when" or not text):
-            raise directive.error("after “{do}”, only “when” and a condition are allowed")
+            raise directive.error("“{do}” can only be followed by “when” and a condition")
         when = self._condition(text, directive.line) if text else None
         return LessonAction(directive.line, self._statements(directive), when)
 
@@ -463,7 +466,7 @@ class _LessonReader:
         statements = self._statements(directive)
         for placed in statements:
             if isinstance(placed.statement, OpenBranch):
-                message = "“{play}” cannot open a branch; open it in a “{do}” before"
+                message = "“{play}” can't open a branch; open it in an earlier “{do}”"
                 raise ScriptError(message, placed.line, 1)
         return PlayedAction(directive.line, statements, None, directive.sentence)
 
@@ -472,18 +475,18 @@ class _LessonReader:
 
     def hint(self, directive: Directive) -> Block:
         if not directive.whole_text:
-            raise directive.error("“{hint}” needs a text")
+            raise directive.error("“{hint}” needs some text")
         return self._text(Hint, directive.whole_text, directive.line)
 
     def paragraph(self, directive: Directive) -> Block:
         if directive.rest:
-            message = "after “{paragraph}”, only “if” and bugs from the line “variant: hidden …” are allowed"
+            message = "“{paragraph}” can only be followed by “if” and bugs from the “variant: hidden …” line"
             raise directive.error(message)
         return self._text(Prose, directive.text, directive.line + 1)
 
     def claim(self, directive: Directive) -> Block:
         if not directive.whole_text:
-            raise directive.error("“{claim}” needs a text")
+            raise directive.error("“{claim}” needs some text")
         return self._text(ProofGoal, directive.whole_text, directive.line)
 
     def chain(self, directive: Directive) -> Block:
@@ -491,7 +494,7 @@ class _LessonReader:
 
     def proof(self, directive: Directive) -> Block:
         if not directive.whole_text:
-            raise directive.error("“{proof}” needs a text")
+            raise directive.error("“{proof}” needs some text")
         self.proof_lines += 1
         claim = self._text(Prose, directive.whole_text, directive.line)
         label = f"**Proof, line {self.proof_lines}:** "
@@ -507,7 +510,9 @@ class _LessonReader:
     def bugfix(self, directive: Directive) -> Block:
         bug, _, correct = "\n".join(map(str.rstrip, directive.lines)).partition("\n---\n")
         if not (bug.strip() and correct.strip()):
-            message = "“{bugfix}” needs code with a bug, then a line “---”, then the correct code"
+            message = (
+                "“{bugfix}” needs the code with the bug, then a “---” line, then the correct code"
+            )
             raise directive.error(message)
         return Bugfix(directive.line, bug, correct)
 
@@ -517,23 +522,23 @@ class _LessonReader:
             # The lesson contains “{write} hidden”, and the name of the bug has replaced “hidden”.
             rule, variant = VARIANTS[rule].rule, rule
         if directive.text.strip():
-            raise directive.error("“{write}” cannot contain text; raftviz describes the rule", 0)
+            raise directive.error("leave “{write}” empty; raftviz describes the rule for you", 0)
         if rule not in (RULE_NAMES if variant else EXERCISES):
-            message = f"there is no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
+            message = f"there's no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
             raise directive.error(message)
         if variant and variant not in VARIANTS:
             raise directive.unknown("variant", variant, VARIANTS)
         if variant and (changed := VARIANTS[variant].rule) != rule:
-            message = f"the variant “{variant}” changes the rule “{changed}”, and not “{rule}”"
+            message = f"the variant “{variant}” changes the rule “{changed}”, not “{rule}”"
             raise directive.error(message)
         return WritingTask(directive.line, rule, variant)
 
     def compare(self, directive: Directive) -> Block:
         if not self.candidates:
-            message = "“{compare}” needs the line “variant: hidden …” in the front matter"
+            message = "“{compare}” needs a “variant: hidden …” line in the front matter"
             raise directive.error(message)
         if directive.whole_text:
-            raise directive.error("“{compare}” cannot contain text")
+            raise directive.error("“{compare}” can't contain text")
         return RunComparison(directive.line)
 
     def watch(self, directive: Directive) -> Block:
@@ -585,7 +590,7 @@ class _LessonReader:
         match = re.fullmatch(r"(\d{1,4})(?:/(\d{1,4}))?\s*x?", keyword(text))
         speed = Fraction(int(match[1]), int(match[2] or 1)) if match and match[2] != "0" else None
         if speed is None or not Fraction(1, 1000) <= speed <= 100:
-            raise directive.error("the speed must be from 1/1000 to 100, such as 1/50", at)
+            raise directive.error("the speed must be between 1/1000 and 100, such as 1/50", at)
         return speed
 
     def decide(self, directive: Directive) -> Block:
@@ -605,7 +610,7 @@ class _LessonReader:
 
     def idea(self, directive: Directive) -> Block:
         if directive.rest in self.ideas:
-            raise directive.error(f"two ideas have the name “{directive.rest}”; rename one of them")
+            raise directive.error(f"two ideas are named “{directive.rest}”; rename one of them")
         self.ideas[directive.rest] = read_idea(directive, self.draft)
         return self.ideas[directive.rest]
 
@@ -629,8 +634,8 @@ def _check_ids(kind: str, things: Iterable[LessonStep | Question], form: str) ->
     for thing in things:
         if thing.id in lines:
             message = (
-                f"the {kind} in line {lines[thing.id]} has the same id, “{thing.id}”; "
-                f"give this {kind} its own id, such as {form.format(f'{thing.id}-2')}"
+                f"the {kind} on line {lines[thing.id]} already has the ID “{thing.id}”; give this one its own, "
+                f"such as {form.format(f'{thing.id}-2')}"
             )
             raise ScriptError(message, thing.line, 1)
         lines[thing.id] = thing.line
@@ -641,9 +646,9 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
     words, own, former = split_title(title)
     labels, blocks = split_labels(blocks)
     if not words:
-        raise ScriptError("the heading of the step is empty; add a title after “#”", line, 1)
+        raise ScriptError("this step's heading is empty; add a title after “#”", line, 1)
     if not blocks:
-        raise ScriptError(f"the step “{title}” is empty; add text below its heading", line, 1)
+        raise ScriptError(f"the step “{title}” is empty; add some text below its heading", line, 1)
     joined: list[Block] = []
     for kind, group in groupby(_with_results_in_tasks(blocks), type):
         same = [*group]
@@ -672,7 +677,9 @@ def _with_results_in_tasks(blocks: list[Block]) -> list[Block]:
             continue
         tasks = [(at, task) for at, task in enumerate(kept) if type(task) is Task]
         if not tasks:
-            raise ScriptError("“{attempt}” needs an “{until}” above it in its step", block.line, 1)
+            raise ScriptError(
+                "“{attempt}” needs an “{until}” above it in the same step", block.line, 1
+            )
         at, task = tasks[-1]
         kept[at] = attrs.evolve(task, results=(*task.results, block))
     return kept
@@ -691,10 +698,7 @@ def _check_behind_questions(blocks: list[Block]) -> None:
         if behind and isinstance(block, LessonAction) and block.when is None:
             for placed in block.statements:
                 if isinstance(placed.statement, OpenBranch):
-                    message = (
-                        "a branch cannot be opened directly after a question; open the branch "
-                        "before the question"
-                    )
+                    message = "you can't open a branch right after a question; open it before the question instead"
                     raise ScriptError(message, placed.line, 1)
 
 
@@ -708,7 +712,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     ),
     "attempt": (
         _LessonReader.attempt,
-        "a sentence that says what has happened",
+        "a sentence that says what happened",
         "a condition, such as “leader == S2”",
     ),
     "measure": (
@@ -718,11 +722,11 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     ),
     "futures": (_LessonReader.futures, "a sentence that tells the student what to do", ""),
     "sliders": (_LessonReader.sliders, "", ""),
-    "predict": (_LessonReader.predict, "the text of the question", ""),
+    "predict": (_LessonReader.predict, "the question", ""),
     "idea": (_LessonReader.idea, "a name, such as “all-servers”", ""),
     "decide": (_LessonReader.decide, "", ""),
-    "point": (_LessonReader.point, "the text of the question", ""),
-    "case": (_LessonReader.case, "the text of the question", ""),
+    "point": (_LessonReader.point, "the question", ""),
+    "case": (_LessonReader.case, "the question", ""),
     "write": (_LessonReader.write, "the name of a rule, such as “may_vote”", ""),
     "do": (_LessonReader.do, "", _STATEMENTS),
     "play": (_LessonReader.play, "a sentence that says what happens", _STATEMENTS),
@@ -731,7 +735,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     "bugfix": (_LessonReader.bugfix, "", ""),
     "compare": (_LessonReader.compare, "", ""),
     "hint": (_LessonReader.hint, "", ""),
-    "paragraph": (_LessonReader.paragraph, "", "a text"),
+    "paragraph": (_LessonReader.paragraph, "", "some text"),
     "claim": (_LessonReader.claim, "", ""),
     "chain": (_LessonReader.chain, "a title", ""),
     "proof": (_LessonReader.proof, "", ""),

@@ -81,7 +81,7 @@ def with_pictures(lesson: Lesson) -> Lesson:
         raise _refusal(lesson, drawings[0], error) from error
     for source, data in zip_longest(drawings, painted):
         if data is None:
-            reason = "this picture takes too much time or memory to draw; save the picture as PNG"
+            reason = "it takes too much time or memory to draw; save it as a PNG instead"
             raise _refusal(lesson, source, reason)
         pictures[source] = attrs.evolve(pictures[source], kind="png", data=data)
     urls = {
@@ -97,7 +97,7 @@ def _refusal(lesson: Lesson, source: str, reason: object) -> ScriptError:
     It names the line of the lesson and the reason.
     """
     line = lesson.links.get(("picture", source), 1)
-    return ScriptError(f"the picture “{source}” cannot be shown: {reason}", line, 1)
+    return ScriptError(f"can't show the picture “{source}”: {reason}", line, 1)
 
 
 def picture_files(lesson: Lesson) -> list[Path]:
@@ -120,12 +120,12 @@ def _shown(lesson: Lesson) -> Iterator[str]:
 def _check_total(pixels: int, size: int) -> None:
     if pixels > MAX_PIXELS:
         raise PictureError(
-            f"the lesson's pictures together have {pixels / 1e6:,.0f} million pixels, but at most "
-            f"{MAX_PIXELS / 1e6:.0f} million are allowed"
+            f"the lesson's pictures add up to {pixels / 1000000.0:,.0f} million pixels, but the limit is "
+            f"{MAX_PIXELS / 1000000.0:.0f} million"
         )
     if size > MAX_BYTES:
         raise PictureError(
-            f"the lesson's pictures are together larger than {MAX_BYTES / 1e6:.0f} MB"
+            f"the lesson's pictures add up to more than {MAX_BYTES / 1000000.0:.0f} MB"
         )
 
 
@@ -141,7 +141,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
             raise PictureError("the file is a symbolic link to a file outside the lesson's folder")
         data = read_start(path, MAX_BYTES + 1)
     except OSError as error:
-        raise PictureError(f"the file cannot be read ({error.strerror or error})") from error
+        raise PictureError(f"the file can't be read ({error.strerror or error})") from error
     _check_total(0, len(data))
     return checked_picture(data)
 
@@ -167,7 +167,7 @@ def checked_picture(data: bytes) -> _Picture:
         return _Picture("svg", data, pixels_of_svg(data))
     # A progressive JPEG file contains several scans. Qt decodes the whole picture again for each scan.
     if data.startswith(_JPEG) and data.count(_JPEG_SCAN) > _MAX_SCANS:
-        raise PictureError("the file takes too long to decode; save the picture as PNG")
+        raise PictureError("the file takes too long to decode; save it as a PNG instead")
     from PIL.JpegImagePlugin import JpegImageFile  # noqa: PLC0415 - most lessons have no pictures
     from PIL.PngImagePlugin import PngImageFile  # noqa: PLC0415
 
@@ -242,7 +242,7 @@ def pixels_of_svg(data: bytes) -> int:
     try:
         check.parser.Parse(data, True)  # noqa: FBT003 - this method has no keyword arguments
     except expat.ExpatError as error:
-        raise PictureError(f"the file is not a valid PNG, JPEG or SVG file ({error})") from error
+        raise PictureError(f"it isn't a valid PNG, JPEG or SVG file ({error})") from error
     _check_style("".join(check.style_sheets), is_style=True)
     return check.pixels
 
@@ -266,7 +266,7 @@ class _SvgCheck:
     def _declare(self, _version: str, encoding: str | None, _standalone: int) -> None:
         # If the file had another encoding, Qt could read a different text than this check.
         if (encoding or "utf-8").lower() != "utf-8":
-            raise PictureError(f"the encoding of the file is {encoding}; save the file as UTF-8")
+            raise PictureError(f"the file is encoded as {encoding}; save it as UTF-8")
 
     def _check_instruction(self, target: str, _data: str) -> None:
         if target != "xpacket":  # drawing programs mark metadata with this word
@@ -275,10 +275,10 @@ class _SvgCheck:
     def _begin(self, tag: str, attributes: Mapping[str, str]) -> None:
         self._parts += 1 + len(attributes)
         if self._parts > _MAX_PARTS:
-            raise PictureError("the file has too many elements; save the picture as PNG")
+            raise PictureError("the file has too many elements; save it as a PNG instead")
         if not self._open:
             if _local(tag) != "svg":
-                raise PictureError(f"an SVG file must begin with <svg>, not with <{tag}>")
+                raise PictureError(f"an SVG file must start with <svg>, not <{tag}>")
             self.pixels = _size(attributes)
         self._open.append(_local(tag))
         for key, value in attributes.items():
@@ -304,7 +304,7 @@ def _short(text: str) -> str:
 def _refuse_reference(text: str, place: str = "") -> None:
     """Reject a part of an SVG file that could refer to another file."""
     raise PictureError(
-        f"“{text}” is not allowed{place}, because it might refer to other files; delete it"
+        f"“{text}” isn't allowed{place} because it could refer to other files; delete it"
     )
 
 
@@ -312,8 +312,7 @@ def _check_target(target: str) -> None:
     """Raise PictureError if a reference in an SVG file leads to another file."""
     if not target.strip().startswith("#"):
         raise PictureError(
-            f"the file refers to “{_short(target)}”, but an SVG file can only refer to elements "
-            "in the same file"
+            f"the file refers to “{_short(target)}”, but an SVG picture can only refer to its own elements"
         )
 
 
@@ -337,14 +336,14 @@ def _size(attributes: Mapping[str, str]) -> int:
     if not width or not height:
         width, height = wide, high
     if not width or not height:
-        raise PictureError("the size of the picture is missing; add a width and a height")
+        raise PictureError("the picture doesn't have a size; add a width and a height")
     return round(max(1, width) * max(1, height))
 
 
 def _length(text: str, whole: float) -> float:
     match = _LENGTH.fullmatch(text.strip())
     if match is None:
-        raise PictureError(f"the size of the picture is “{_short(text)}”; write the size in px")
+        raise PictureError(f"the picture's size is given as “{_short(text)}”; use px instead")
     return float(match[1]) * (whole / 100 if match[2] == "%" else _PX[match[2]])
 
 
@@ -394,6 +393,5 @@ def paint_svgs(files: Iterable[bytes]) -> list[bytes]:
 
 def _not_started(cause: str) -> PictureError:
     return PictureError(
-        f"the process that draws SVG pictures did not start ({cause}); "
-        "try again, or save the picture as PNG"
+        f"the process that draws SVG pictures didn't start ({cause}); try again, or save the picture as a PNG"
     )

@@ -55,25 +55,27 @@ def parse_point(
     parser = QuestionParser(directive, servers, links, _SETTINGS)
     settings = parser.settings
     if parser.options:
-        raise directive.error("“{point}” has no list of answers; delete it", parser.options[0][0])
+        raise directive.error(
+            "“{point}” doesn't take a list of answers; delete the list", parser.options[0][0]
+        )
     keys = [key for key in _FORMS if key in settings]
     if len(keys) != 1:
         raise directive.error(
-            "“{point}” needs exactly one of the lines “servers: …”, “entries: …” and “messages: …”"
+            "“{point}” needs exactly one of these lines: “servers: …”, “entries: …” or “messages: …”"
         )
     targets = _targets(directive, keys[0], *settings[keys[0]], servers)
     text, at = settings.get("where", ("", -1))
     it = targets[0].variable(None)
     where = parse_condition(text, servers, directive.line_at(at), 1, it=it) if text else None
     if where is None or not re.search(r"\bit\b", text, re.IGNORECASE):
-        message = "“{point}” needs a condition about “it”, such as “where: it.term == 2”"
+        message = "“{point}” needs a condition that uses “it”, such as “where: it.term == 2”"
         raise directive.error(message, at)
     choose, at = settings.get("choose", ("all", 0))
     if keyword(choose) not in ("one", "all"):
-        raise directive.error("after “choose:”, write “one” or “all”", at)
+        raise directive.error("“choose” must be “one” or “all”", at)
     text, at = settings.get("believes", ("", 0))
     if text and keyword(choose) != "one":
-        raise directive.error("“believes” needs the line “choose: one”", at)
+        raise directive.error("“believes” only works with “choose: one”", at)
     refuted: dict[Target, WrongIdea] = {}
     for item in comma_separated(text) if text else ():
         words, _, idea = item.strip().rpartition(" ")
@@ -81,7 +83,7 @@ def parse_point(
             raise directive.unknown("idea", idea, ideas, at)
         named = {*_read(keys[0], words, directive.line_at(at), servers)}
         if not (named and named <= {*targets}):
-            raise directive.error(f"before “{idea}”, write one of the listed {keys[0]}", at)
+            raise directive.error(f"put one of the listed {keys[0]} before “{idea}”", at)
         refuted |= dict.fromkeys(named, ideas[idea])
     is_simulated = "until" in settings or "within" in settings
     return PointQuestion(
@@ -112,7 +114,7 @@ def _targets(
     for item in comma_separated(text):
         found = [*_read(key, item, directive.line_at(at), servers)]
         if not found:
-            raise directive.error(f"cannot read “{item}”; write {_FORMS[key]}", at)
+            raise directive.error(f"can't read “{item}”; write something like {_FORMS[key]}", at)
         for target in found:
             if target in targets:
                 raise directive.error(f"“{target.text()}” is listed twice", at)

@@ -35,16 +35,14 @@ _SHORT_SETTING = re.compile(
     r"(you)\s+s\d+|(guess)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
 )
 """Matches settings that lack their colon, such as “guess yes”. They are read as continued text."""
-_COLON_OR_INDENT = f"{MISSING_COLON}; or, if this line continues the previous one, indent it"
+_COLON_OR_INDENT = f"{MISSING_COLON}, or indent this line if it continues the previous one"
 
 JOINED_LINE = (
-    "students see “{}” as a part of the previous answer; if it is the explanation, write “because:” "
-    "before it, or else join both lines"
+    "students will see “{}” as part of the previous answer. If it's the explanation, put “because:” in front "
+    "of it. If not, join the two lines"
 )
 
-INDENTED_WAS = (
-    "students see this line as a part of the answer; if it's the first wording, don't indent it"
-)
+INDENTED_WAS = "students will see this line as part of the answer; if it's the original wording, don't indent it"
 
 
 def with_hyphens(directive: Directive) -> Directive:

@@ -160,12 +160,13 @@ class QuestionParser:
         options = self._options(ALWAYS if is_marked else check)
         if bool(options) == (answer is not None):
             raise directive.error(
-                "“{predict}” needs either several answers to choose from, or a line “answer: …”"
+                "“{predict}” needs either a list of answers to choose from or an “answer: …” line"
             )
         allows_retry = directive.is_yes(self.settings, "try_again", "no")
         if allows_retry and not options:
             raise directive.error(
-                "“try_again” needs answers to choose from", self.settings["try_again"][1]
+                "“try_again” only works with a list of answers to choose from",
+                self.settings["try_again"][1],
             )
         return Question(
             directive.line,
@@ -193,7 +194,7 @@ class QuestionParser:
         text, at = self.settings["you"]
         servers = {f"s{server}": server for server in range(1, self.servers + 1)}
         if keyword(text) not in servers:
-            message = f"after “you:”, write a server from S1 to S{self.servers}"
+            message = f"“you” must be a server from S1 to S{self.servers}"
             raise self.directive.error(message, at)
         return servers[keyword(text)]
 
@@ -204,15 +205,15 @@ class QuestionParser:
         kind = keyword(kind)
         kind, describes = ("code", False) if kind == "bare code" else (kind, True)
         if kind not in ("rules", "repairs", "code"):
-            message = "after “answers:”, write “repairs”, “rules”, “code” or “bare code”"
+            message = "“answers” must be “repairs”, “rules”, “code” or “bare code”"
             raise directive.error(message, at)
         if not candidates:
-            message = f"“answers: {kind}” needs the line “variant: hidden …” in the front matter"
+            message = f"“answers: {kind}” needs a “variant: hidden …” line in the front matter"
             raise directive.error(message, at)
         if kind == "repairs" or (kind == "rules" and self.options):
             return self._question_with_own_answers(kind, at)
         if self.options or not self.settings.keys() <= {"answers", "id"}:
-            message = f"a question with “answers: {kind}” can only have one more line, such as “id: my-id”"
+            message = f"a question with “answers: {kind}” can only have one other line, its ID, as in “id: my-id”"
             raise directive.error(message, at)
         correct, mistake, _ = description_parts(VARIANTS[hidden_variant])
         try:
@@ -237,10 +238,12 @@ class QuestionParser:
         """Return a question about the hidden bug whose right answer the author has marked."""
         directive = self.directive
         if not self.settings.keys() <= {"answers", "id", "because"}:
-            message = "besides its answers, this question can only have the lines “id: …” and “because: …”"
+            message = (
+                "apart from its answers, this question can only have “id: …” and “because: …” lines"
+            )
             raise directive.error(message, at)
         if sum(bool((m := _OPTION.fullmatch(line)) and m["mark"]) for _, line in self.options) != 1:
-            raise directive.error("list the answers, and mark exactly one of them with [x]", at)
+            raise directive.error("list the answers and mark exactly one with [x]", at)
         options = self._options(ALWAYS)
         because = self.settings.get("because", ("", 0))[0]
         return Question(
@@ -283,7 +286,7 @@ class QuestionParser:
     def _options(self, check: Condition | None) -> tuple[Option, ...]:
         """Return the possible answers. If there is a ``check``, exactly one of them must have a mark."""
         if len(self.options) == 1 or len(self.options) > MOST_ANSWERS:
-            raise self.directive.error("a question must have between two and eight answers")
+            raise self.directive.error("a question needs between two and eight answers")
         found = [(at, _OPTION.fullmatch(line)) for at, line in self.options]
         for at, match in found:
             if match is None or not match["text"]:
@@ -292,16 +295,19 @@ class QuestionParser:
         if check is not None and options and sum(bool(match["mark"]) for _, match in options) != 1:
             for at, match in options:
                 if mark := _WRONG_MARK.match(match["text"]):
-                    message = f"“{mark[0]}” is not a mark; write [x] before the right answer, and [ ] before the others"
+                    message = (
+                        f"“{mark[0]}” isn't a valid mark; put [x] before the right answer and [ ] before the "
+                        "others"
+                    )
                     raise self.directive.error(message, at)
-            reason = "" if check is ALWAYS else ", because the question has a line “check: …”"
+            reason = "" if check is ALWAYS else ", since this question has a “check: …” line"
             raise self.directive.error(f"mark exactly one answer with [x]{reason}")
         read = tuple(self._option(at, match, check) for at, match in options)
         for option, other in permutations(read, 2):
             if option.was and option.was.rstrip(".") == other.first_text.rstrip("."):
                 message = (
-                    f"the answer in line {other.line} also has the first wording “{option.was}”; "
-                    "give each answer its own line “was:”, with the words it had at first"
+                    f"the answer on line {other.line} also has the original wording “{option.was}”; give each "
+                    "answer its own “was:” line with its own original wording"
                 )
                 raise ScriptError(message, option.line, 1)
         return read
@@ -314,19 +320,19 @@ class QuestionParser:
         elif check is not None:
             condition = check if match["mark"] else check.negated
         else:
-            message = (
-                "this answer needs a condition, such as “- Yes `if leader == S3`”, because another "
-                "answer has one"
-            )
+            message = "another answer has a condition, so this one needs one too, as in “- Yes `if leader == S3`”"
             raise directive.error(message, at)
         if unread := _UNREAD_SETTING.search(match["text"]):
             sentence = (
-                f"students see {unread[0]} in this answer; end the answer with `if CONDITION`, "
-                "`believes: NAME` or `because: TEXT`"
+                f"students will see {unread[0]} in this answer; to make it a setting, end the answer with `if "
+                "CONDITION`, `believes: NAME` or `because: TEXT`"
             )
             self.links.setdefault(("mistake", sentence), directive.line_at(at))
         if len(settings) < len(settings_in(match["settings"])):
-            sentence = f"the answer “{match['text']}” has a setting twice, and only the last one counts; join them"
+            sentence = (
+                f"the answer “{match['text']}” has the same setting twice, and only the last one counts; "
+                "combine them"
+            )
             self.links.setdefault(("mistake", sentence), directive.line_at(at))
         unusual = _USUAL_SETTINGS.sub("", match["settings"])
         belief = settings.get("believes", "").strip()
@@ -359,8 +365,8 @@ class QuestionParser:
             return self.directive.unknown(kind, belief, [*self.ideas, *VARIANTS], at)
         if VARIANTS[belief].violates == PROGRESS:
             message = (
-                f"the variant “{belief}” only makes the cluster slower; “believes” needs a variant that "
-                "violates a property"
+                f"the variant “{belief}” only slows the cluster down; “believes” needs one that violates a "
+                "property"
             )
             return self.directive.error(message, at)
         return None

@@ -27,13 +27,11 @@ from raftviz.teaching.lessons.parsing.outline import front_matter_lines
 from raftviz.teaching.lessons.parsing.question_lines import OPTION_START, joined_lines, with_hyphens
 
 MISPLACED = (
-    "put “was:” right below the question, answer, caption or comment you reworded, "
-    "and keep only its first wording"
+    "put “was:” right below the question, answer, caption or comment you reworded, and keep only the original "
+    "wording"
 )
-EMPTY = "after “was:”, write the answer's first wording"
-QUOTED = (
-    "after “was:”, repeat each quoted text of the line above in its first wording, with the quotes"
-)
+EMPTY = "after “was:”, write the answer's original wording"
+QUOTED = "after “was:”, give the original wording of each quoted text in the line above, including the quotes"
 
 _QUESTIONS = ("predict", "point", "decide", "case")
 _WITH_SENTENCE = (*_QUESTIONS, "futures", "measure", "sliders", "until", "play")

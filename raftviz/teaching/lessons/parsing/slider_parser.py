@@ -21,7 +21,7 @@ def read_sliders(directive: Directive) -> studies.SliderStudy:
     if study.goal and not directive.rest:
         raise directive.error("after “{sliders}”, add a sentence that tells the student the goal")
     if len(study.prepared) > MOST_PREPARED:
-        raise directive.error(f"“{{sliders}}” can have at most {MOST_PREPARED} lines “prepare”")
+        raise directive.error(f"“{{sliders}}” can have at most {MOST_PREPARED} “prepare” lines")
     return study
 
 
@@ -32,15 +32,13 @@ def _study(directive: Directive) -> studies.SliderStudy:
         if line[:1] == ["story"]:
             name, known = " ".join(line[1:]), studies.shipped_studies()
             if name not in known:
-                raise directive.error(
-                    f"unknown story “{name}”; choose one of: {', '.join(known)}", at
-                )
+                raise directive.error(f"unknown story “{name}”; choose from {', '.join(known)}", at)
             del lines[directive.line_at(at)]
             return studies.with_lines(studies.shipped_study(name), lines.items())
     first_words = {line[0] for line in words if line}
     if "cluster" not in first_words:
         raise directive.error(
-            "“{sliders}” needs a line such as “story pipelining”, or a scenario with a line “cluster”"
+            "“{sliders}” needs either a line such as “story pipelining” or a scenario with a “cluster” line"
         )
     # The empty lines give each statement its line number in the lesson's file.
     head = "" if "raft" in first_words else "raft 1"
@@ -52,7 +50,7 @@ def check_after_sliders(blocks: Sequence[Block]) -> None:
     line = 0
     for block in blocks:
         if line and (uses_cluster(block) or isinstance(block, SliderBlock | SliderTask)):
-            message = f"the sliders in line {line} replace the picture until their step ends; begin another step here"
+            message = f"the sliders on line {line} replace the picture for the rest of the step; start a new step here"
             raise ScriptError(message, block.line, 1)
         if isinstance(block, SliderBlock):
             line = block.line
