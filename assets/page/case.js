@@ -21,7 +21,7 @@ class CaseView {
     Object.assign(this, { stage, question, progress, page, showsDiagram: false });
     this.solution = this.accusation(question.right[0]);
     this.at = this.isSolved ? this.solution.move : question.moves.length - 1;
-    this.rule = element("select", new Option("Choose the broken rule", ""), ...question.rules.map((rule, at) => new Option(rule, at)));
+    this.rule = element("select", new Option("Which rule was broken?", ""), ...question.rules.map((rule, at) => new Option(rule, at)));
     this.rule.setAttribute("aria-label", "The broken rule");
     this.rule.onchange = () => this.offerAccusation();
     this.accuse = button("button.accuse", onFirstTap(() => this.judge()));
@@ -88,9 +88,9 @@ class CaseView {
     const { switches } = this.question.replay;
     const other = Object.assign(button("button.link", toggle, showsDiagram ? switches.cards : switches.diagram), { name: "cards-or-diagram" });
     const lines = move.messages.map(([link, kind, fields, fate]) => element("li", element("b", `${link} `), element("span.muted", `${kind}: `), fields, fate && element("b", ` (${fate})`)));
-    const list = Object.assign(element("ul", ...(lines.length ? lines : [element("li.muted", "No message is sent.")])), { tabIndex: 0 });
+    const list = Object.assign(element("ul", ...(lines.length ? lines : [element("li.muted", "No messages were sent.")])), { tabIndex: 0 });
     const scroll = stage.node.querySelector(".view")?.scrollLeft;
-    stage.show(showsDiagram ? move.diagram : move.stage, element("div.messages", element("p", element("b", `Messages of move ${at + 1}`), other), list));
+    stage.show(showsDiagram ? move.diagram : move.stage, element("div.messages", element("p", element("b", `Messages in move ${at + 1}`), other), list));
     this.scrollPicture(scroll);
     this.remark.replaceChildren(...this.remarkOn(at));
     this.offerAccusation();
@@ -134,8 +134,8 @@ class CaseView {
     const { question, solution, progress } = this;
     const line = `Move ${solution.move + 1} broke this rule: ${question.rules[solution.rule]}.`;
     const isFound = progress.tries.includes(question.right[0]);
-    const note = progress.tries[0] !== question.right[0] && this.page.onAccusation && element("p.muted", "Your first accusation was wrong, and only this one counts.");
-    return [isFound ? verdictLine(`${TICK} Right. ${line}`, true) : element("p.judged", line), element("div.explanation", prose(question.because)), note];
+    const note = progress.tries[0] !== question.right[0] && this.page.onAccusation && element("p.muted", "Your first accusation was wrong, and only the first one counts.");
+    return [isFound ? verdictLine(`${TICK} Correct. ${line}`, true) : element("p.judged", line), element("div.explanation", prose(question.because)), note];
   }
 
   /** Play the moves from the illegal one on with Raft's rules, and then show both endings. */

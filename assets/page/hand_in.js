@@ -72,16 +72,16 @@ const HandIn = (() => {
     if (INVISIBLE.test(text)) return `${what} is empty`;
     const length = [...text].length;
     if (length > LONGEST_NAME) {
-      return `${what} has ${length.toLocaleString("en")} characters, but at most ${LONGEST_NAME} are allowed`;
+      return `${what} is ${length.toLocaleString("en")} characters long, but the limit is ${LONGEST_NAME}`;
     }
     const control = CONTROL.exec(text);
     if (!control) return "";
     const code = hex(control[0].charCodeAt(0), 4).toUpperCase();
-    return `${what} contains the character U+${code} (control character); delete it`;
+    return `${what} can't contain U+${code} (control character), so delete that character`;
   }
 
   const nameFault = (name) => fault(normalName(name), "the name");
-  const idFault = (id) => fault(normalId(id), "the student id");
+  const idFault = (id) => fault(normalId(id), "the student ID");
 
   // The choice from the pool, as in AssignmentItem.variant
 

@@ -51,11 +51,11 @@
       const known = !fault && store.student(id);
       const isSame = (first, second) => HandIn.studentKey(data.handIn, first) === HandIn.studentKey(data.handIn, second);
       if (!fault && corrected && !isSame(corrected.name, name) && !isSame(corrected.id, id)) {
-        fault = "another name and id means another student, so go back and change the student. If both have a typo, correct one at a time";
+        fault = "you can only correct one of them at a time. If you're a different student, click Cancel and then \u201cChange student\u201d";
       }
       const isTaken = known && (corrected ? known.id !== corrected.id : !isSame(known.name, name));
-      if (isTaken) fault = `${known.name} has this id. If that's you, enter that name`;
-      message.textContent = fault && `Check your name and id: ${fault}.`;
+      if (isTaken) fault = `${known.name} is already using this ID. If that's you, enter that name`;
+      message.textContent = fault && `Check your name and ID: ${fault}.`;
       if (fault) return;
       if (corrected) store.rename(store.student(corrected.id) ?? corrected, name, id);
       else if (!known) store.write({ name, id, answers: {} });
@@ -63,16 +63,16 @@
     };
     for (const input of fields) input.addEventListener("keydown", (event) => event.key === "Enter" && !event.isComposing && begin());
     const others = corrected ? [] : store.students.map(({ name, id }) => button("button.student", () => go({ id }), `Continue as ${name} (${id})`));
-    const note = corrected ? "With another id, you may have to answer other tests and rounds." : "Your id determines your questions, so check it now.";
+    const note = corrected ? "If you change your ID, you may get different tests and practice rounds to answer." : "The questions you get depend on your ID, so make sure it's right.";
     showCard(
-      element("h2", corrected ? "Correct your name or id" : "Who are you?"),
+      element("h2", corrected ? "Correct your name or ID" : "Who are you?"),
       element("div.buttons", ...others),
       element("label", "Name", fields[0]),
-      element("label", "Student id", fields[1]),
+      element("label", "Student ID", fields[1]),
       data.items.some((item) => item.variants.length > 1) && element("p", note),
-      element("p.muted", "Your answers stay in this browser, and the page sends nothing. A private tab forgets them when you close it."),
+      element("p.muted", "Your answers are saved in this browser and aren't sent anywhere. If you use a private tab, you'll lose them when you close it."),
       message,
-      element("div.buttons", button("button.primary", begin, corrected ? "Save" : "Begin"), corrected && button("button", show, "Cancel")),
+      element("div.buttons", button("button.primary", begin, corrected ? "Save" : "Start"), corrected && button("button", show, "Cancel")),
     );
   }
 
@@ -98,7 +98,7 @@
       element("b", item.listTitle),
       element(open ? "span" : "span.muted", open ? `${counted(open, item.noun)} left` : "\u2713 finished"),
       element("b", `${points} of ${item.points}`),
-      wrong && element("span.muted.reason", `Only first answers count, and ${wrong} ${wrong === 1 ? "was" : "were"} wrong.`),
+      wrong && element("span.muted.reason", `You got ${counted(wrong, "question")} wrong on the first try, and only that try counts.`),
     );
   }
 
@@ -106,19 +106,19 @@
     const states = data.items.map((item) => stateOf(item, student));
     const total = (parts) => +parts.reduce((sum, { points }) => sum + points, 0).toFixed(2);
     const left = states.filter(({ open }) => open).length;
-    const rest = left ? `Not finished: ${counted(left, "item")}.` : "You have finished all items.";
+    const rest = left ? `You still need to finish ${counted(left, "item")}.` : "You've finished everything.";
     return element("p.summary", `You have ${total(states)} of ${counted(total(data.items), "point")}. ${rest}`);
   }
 
   function showList(student) {
     const open = openIn(data.items.flatMap((item) => lessonOf(item, student).steps), student);
-    const status = element("p.status", "Hand in saves a file, which you upload to your course.");
+    const status = element("p.status", "\u201cHand in\u201d saves a file for you to upload to your course site.");
     status.setAttribute("role", "status");
     const handIn = () => {
       const { name, id, answers } = store.student(student.id) ?? student;
       const file = HandIn.file(data.handIn, name, id, answers, store.hasOtherName(id));
       Delivery.offer(file, status);
-      const rest = open ? ` The file lacks ${counted(open, "answer")}. If you answer more, hand in again.` : "";
+      const rest = open ? ` The file is missing ${counted(open, "answer")}. If you answer more questions, hand it in again.` : "";
       status.append(rest);
     };
     showCard(
@@ -132,7 +132,7 @@
         "div.buttons",
         button(open ? "button.hand-in" : "button.hand-in.primary", handIn, "Hand in"),
         button("button.leave", () => go({}), "Change student"),
-        button("button.correct", () => askForName(student), "Correct name or id"),
+        button("button.correct", () => askForName(student), "Correct name or ID"),
       ),
     );
   }
@@ -155,7 +155,7 @@
     const has = (text) => text.toLowerCase().includes($("search").value.trim().toLowerCase());
     const entries = data.glossary.filter((entry) => entry.some(has)).sort(([a], [b]) => has(b) - has(a));
     $("words").replaceChildren(...entries.flatMap(([word, meaning]) => [element("dt", word), element("dd", meaning)]));
-    if (!entries.length) $("words").append("The glossary does not contain this word.");
+    if (!entries.length) $("words").append("That word isn't in the glossary.");
   }
 
   $("home").onclick = () => go({ id: place.id });

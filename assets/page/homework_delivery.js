@@ -23,24 +23,24 @@ const Delivery = (() => {
 
   /** Return the other ways to hand in a file, which work where a download does not. */
   function otherWays({ name, text }) {
-    const field = Object.assign(element("textarea"), { value: text, readOnly: true, ariaLabel: "The text of your file" });
+    const field = Object.assign(element("textarea"), { value: text, readOnly: true, ariaLabel: "Your file's text" });
     const result = Object.assign(element("p"), { role: "status" });
     const copy = () => {
       field.select();
       // Unlike navigator.clipboard, this needs no permission from the page around a frame.
-      result.textContent = document.execCommand("copy") ? "The text was copied." : "Select the whole text, and copy it yourself.";
+      result.textContent = document.execCommand("copy") ? "Copied the text." : "Select all the text and copy it yourself.";
     };
     const files = [new File([text], `${name}.txt`, { type: "text/plain" })]; // Browsers share only known kinds of files.
     const share = () =>
       navigator.share({ files }).catch((error) => {
-        if (error.name !== "AbortError") result.textContent = "This browser cannot share the file here. Copy its text instead.";
+        if (error.name !== "AbortError") result.textContent = "Your browser can't share the file from here. Copy the text instead.";
       });
     const ways = element(
       "details",
-      element("summary", "If no file was saved"),
-      element("p", "Copy this text, paste it unchanged into a plain text file, and upload that file."),
+      element("summary", "Didn't get a file?"),
+      element("p", "Copy this text into a plain text file without changing it, then upload that file."),
       field,
-      element("div.buttons", button("button.copy", copy, "Copy the text"), navigator.canShare?.({ files }) && button("button.share", share, "Share as a file")),
+      element("div.buttons", button("button.copy", copy, "Copy text"), navigator.canShare?.({ files }) && button("button.share", share, "Share as a file")),
       result,
     );
     return Object.assign(ways, { id: "other-ways", open: isFramed });
@@ -58,8 +58,8 @@ const Delivery = (() => {
     const file = { name: withTime(name), text };
     const href = URL.createObjectURL(new Blob([file.text], { type: "application/octet-stream" }));
     Object.assign(element("a"), { href, download: file.name }).click();
-    const doubt = isFramed ? "The page around this homework may block downloads. " : "";
-    status.replaceChildren(`${doubt}If your browser has saved `, element("b", file.name), ", upload it to your course. Do not edit it.");
+    const doubt = isFramed ? "The site showing this homework may block downloads. " : "";
+    status.replaceChildren(`${doubt}If your browser saved `, element("b", file.name), ", upload it to your course site. Don't edit it.");
     $("other-ways")?.remove();
     status.after(otherWays(file));
   }

@@ -1,7 +1,7 @@
 // Shows one step of a lesson. Each part is a passage: a narration, and then a question or a playback, except for the last part.
 // A narration or a result is unfolded only beside its own picture.
 // The order of the screens and their words are those of the window. tests/browsers/test_both_players.py compares them.
-const WATCH = "Watch what this causes";
+const WATCH = "Watch what happens";
 
 /** Return the choices in an order that depends on the student, as order_name in answers.py does. */
 function orderedChoices({ choices, orders }, student) {
@@ -330,7 +330,7 @@ class StepView {
       lead(belief ? "Continue" : "Continue with Raft's answer", goOn && !belief ? goOn : this.resume);
     };
     this.watched.add(at);
-    const title = belief ? "With this bug, picture" : "With this answer, picture";
+    const title = belief ? "With this bug: picture" : "With this answer: picture";
     const story = { pictures: playback, title, sequel: compare };
     story.onPicture = (index, plays) => {
       if (hasPremise && !index && !plays) lead(WATCH, () => this.stage.showPlayback(story, 1, !stillness.matches));
@@ -367,16 +367,16 @@ class StepView {
 
   decisionReasons(part) {
     const { right, because } = part.question;
-    const words = this.ownStory(part)?.words?.resumed ?? "The picture follows Raft's answer, not yours.";
+    const words = this.ownStory(part)?.words?.resumed ?? "The picture shows Raft's answer, not yours.";
     const note = !right.includes(this.answerTo(part)) && element("p", words);
     return [note, element("p.reason", this.choiceIn(part).reason), prose(because)];
   }
 
   predictionReasons(part) {
     const { kind, right, rightWords, isCode, because } = part.question;
-    if (!right.length) return [element("p", "None of the answers is correct in this run.")];
+    if (!right.length) return [element("p", "In this run, none of the answers is correct.")];
     const why = kind === "choose" && this.choiceIn(part)?.why;
-    const correct = isCode ? "The answer with the check mark is correct." : withFullStop(`Correct answer: ${rightWords}`);
+    const correct = isCode ? "The correct answer has a check mark." : withFullStop(`Correct answer: ${rightWords}`);
     return [why && prose(why), this.answerTo(part) !== right[0] && element("p", correct), prose(because)];
   }
 
@@ -408,7 +408,7 @@ class StepView {
     const links = [
       other && part.rest && button("button.belief", () => this.review(at, other), WATCH),
       question.hasStop && part.rest && button("button", () => this.watchAgain(at), "Watch again"),
-      tempting && button("button", () => this.review(at, tempting.consequence), "What if I had not?"),
+      tempting && button("button", () => this.review(at, tempting.consequence), "What if I hadn't?"),
     ];
     return [belief && element("p", belief.text), element("div.links", ...links)];
   }

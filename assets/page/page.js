@@ -237,11 +237,11 @@
       this.contents = element("ul.unseen");
       this.cards = this.violations.map(({ title, reasons, causes }) => {
         const links = causes.map(([words, count, at]) => this.link(count, at, words));
-        const lead = links.length > 1 ? "These events contradict each other:" : "It happened in this event:";
+        const lead = links.length > 1 ? "These events contradict each other:" : "Here's where it happened:";
         const list = [element("p.muted", lead), element("ul.links", ...links)];
         return element("details.card.violation", element("summary", this.name ? `${title} (${this.name})` : title), ...reasons.map((text) => element("p", text)), ...list);
       });
-      this.allWell = element("p.card.well", "No property of Raft is violated in this branch.");
+      this.allWell = element("p.card.well", "None of Raft's properties are violated in this branch.");
       this.links = this.chapters.map((chapter) => this.link(...chapter));
       this.bugCards = this.bugs.map(([title, ...parts]) => {
         const [correct, mistake, effect] = parts;
@@ -721,7 +721,7 @@
     };
     // If readers mark several objects, the answer is the sum of their values, which are powers of two.
     let marked = 0;
-    const confirm = Object.assign(button("button", () => choose(marked), "Answer with the marked ones"), { disabled: true });
+    const confirm = Object.assign(button("button", () => choose(marked), "Submit answer"), { disabled: true });
     const toggle = (made, value) => {
       marked ^= value;
       confirm.disabled = !marked;
@@ -741,7 +741,7 @@
       input.onkeydown = (event) => event.key === "Enter" && submit();
       buttons.push(input, button("button", submit, "Answer"));
     }
-    const advice = element("p.muted", slide.hasCluster ? "Answer first. Then the run shows what happens." : "Choose an answer.");
+    const advice = element("p.muted", slide.hasCluster ? "Answer first, and then you'll see what happens." : "Choose an answer.");
     const facts = passage.facts && element("p", passage.facts);
     // The first card stays, because it has the reader's marks.
     return (passage.card ??= element("div.question", facts, element("p.asked", element("b", passage.question)), element("div.choices", ...buttons), advice));
@@ -757,7 +757,7 @@
     if (!isRevealed) return card(answerLine(given), element("p.muted", story?.words.resumed ?? "Watch the run. The correct answer will appear here."));
     const verdict = (line, ...reasons) => card(element("div.verdict", line, element("div.explanation", ...reasons, prose(because))));
     if (story) return verdict(mistakeLine(story.words.judged, story), element("p", story.words.resumed));
-    if (correct === null) return verdict(answerLine(given), element("p", "None of the answers is correct in this run."));
+    if (correct === null) return verdict(answerLine(given), element("p", "In this run, none of the answers is correct."));
     const line = isCode ? codeVerdict(answer === correct) : answerLine(given, answer === correct);
     if (answer === correct) return verdict(line);
     const why = choices.find(([value]) => value === answer)?.[2];
@@ -774,7 +774,7 @@
     const note = !open && panes.length === 1 && panes[0].note;
     const parts = shown.map((passage) => {
       if (!passage.question) return prose(passage.text);
-      return isDueQuestion(passage) ? questionCard(passage) : element("p.muted", "Play the run. It stops for a question.");
+      return isDueQuestion(passage) ? questionCard(passage) : element("p.muted", "Press Play. The run will pause to ask you a question.");
     });
     textCard.replaceChildren(...(note ? [element("p", note)] : []), ...parts);
     textCard.hidden = !textCard.firstChild;
@@ -810,7 +810,7 @@
   /** Return what the reader must do next: answer, play, or continue to the moment of the next text. */
   function openWork(next) {
     if (next.question && isDueQuestion(next)) return questionCard(next);
-    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Play the run. Then the text continues."));
+    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Press Play. The text continues after you've watched."));
     return opened ? "" : element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
   }
 
@@ -1030,7 +1030,7 @@
     showChooser();
     write($("time"), timeText(time, true));
     const isOver = !question() && time >= slide.duration && time > 0 && !forkHere();
-    write($("play"), playing ? "Pause" : isOver ? "Again" : "Play");
+    write($("play"), playing ? "Pause" : isOver ? "Replay" : "Play");
     $("position").value = time;
     if (playing) $("tip").hidden = true;
     else $("position").setAttribute("aria-valuetext", $("time").textContent);

@@ -3,8 +3,8 @@
 addEventListener("DOMContentLoaded", () => {
   if (typeof unpackData === "undefined" && ![...document.scripts].some((script) => script.text.length === $length)) {
     document.body.textContent =
-      "This page cannot start, because its file was changed after raftviz saved it, for example by an editor or an " +
-      "incomplete download. Download the original file again, or ask its author for it.";
+      "This page can't start because its file changed after raftviz saved it. It may have been edited or only " +
+      "partly downloaded. Download the original again, or ask its author for a new copy.";
   }
 });
 

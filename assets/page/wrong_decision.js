@@ -33,7 +33,7 @@ function playWrongDecision(stage, story, { question, lead, goOn }) {
     if (index < moves.length) lead(column(index), words.skip, sequel ?? (() => stage.showPlayback(pictures, moves.length)));
     else lead(column(index), words.compare ?? words.skip, compare);
   };
-  const pictures = { pictures: playback, title: "With your answer, picture", onPicture, sequel };
+  const pictures = { pictures: playback, title: "With your answer: picture", onPicture, sequel };
   stage.showPlayback(pictures, 0, !stillness.matches);
   stage.node.scrollIntoView({ block: "nearest" });
 }

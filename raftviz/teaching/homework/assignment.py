@@ -58,11 +58,14 @@ FORMER_VERSION = "# former version: "
 RUNS_CODE = "runs the student's code"
 """Why a web page cannot offer an exercise."""
 
-PAGE_RULES = "Only questions give points. Your first answer counts. “Play” does a task for you."
+PAGE_RULES = (
+    "You only earn points for questions, and only your first answer counts. If a step has a task, “Play” does "
+    "it for you."
+)
 
-ONE_FILE_RULE = "Give all your answers on one device, so they end up in one file."
+ONE_FILE_RULE = "Answer everything on the same device, so all your answers end up in one file."
 
-PAGE_FILE_RULE = f"{ONE_FILE_RULE} A browser and the raftviz window do not share answers."
+PAGE_FILE_RULE = f"{ONE_FILE_RULE} Answers you give in a browser won't appear in the raftviz app, or the other way around."
 
 PAGE_VARIANTS = 6
 """How many variants of a personal test a web page contains. Handed-in files depend on this number."""
@@ -270,12 +273,12 @@ def window_need_of(lesson: Lesson, steps: Sequence[LessonStep], *, is_whole: boo
     if lesson.is_challenge and is_whole:
         return "is a challenge"
     if lesson.candidates:
-        return "is a search for a hidden bug"
+        return "is a bug hunt"
     if any(
         not isinstance(task, SliderTask) for step in steps for task in step.all(MeasurementTask)
     ):
-        return "has a measurement"
-    return "" if any(step.predictions for step in steps) else "has only tasks"
+        return "includes a measurement"
+    return "" if any(step.predictions for step in steps) else "has tasks but no questions"
 
 
 def read_assignment(data: bytes, *, is_strict: bool = False) -> Assignment:
@@ -286,7 +289,7 @@ def read_assignment(data: bytes, *, is_strict: bool = False) -> Assignment:
     """
     plan = read_plan(data)
     if not plan.has_points:
-        message = "this class plan is no assignment; give a slide points, as in “- 3 points: …”"
+        message = "this class plan isn't an assignment yet; give at least one slide some points, as in “- 3 points: …”"
         raise ScriptError(message, plan.slides[0].line, 1)
     own_id, items, contents = plan.assignment_id, dict[str, AssignmentItem](), []
     lessons: dict[str, list[str]] = {}
@@ -319,17 +322,19 @@ def _checked_item(
     """Return the item of a slide that follows ``items``, and add its text to ``lessons``. Raises ScriptError."""
     item = _item(slide, plan.assignment_id)
     if first := items.get(item.id):
-        message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
+        message = f"“{item.title}” assigns the same work as “{first.title}”; delete one of them"
         raise ScriptError(message, slide.line, 1)
     if plan.is_page and (need := item.window_need):
         message = (
-            f"“{item.title}” {need}, so a web page cannot offer it; remove its points, or delete "
-            "the line “form: page”"
+            f"“{item.title}” {need}, so it can't be assigned on a web page; remove its points or delete the "
+            "“form: page” line"
         )
         raise ScriptError(message, slide.line, 1)
     text = _graded_text(slide)
     if slide.lesson and lessons.setdefault(slide.lesson_name, text) != text:
-        message = f"the file contains two different lessons “{slide.lesson_name}”; rename one"
+        message = (
+            f"this file has two different lessons named “{slide.lesson_name}”; rename one of them"
+        )
         raise ScriptError(message, slide.line, 1)
     return attrs.evolve(
         item,
@@ -368,20 +373,23 @@ def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
         return _lesson_item(slide, item, prefix)
     if is_test_link(slide.activity):
         if (pool := pool_of(slide, assignment_id)) is None:
-            message = f"the questions of “{slide.title}” are not drawn yet; open this file in “Set homework…”, and save it"
+            message = (
+                f"the questions for “{slide.title}” haven't been generated yet; open this file in “Assign "
+                "homework…” and save it"
+            )
             raise ScriptError(message, slide.line, 1)
         return attrs.evolve(item, pool=pool)
     scheme, _, rule = slide.activity.partition(":")
     if scheme and rule not in EXERCISES:
-        message = f"there is no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
+        message = f"there's no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
         raise ScriptError(message, slide.line, 1)
     if scheme:
         return attrs.evolve(item, kind=ItemKind.EXERCISE, rule=rule)
     question = read_question(slide)
     if question is None:
         message = (
-            f"“{slide.title}” has points, but nothing to do; add a question, or link to a lesson, "
-            "an exercise or a test"
+            f"“{slide.title}” is worth points but gives students nothing to do; add a question, or link to a "
+            "lesson, exercise or test"
         )
         raise ScriptError(message, slide.line, 1)
     name = question.id[:100]
@@ -396,17 +404,17 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
     """Complete ``item`` with the lesson or the step to which its slide links. Raises ScriptError."""
     name, _, step = slide.lesson.partition("#")
     if {*name} & {*"/\\.:"}:  # An assignment from a stranger must not read other files.
-        raise ScriptError(f"“{name}” is not the name of a lesson", slide.line, 1)
+        raise ScriptError(f"“{name}” isn't a valid lesson name", slide.line, 1)
     if name == weekly_bug.NAME:
         week = weekly_bug.name_of_week(weekly_bug.today())
-        message = f"this lesson changes each week; name one week, such as “{week}”"
+        message = f"this lesson changes every week; choose a specific week, such as “{week}”"
         raise ScriptError(message, slide.line, 1)
     source = homework_lesson(slide, prefix)
     if source is None:
         known = [summary.name for summary in shipped_summaries() if summary.name != name]
         message = (
-            f"lesson “{name}” not found{did_you_mean(name, known) or '.'} To put a lesson into this file, "
-            "save it with “Set homework…”"
+            f"can't find the lesson “{name}”{did_you_mean(name, known) or '.'} To include a lesson in this "
+            "file, save the file from “Assign homework…”"
         )
         raise ScriptError(message, slide.line, 1)
     item = attrs.evolve(item, id=f"lesson:{slide.lesson}", source=source)
@@ -417,12 +425,12 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
         lesson = text.decode() if slide.directives else text.parse()
     step = lesson.ids.former_steps.get(step, step)
     if step and step not in lesson.ids.steps:
-        message = f"the lesson “{lesson.title}” has no step “{step}”"
+        message = f"the lesson “{lesson.title}” doesn't have a step called “{step}”"
         raise ScriptError(message + did_you_mean(step, lesson.ids.steps), slide.line, 1)
     whole = ItemKind.CHALLENGE if lesson.is_challenge else ItemKind.LESSON
     item = attrs.evolve(item, kind=ItemKind.STEP if step else whole, step=step)
     if not any(lesson.steps[at].has_work for at in item.steps_of(lesson)):
-        message = f"“{slide.title}” has no question and no task, so it cannot give points"
+        message = f"“{slide.title}” has no questions or tasks, so it can't be worth points"
         raise ScriptError(message, slide.line, 1)
     return item
 

@@ -29,7 +29,9 @@ def check_with_homework(
     # An error in a line of the assignment can name the correct answer.
     if any(fault.line for fault in faults) and is_assignment_page(str(source)):
         advice = f"check the teacher's file, which ends in {ENDING}"
-        return [LessonFault(0, f"this page for students has errors. To see them, {advice}")]
+        return [
+            LessonFault(0, f"this is the students' page, and it has errors. To see them, {advice}")
+        ]
     return faults
 
 
@@ -42,7 +44,7 @@ def _all_faults(source: LessonSource, lessons: set[str], runs: int) -> list[Less
     except ScriptError as error:
         return [LessonFault(error.line, error.message)]
     except OSError as error:
-        return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
+        return [LessonFault(0, f"can't read the file: {error.strerror or error}")]
 
 
 def homework_warnings(path: Path) -> Iterator[LessonFault]:
@@ -51,8 +53,8 @@ def homework_warnings(path: Path) -> Iterator[LessonFault]:
         lacks_lesson = slide.lesson and not (slide.directives or number_of_test(slide.lesson_name))
         if slide.points and (lacks_lesson or (is_test_link(slide.activity) and not slide.pool)):
             message = (
-                f"“{slide.title}” has the questions of an earlier release; to get the current ones, open the "
-                "file in “Set homework…”, and save it with another title in another file"
+                f"“{slide.title}” uses questions from an earlier version of raftviz. To get the current ones, "
+                "open the file in “Assign homework…” and save it as a new file with a new title"
             )
             yield LessonFault(slide.line, message)
 

@@ -55,7 +55,7 @@ def save_authors(path: Path, assignment_id: str, authors: Sequence[Author]) -> N
     moved = {}
     for author in authors:
         if not (author.name and author.student_id):
-            raise ScriptError(f"{author.typed_name} needs both a name and an id")
+            raise ScriptError(f"{author.typed_name} needs both a name and an ID")
         typed = author.typed_name, author.typed_id
         before = stored.get(typed, Author(*typed, *typed))
         if author != before:
@@ -77,16 +77,14 @@ def _read(path: Path, assignment_id: str) -> _Content:
     except FileNotFoundError:
         return _Content(_FORMAT, _VERSION, assignment_id, ())
     except OSError as error:
-        raise ScriptError(f"{path} cannot be read: {error.strerror or error}") from error
+        raise ScriptError(f"can't read {path}: {error.strerror or error}") from error
     except (ValueError, RecursionError) as error:
         cause = str(error).rstrip(".")
-        advice = "Correct the file, or move it away to grade without your changes"
-        raise ScriptError(
-            f"the changed points in {path} cannot be read: {cause}. {advice}"
-        ) from error
+        advice = "Fix the file, or move it to another folder to grade without your changes"
+        raise ScriptError(f"can't read your point changes in {path}: {cause}. {advice}") from error
     if (content.changes or content.authors) and content.assignment != assignment_id:
         raise ScriptError(
-            f"{path} has the changed points of another assignment. Move the file away"
+            f"{path} holds point changes for a different assignment. Move it to another folder"
         )
     return content
 
@@ -143,9 +141,9 @@ def _is_in_cell(change: PointChange, row: GradeRow, item_id: str) -> bool:
 
 
 def _parse(data: bytes) -> _Content:
-    values = json.loads(decode_text(data, kind="list of changed points"))
+    values = json.loads(decode_text(data, kind="list of point changes"))
     if not isinstance(values, dict) or values.get("format") != _FORMAT:
-        raise ValueError("raftviz has not written this file")
+        raise ValueError("this file wasn't created by raftviz")
     if isinstance(version := values.get("version"), int) and version > _VERSION:
         raise ValueError("the file needs a newer version of raftviz")
     return msgspec.convert(values, _Content)
@@ -162,9 +160,9 @@ def _write(
     content = _Content(_FORMAT, _VERSION, assignment_id, tuple(changes), authors)
     text = json.dumps(msgspec.to_builtins(content), ensure_ascii=False, indent=2)
     if len(data := f"{text}\n".encode(errors="replace")) > MAX_SIZE:
-        raise ScriptError(f"{path} would be too large. Write a shorter remark")
+        raise ScriptError(f"{path} would be too large. Try a shorter remark")
     try:
         write_atomically(path, data)
     except OSError as error:
-        raise ScriptError(f"{path} cannot be saved: {error.strerror or error}") from error
+        raise ScriptError(f"can't save {path}: {error.strerror or error}") from error
     return content.changes

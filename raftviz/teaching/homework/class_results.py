@@ -198,10 +198,14 @@ class ClassResults:
                 if not is_superseded(student, self._assignment.items.index(item), change):
                     student.changes[item.id] = change
             else:
-                reason = "no row has this student" if item else "the assignment lacks this item"
+                reason = (
+                    "that student isn't in the table"
+                    if item
+                    else "that item isn't in the assignment"
+                )
                 words = (
-                    f"your change for {change.name} ({change.student_id}) in "
-                    f"“{item.title if item else change.item_id}” is not used, because {reason}"
+                    f"your change to “{item.title if item else change.item_id}” for {change.name} "
+                    f"({change.student_id}) was ignored because {reason}"
                 )
                 problems.append(problem("", ProblemCause.CHANGED_POINTS, words, is_graded=True))
         for at, item in enumerate(self._assignment.items):
@@ -211,8 +215,8 @@ class ClassResults:
                 ) and point_change.possible != item.points:
                     points = point_change.points_of(item.points, student.scores(at))
                     words = (
-                        f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points in "
-                        f"“{item.title}”. This now counts as {points:g} of {item.points:g}"
+                        f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points "
+                        f"for “{item.title}”. That now counts as {points:g} of {item.points:g}"
                     )
                     problems.append(student.problem(ProblemCause.CHANGED_POINTS, words))
         return problems
@@ -239,8 +243,8 @@ class ClassResults:
                         names.setdefault(reason, []).append(student.label)
             for reason, labels in names.items():
                 words = (
-                    f"“{item.title}” {reason} You can set the points yourself, drop the item, "
-                    f"or ask these students to hand in again: {', '.join(labels)}"
+                    f"“{item.title}” {reason} You can enter the points yourself, remove the item, or ask these "
+                    f"students to hand in their work again: {', '.join(labels)}"
                 )
                 yield FileProblem(
                     "", ProblemCause.CHANGED_ITEM, without_control_characters(words), is_graded=True
@@ -255,13 +259,11 @@ class ClassResults:
             if file.submission
         }
         has_test = any(item.is_personal_test for item in self._assignment.items)
-        exception = ", except for tests and rounds" if has_test else ""
+        exception = ", apart from tests and practice rounds" if has_test else ""
         for ids in identical_groups(self._assignment, works):
             for id_ in ids:
                 others = ", ".join(by_id[other].label for other in ids if other != id_)
-                words = (
-                    f"the work of {by_id[id_].label} is identical to that of {others}{exception}"
-                )
+                words = f"{by_id[id_].label} handed in exactly the same work as {others}{exception}"
                 yield by_id[id_].problem(ProblemCause.IDENTICAL, words)
 
     def _with_checks(self, file: GradedFile) -> GradedFile:
@@ -270,16 +272,14 @@ class ClassResults:
             if item.id not in file.codes or not (result := self._checks.get(file.codes[item.id])):
                 continue
             if result.verdict == NOT_CHECKED:
-                words = (
-                    f"in “{item.title}”, the code was not checked: {result.message}. Grade again"
-                )
+                words = f"the code for “{item.title}” wasn't checked: {result.message}. Try grading again"
                 notes.append(problem(file.file, ProblemCause.UNCHECKED_CODE, words, is_graded=True))
                 continue
             passes[item.id] = result.verdict == SURVIVED
             if not passes[
                 item.id
             ]:  # Students hand in only code that has passed on their computers.
-                words = f"in “{item.title}”, the code fails: {result.message.rstrip('.')}"
+                words = f"the code for “{item.title}” failed: {result.message.rstrip('.')}"
                 notes.append(problem(file.file, ProblemCause.FAILED_CODE, words, is_graded=True))
         return attrs.evolve(file, score=with_checked_code(file.score, passes), notes=tuple(notes))
 
@@ -349,12 +349,15 @@ def _grouped_ids(roster: Roster, typed_ids: Sequence[str]) -> str:
     for student in roster.students:
         if student.id not in typed_ids and ungrouped(student.id) in typed_ids:
             return (
-                f"{roster.name} has ids like {student.id}, which the student typed as {ungrouped(student.id)}. "
-                "If a spreadsheet added the separators, export the roster again, and use the file unchanged"
+                f"{roster.name} has IDs like {student.id}, but the student typed {ungrouped(student.id)}. If a "
+                "spreadsheet added the separators, export the roster again and use it without editing it"
             )
     return ""
 
 
 def _ignored_rows(roster: Roster) -> str:
     rows = "; ".join(roster.ignored)
-    return rows and f"these rows of {roster.name} lack a name or an id, and are ignored: {rows}"
+    return (
+        rows
+        and f"these rows in {roster.name} were skipped because they're missing a name or an ID: {rows}"
+    )

@@ -16,9 +16,9 @@ from raftviz.teaching.homework.item_versions import (
 from raftviz.teaching.homework.work_matching import former_versions, version_of
 from raftviz.teaching.lessons.parsing.outline import front_matter_lines
 
-_STAY_VALID = "Students keep their work, and their files can be graded with this version."
-_EMPTY = "this item stays empty until you set its points."
-_REWORDING = "If the new texts mean the same, choose “Save as rewording”. Then these answers count."
+_STAY_VALID = "Students keep their work, and you can still grade their files with this version."
+_EMPTY = "this item won't have a score until you enter one."
+_REWORDING = "If the new wording means the same thing, choose “Save as rewording” so those answers still count."
 
 
 @attrs.frozen
@@ -40,7 +40,8 @@ def correction_of(old_data: bytes, new_data: bytes) -> Correction:
         return Correction((), new_data)
     if old.id != new.id:
         words = (
-            f"This replaces another assignment, “{old.title}”. Its files can then not be graded."
+            f"This will replace a different assignment, “{old.title}”. You won't be able to grade the files "
+            "handed in for it."
         )
         return Correction((words,), new_data)
     versions = {
@@ -53,7 +54,7 @@ def correction_of(old_data: bytes, new_data: bytes) -> Correction:
         return Correction((), data)
     sentences = [*_sentences(old, new)]
     if confirmed == former:
-        return Correction((_STAY_VALID, *(sentences or ["No points change."])), data)
+        return Correction((_STAY_VALID, *(sentences or ["No one's points will change."])), data)
     sentences += _rewording_sentences(former, confirmed)
     return Correction(
         (_STAY_VALID, *sentences, _REWORDING), data, _with_versions(new_data, confirmed)
@@ -91,53 +92,63 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
         name = f"“{item.title}”"
         earlier = before.earlier(version, after)
         if earlier is None or (was := dropped.pop(earlier.id, None)) is None:
-            yield f"{name} is added. For students who do not hand in again, {_EMPTY}"
+            yield f"{name} is new. Unless a student hands in the homework again, {_EMPTY}"
             continue
         if was.points != item.points:
-            yield f"{name} gives {points_text(item.points)} instead of {was.points}."
+            yield f"{name} is now worth {points_text(item.points)} instead of {was.points}."
         if (change := ItemChange.of(earlier, version)) is None:
-            yield f"{name} has other steps or actions. For students who have worked on it, {_EMPTY}"
+            yield f"{name} now has different steps or actions. If a student has already worked on it, {_EMPTY}"
             continue
         found = [words for change in change.questions for words in _question_sentences(change)]
         if not found and was.text_hash != item.text_hash:
-            found = ["The wording or the order has changed. All answers keep their points."]
+            found = ["The wording or order has changed, but every answer keeps its points."]
         if found:
             yield f"{name}: {' '.join(found)}"
-    yield from (f"“{item.title}” is dropped, and gives no points." for item in dropped.values())
+    yield from (
+        f"“{item.title}” has been removed and no longer counts." for item in dropped.values()
+    )
 
 
 def _form_sentences(old: Assignment, new: Assignment) -> Iterator[str]:
     if old.is_page != new.is_page:
-        tasks = "give no points" if new.is_page else "give points"
-        where = "also in a browser" if new.is_page else "only in raftviz"
-        yield f"From now on, tasks {tasks}, and students can answer {where}. Files from the former version are graded as before."
+        tasks = "don't earn points" if new.is_page else "earn points"
+        where = "can also answer in a browser" if new.is_page else "can only answer in raftviz"
+        yield f"From now on, tasks {tasks}, and students {where}. Files from the previous version are graded as before."
         if any(item.is_personal_test for item in new.items):
-            yield "Students who open this version get other tests and rounds, and must answer them again."
+            yield (
+                "Students who open this version will get different tests and practice rounds, so they'll have "
+                "to redo them."
+            )
     elif new.is_page and old.fingerprint != new.fingerprint:
-        yield "Files from the former web page count, too. The new page asks a question again if its text or its choices have changed."
+        yield (
+            "Files from the old web page still count. If a question's text or choices have changed, the new "
+            "page asks it again."
+        )
 
 
 def _question_sentences(change: QuestionChange) -> Iterator[str]:
     right = "".join(choice.text for choice in change.new.choices if choice.is_marked)
     if change.is_replaced:
-        cause = "The question and its key have both changed"
+        cause = "Both the question and its correct answer have changed"
         if change.lacked_key:
             cause = (
-                f"Students could not choose “{right}”" if right else "The question has a new answer"
+                f"“{right}” wasn't one of the students' choices"
+                if right
+                else "The question has a new answer"
             )
-        yield f"{cause}. For students who have answered, {_EMPTY}"
+        yield f"{cause}. If a student has already answered, {_EMPTY}"
         return
     if change.has_other_key:
-        key = f"The correct answer is now “{right}”" if right else "The key has changed"
-        yield f"{key}. First answers are graded with this key."
+        key = f"The correct answer is now “{right}”" if right else "The correct answer has changed"
+        yield f"{key}. Each student's first answer will be graded against it."
     elif change.old.text != change.new.text:
         yield (
-            f"Answers to “{change.old.text}” count for the new wording. If it is another question, "
-            "remove the item and write a new question."
+            f"Answers to “{change.old.text}” still count with the new wording. If it's really a different "
+            "question, remove the item and write a new one."
         )
     for at, choice in enumerate(change.old.choices):
         if at not in change.places:
-            yield f"For students who chose “{choice.text}”, {_EMPTY}"
+            yield f"If a student chose “{choice.text}”, {_EMPTY}"
 
 
 def _rewritten_choices(change: QuestionChange) -> dict[str, str]:

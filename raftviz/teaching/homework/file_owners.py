@@ -80,7 +80,7 @@ def students_with_files(
         new = StudentRecord(file.student_id, file.name, is_undecided=claim.is_undecided)
         student = students.setdefault(claim.key, new)
         if claim.doubt:
-            words = f"{claim.doubt}. The file counts only for {student.label}"
+            words = f"{claim.doubt}. It only counts for {student.label}"
             note = problem(file.file, claim.cause, words, is_graded=True)
             file = attrs.evolve(file, notes=(*file.notes, note))
         student.files.append(file)
@@ -94,11 +94,11 @@ def students_with_files(
 def _refusal(claim: Claim) -> FileProblem:
     file = claim.file
     words = (
-        f"this file names {file.name} ({file.student_id}), but {claim.conflict}. Its points "
-        f"({points_text(file)}) do not count"
+        f"this file says it's from {file.name} ({file.student_id}), but {claim.conflict}. Its points "
+        f"({points_text(file)}) don't count"
     )
     if not claim.is_undecided:
-        words += ". Ask for a corrected file, or set the points yourself"
+        words += ". Ask for a corrected file, or enter the points yourself"
     return problem(file.file, ProblemCause.OTHER_ID, words)
 
 
@@ -107,7 +107,7 @@ def _with_uploader(file_problem: FileProblem, index: RosterIndex) -> FileProblem
     uploader = index.uploader(upload)
     if not (name := uploader.name if uploader else upload.name):
         return file_problem
-    remark = ", who is not in the roster" if index.is_outsider(upload) else ""
+    remark = ", who isn't on the roster" if index.is_outsider(upload) else ""
     sentence = f"uploaded by {name}{remark}: {file_problem.sentence}"
     return attrs.evolve(file_problem, sentence=sentence, student_id=uploader.id if uploader else "")
 
@@ -137,21 +137,23 @@ def _claim(file: GradedFile, author: Author, index: RosterIndex) -> Claim:
     if by_id and not is_similar_name(by_id.name, file.name):
         claim.listed_name = by_id.name
     if by_id and by_id is not owner:
-        claim.conflict = f"this id belongs to {by_id.name}"
+        claim.conflict = f"that ID belongs to {by_id.name}"
     elif owner is None and index.has_row(file.student_id):
-        claim.conflict = "Moodle uses this number for another participant"
+        claim.conflict = "Moodle uses that number for another participant"
     elif owner and by_name and by_name is not owner:
-        claim.conflict = f"this name belongs to the student {by_name.id}, not to {owner.name}"
+        claim.conflict = f"that name belongs to student {by_name.id}, not to {owner.name}"
     elif owner and not by_id and not share_a_word(owner.name, file.name):
-        claim.conflict = "the roster has neither this name nor this id for the uploader"
+        claim.conflict = "the roster lists a different name and ID for the person who uploaded it"
     elif claim.listed_name and not uploader and is_other_name(claim.listed_name, file.name):
-        claim.conflict = f"this id belongs to {claim.listed_name}"
+        claim.conflict = f"that ID belongs to {claim.listed_name}"
     elif owner:
         _compare_with_owner(claim, owner, has_id=by_id is not None)
         claim.is_certain |= index.with_number(upload) is owner
     if upload.name and not uploader and not upload.resembles(file.name):
         claim.is_certain, claim.cause = False, ProblemCause.OTHER_NAME
-        claim.doubt = f"“{upload.name}”, a group or another person, has uploaded this file"
+        claim.doubt = (
+            f"this file was uploaded by “{upload.name}”, which may be a group or another person"
+        )
     return claim
 
 
@@ -160,10 +162,10 @@ def _compare_with_owner(claim: Claim, owner: RosterStudent, *, has_id: bool) -> 
     claim.is_certain = has_id and has_name
     # Some rosters have only email addresses. Then no typed id can be compared.
     if owner.number and not has_id:
-        claim.doubt = f"the id {claim.file.student_id} in this file is not in the roster"
+        claim.doubt = f"this file has the ID {claim.file.student_id}, which isn't on the roster"
         claim.cause = ProblemCause.UNKNOWN_ID
     elif not has_name:
-        claim.doubt = f"the name in this file is {claim.file.name}"
+        claim.doubt = f"this file has the name {claim.file.name} in it"
 
 
 def _refuse_rivals(claims: Sequence[Claim]) -> None:
@@ -174,7 +176,9 @@ def _refuse_rivals(claims: Sequence[Claim]) -> None:
         authors[claim.key].add((name.casefold(), id_key(claim.file.student_id)))
     for claim in claims:
         if not claim.is_certain and len(authors[claim.key]) > 1:
-            claim.conflict = "a file with another uploader, name or id claims the same student"
+            claim.conflict = (
+                "another file for the same student has a different uploader, name or ID"
+            )
 
 
 def _separate_names(claims: Sequence[Claim]) -> None:
@@ -203,4 +207,6 @@ def _refuse_shared_ids(claims: Sequence[Claim]) -> None:
             students[id_key(claim.file.student_id), claim.separate_name].add(student)
     for claim in claims:
         if len(students[id_key(claim.file.student_id), claim.separate_name]) > 1:
-            claim.conflict = "another student has used this id, and no roster shows whose id it is"
+            claim.conflict = (
+                "another student used the same ID, and there's no roster entry to show whose it is"
+            )

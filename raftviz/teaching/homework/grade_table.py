@@ -69,8 +69,8 @@ def student_count(book: Gradebook, form: TableForm) -> int:
 def empty_total_reason(row: GradeRow) -> str:
     """Return why a student has no total."""
     if row.is_undecided:
-        return f"someone with another name also used the id {row.student_id}"
-    return "an item has no points yet" if row.file else "no file was graded"
+        return f"someone with a different name also used the ID {row.student_id}"
+    return "an item doesn't have a score yet" if row.file else "no file was graded"
 
 
 def import_hint(book: Gradebook, form: TableForm) -> str:
@@ -79,26 +79,35 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
         return ""
     if form in _FOR_MOODLE and _lacks_moodle_ids(book):
         return (
-            "Moodle cannot import this table, because the roster has no ID numbers, email addresses or "
-            "usernames. Use Moodle's export of the grades as the roster, or save the table for a spreadsheet."
+            "Moodle can't import this table because the roster has no ID numbers, email addresses or "
+            "usernames. Use Moodle's grade export as the roster, or save the table for a spreadsheet instead."
         )
     if book.roster is None:
-        hint = (
-            "The ids are as the students typed them. Add a roster to check them before the import."
-        )
+        hint = "The IDs appear just as the students typed them. Add a roster to check them before you import the table."
     elif form in _FOR_MOODLE:
-        hint = f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
+        hint = (
+            "In Moodle, import this CSV file into the gradebook, and set both “Map from” and “Map to” to "
+            f"“{_moodle_column(book)[0]}”."
+        )
     else:
-        hint = f"Canvas puts the points into the assignment “{_canvas_title(book)}”, or asks which assignment you mean."
+        hint = f"Canvas will add the points to the assignment “{_canvas_title(book)}” or ask which assignment you mean."
     if form is TableForm.CANVAS:
-        hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
+        hint += (
+            f" Canvas doesn't scale points, so make the assignment worth {book.possible:g} there."
+        )
     else:
-        hint += f" Moodle does not scale points, so set the assignment's maximum grade to {book.possible:g}."
+        hint += f" Moodle doesn't scale points, so set the assignment's maximum grade to {book.possible:g}."
     if _has_feedback(book, form):
-        hint += " If you map the column “Feedback” to the assignment's feedback, your remarks replace the feedback of these students."
+        hint += (
+            " If you map the “Feedback” column to the assignment's feedback, your remarks will replace any "
+            "feedback these students already have."
+        )
     elif any(map(_has_remark, book.rows)):
         other = "“Moodle, only students with remarks” (moodle-feedback)"
-        hint += f" Your remarks are not in this table. The table for {other if form in _FOR_MOODLE else 'a spreadsheet'} has them."
+        hint += (
+            " This table doesn't include your remarks. To get them, save the table for "
+            f"{other if form in _FOR_MOODLE else 'a spreadsheet'}."
+        )
     return hint
 
 
@@ -139,14 +148,14 @@ def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, Rost
     for row in filter(_has_remark, book.rows) if form is TableForm.MOODLE_FEEDBACK else book.rows:
         student, reason = listed.get(row.student_id, RosterStudent(row.name, row.student_id)), ""
         if form is not TableForm.SPREADSHEET and row.is_unknown:
-            reason = f"the id {row.student_id} is not in the roster"
+            reason = f"the ID {row.student_id} isn't on the roster"
         elif form in _FOR_MOODLE and getattr(student, field) in ("", "0"):
             # Moodle would give these points to the student in the previous row.
-            reason = f"the student has no “{title}”"
+            reason = f"this student's “{title}” is missing"
         elif form is not TableForm.SPREADSHEET and row.final_total is None:
             reason = empty_total_reason(row)
         elif form is TableForm.CANVAS and "Points Possible" in row.name:
-            reason = "Canvas would read this row as the possible points"
+            reason = "Canvas would mistake this row for its “Points Possible” row"
         yield row, student, reason
 
 

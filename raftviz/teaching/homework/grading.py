@@ -49,11 +49,11 @@ _WAIT_S = 0.01
 
 _COUNTED_AT_ONCE = 100
 
-_SET_POINTS = "This item stays empty until you set its points"
+_SET_POINTS = "This item won't have a score until you enter one"
 
 _EARLIER_NAME = (
-    "the browser or window that saved this file had also answered questions of this homework under another "
-    "name or id. This happens if students share a device, or correct their name or id"
+    "the browser or app that saved this file was also used for this homework under a different name or ID. "
+    "That happens when students share a device or correct their name or ID"
 )
 
 
@@ -160,7 +160,7 @@ def _in_workers(
         yield from TaskDispatcher(pool, partial(_work, assignment.data), tasks, _WAIT_S).results()
         is_finished = True
     except WorkerPoolError as error:
-        raise GradingError(f"the files cannot be graded: {error}") from error
+        raise GradingError(f"couldn't grade the files: {error}") from error
     finally:
         if not is_finished:
             pool.close(wait=False)
@@ -207,13 +207,15 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
             name, ProblemCause.DAMAGED if is_homework else ProblemCause.OTHER_FILE, str(error)
         )
     if submission.assignment_id != assignment.id:
-        words = f"{_who(submission)} handed in another assignment: “{submission.assignment_title}”"
+        words = (
+            f"{_who(submission)} handed in a different assignment: “{submission.assignment_title}”"
+        )
         return problem(name, ProblemCause.OTHER_ASSIGNMENT, words)
     try:
         result = score(assignment, submission, known)
     except Exception as error:  # noqa: BLE001 - one student's file must not stop the grading of the others
         _check_lessons(assignment, submission.student_id)
-        words = f"the work of {_who(submission)} cannot be replayed: {error!r}"
+        words = f"couldn't replay the work from {_who(submission)}: {error!r}"
         return problem(name, ProblemCause.REPLAY, words)
     notes = [
         problem(
@@ -233,7 +235,7 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
     if submission.has_other_name:
         notes.append(problem(name, ProblemCause.EARLIER_NAME, _EARLIER_NAME, is_graded=True))
     if _is_renamed(name, submission):
-        words = f"the file was renamed. It contains the homework of {_who(submission)}"
+        words = f"this file was renamed, but the homework in it is from {_who(submission)}"
         notes.append(problem(name, ProblemCause.RENAMED, words, is_graded=True))
     codes = codes_of(assignment, submission)
     return GradedFile(
@@ -250,8 +252,8 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
 
 def _left_out_text(title: str, count: int) -> str:
     return (
-        f"in “{title}”, the file omits wrong answers or shown solutions from the student's computer "
-        f"({count}). They were reset, or were given without a name"
+        f"for “{title}”, the student's computer had wrong answers or viewed solutions ({count}) that aren't in "
+        "this file. They were either reset or saved without a name"
     )
 
 
@@ -262,7 +264,9 @@ def _check_lessons(assignment: Assignment, student_id: str) -> None:
             if not item.rule:
                 item.lesson_for(student_id)
         except (LessonNotFoundError, ScriptError) as error:
-            raise GradingError(f"“{item.title}” in the assignment has an error: {error}") from error
+            raise GradingError(
+                f"there's an error in the assignment's item “{item.title}”: {error}"
+            ) from error
 
 
 def _who(submission: Submission) -> str:

@@ -89,9 +89,9 @@ class WrittenQuestion:
     def directive(self) -> Directive:
         """Return the directive ``{predict}``. Raises ScriptError if the question is incomplete."""
         if not one_line(self.text):
-            raise ScriptError("write the question")
+            raise ScriptError("enter a question")
         if len(self.answers) < 2:
-            raise ScriptError("write at least two answers")
+            raise ScriptError("enter at least two answers")
         if not any(answer.is_correct for answer in self.answers):
             raise ScriptError("mark the correct answer")
         options = tuple(map(_option_of, self.answers))
@@ -145,8 +145,8 @@ def question_lesson(slide: Slide) -> str:
         if start and asked and run.questions.correct_answer(asked).value == prediction.correct:
             return text
     raise question.error(
-        "students' raftviz cannot repeat the run of this question; choose a moment of a short "
-        "simulated run, not of a recording or a bug hunt"
+        "raftviz won't be able to replay this question's run for students; choose a moment from a short "
+        "simulation, not from a recording or a bug hunt"
     )
 
 
@@ -179,7 +179,9 @@ def _decision_lesson(
             break
         if found.flight.id == flight.id:
             return text
-    raise directive.error("homework cannot replay the run up to this decision")
+    raise directive.error(
+        "the run can't be replayed up to this decision, so it won't work as homework"
+    )
 
 
 def _lesson(slide: Slide, start: str, blocks: str) -> str:

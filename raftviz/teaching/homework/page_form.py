@@ -78,7 +78,9 @@ def _solved(item: AssignmentItem, text: LessonText) -> PageLesson:
     answered = [part for part in walk(run, range(steps.stop)) if part.answer]
     if not run.current.is_done:
         title = run.current.step.title
-        message = f"“{item.title}”: a web page needs a solution that finishes the step “{title}”"
+        message = (
+            f"to put “{item.title}” on a web page, add a solution that finishes the step “{title}”"
+        )
         raise ScriptError(message, item.line, 1)
     changes = run.current.log.changes
     places = (place for place, change in enumerate(changes) if change.kind == "answer")

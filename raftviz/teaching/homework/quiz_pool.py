@@ -57,7 +57,7 @@ def pool_of(slide: Slide, assignment_id: str) -> QuizPool | None:
         return None
     lines = tuple(slide.pool.text.split())
     if not 0 < len(lines) <= _LARGEST_POOL:
-        raise slide.pool.error(f"a pool must have 1 to {_LARGEST_POOL} tests")
+        raise slide.pool.error(f"a pool needs between 1 and {_LARGEST_POOL} tests")
     return QuizPool(numbers_in_pool(numbers, assignment_id)[: len(lines)], lines)
 
 
@@ -77,4 +77,6 @@ def _unpacked(line: str) -> str:
     """Return the test in a line. It never takes more memory than a lesson. Raises LessonNotFoundError."""
     with suppress(ValueError):
         return unpack_base64(line, MAX_SIZE).decode()
-    raise LessonNotFoundError("a test in the assignment is damaged; get the file again")
+    raise LessonNotFoundError(
+        "one of the tests in this assignment is damaged; get a new copy of the file"
+    )

@@ -133,14 +133,13 @@ def read_roster(path: Path) -> Roster:
     data = _start_of(path, MAX_SIZE + 1)
     if data.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         raise ScriptError(
-            "raftviz reads a roster only as CSV. Export it from your course as CSV or plain text, "
-            "or save it in your spreadsheet as “CSV UTF-8”"
+            "the roster has to be a CSV file. Export it from your course site as CSV or plain text, or save "
+            "your spreadsheet as “CSV UTF-8”"
         )
     text = decode_text(data, kind="roster", advice="In a spreadsheet, choose “CSV UTF-8”")
     if (header := _header(text)) is None:
         raise ScriptError(
-            "no row has the titles of the columns. Call the column with the ids “ID number”, and the "
-            "column with the names “Full name”"
+            "can't find a row of column headings. Use the heading “ID number” for the IDs and “Full name” for the names"
         )
     separator, header_line, columns = header
     is_canvas = {"id", "section"} <= columns.keys() and "sis login id" in text.casefold()
@@ -151,16 +150,18 @@ def read_roster(path: Path) -> Roster:
         if line <= header_line or _columns(row) == columns or _is_no_student(cells):
             continue
         if any("\n" in row[at].strip() for at in columns.values() if at < len(row)):
-            message = "a cell has several lines. Look for a missing quotation mark above this line"
+            message = (
+                "a cell runs over several lines. Check for a missing quotation mark above this line"
+            )
             raise ScriptError(message, line, 1)
         student = _student(cells, line, is_canvas=is_canvas)
         if not (student.id and student.name):
             ignored.append(student.name or student.id or f"line {line}")
         elif (other := students.setdefault(id_key(student.id), student)).name != student.name:
-            message = f"{other.name} and {student.name} have the same id {student.id}. Correct one of them"
+            message = f"{other.name} and {student.name} both have the ID {student.id}. Correct one of them"
             raise ScriptError(message, line, 1)
     if not students:
-        raise ScriptError("no student in this table has both a name and an id")
+        raise ScriptError("none of the students in this table has both a name and an ID")
     is_moodle = "id" not in columns or any(student.upload_id for student in students.values())
     platform = TableForm.MOODLE if is_moodle else TableForm.SPREADSHEET
     return Roster(
@@ -186,7 +187,7 @@ def _start_of(path: Path, size: int) -> bytes:
     try:
         return read_start(path, size)
     except OSError as error:
-        raise ScriptError(f"the file cannot be read: {error.strerror or error}") from error
+        raise ScriptError(f"can't read the file: {error.strerror or error}") from error
 
 
 def _header(text: str) -> tuple[str, int, dict[str, int]] | None:
@@ -211,7 +212,7 @@ def _rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
         for row in reader:
             yield reader.line_num, row
     except csv.Error as error:
-        raise ScriptError(f"this is not valid CSV: {error}", reader.line_num, 1) from error
+        raise ScriptError(f"this isn't valid CSV: {error}", reader.line_num, 1) from error
 
 
 def _columns(row: Sequence[str]) -> dict[str, int]:
@@ -273,7 +274,10 @@ def _student(cells: Mapping[str, str], line: int, *, is_canvas: bool) -> RosterS
 
 def _id(cell: str, line: int) -> str:
     if _ROUNDED.fullmatch(cell):
-        message = f"a spreadsheet has rounded the id {cell}. Export the roster again, and use the file unchanged"
+        message = (
+            f"a spreadsheet rounded one of the IDs to {cell}. Export the roster again and use it without "
+            "editing it"
+        )
         raise ScriptError(message, line, 1)
     number = re.sub(r"^(\d[\d., ]*)[.,]00?$", r"\1", normal_id(cell))
     # Only a spreadsheet puts commas into an id. Dots and spaces can be part of it.

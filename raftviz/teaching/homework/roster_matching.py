@@ -176,14 +176,14 @@ def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster
             for student in roster.students
         )
         return attrs.evolve(roster, students=tuple(students)), (
-            f"the ids in {roster.name} lack the leading zeros that the students have typed, so raftviz "
-            "has added them. A spreadsheet removes these zeros when it saves a roster"
+            f"the IDs in {roster.name} were missing the leading zeros your students typed, so raftviz added "
+            "them. Spreadsheets drop these zeros when they save a roster"
         )
     if not short or exact > padded:
         return roster, ""
     return roster, (
-        f"some ids in {roster.name} are shorter than the others, such as {short[0]}. If a spreadsheet has "
-        "removed leading zeros, export the roster again, and use the file unchanged"
+        f"some IDs in {roster.name}, such as {short[0]}, are shorter than the rest. If a spreadsheet dropped "
+        "their leading zeros, export the roster again and use it without editing it"
     )
 
 

@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 
 _CACHED_ITEMS = 32
 
-WRONG_IN_TEST = "a wrong answer (each student has other answers)"
+WRONG_IN_TEST = "a wrong answer (the choices differ for each student)"
 
 
 def score(
@@ -58,11 +58,11 @@ def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerW
         # The fingerprint covers each word of a copied lesson. Its edition also depends on spaces.
         is_copy = item.is_embedded and item.kind is not ItemKind.QUESTION
         if not is_copy and seen.edition != (work.version.edition or item.edition(student_id)):
-            fault = "the student's raftviz has asked other questions"
+            fault = "the student's copy of raftviz asked different questions"
         elif seen.correct_parts not in (None, *(counts := _former_counts(item, result, work))):
             fault = (
-                f"the student's raftviz has counted {seen.correct_parts} correct questions and "
-                f"tasks, but the replay counts {counts[0]}"
+                f"the student's copy of raftviz counted {seen.correct_parts} of the questions and tasks as "
+                f"correct, but the replay counted {counts[0]}"
             )
     return attrs.evolve(result, correct_parts=0, fault=fault, is_checked=False) if fault else result
 
@@ -150,9 +150,9 @@ def _answer_result(
     if item.kind is ItemKind.TEST and question.lesson:
         topic = _lesson_titles().get(question.lesson, question.lesson)
         if first is not None and not is_right:
-            misconception = misconception or f"The student should repeat the lesson “{topic}”."
+            misconception = misconception or f"The student should review the lesson “{topic}”."
         if item.source is None:  # Only the topic of a question is the same for all students.
-            text = f"{item.question_noun.capitalize()} {_number_in(question.id)}, about “{topic}”"
+            text = f"{item.question_noun.capitalize()} {_number_in(question.id)}, on “{topic}”"
             words = WRONG_IN_TEST if words and not is_right else words
     return AnswerResult(question.id, text, words, is_right, misconception)
 

@@ -24,7 +24,7 @@ def second_tries(assignment: Assignment, student: StudentRecord) -> Iterator[Fil
     for at, item in enumerate(assignment.items):
         for answers in differing_answers(assignment, at, student.files):
             words = (
-                f"in “{item.title}”, the files of {student.label} have different first answers. "
+                f"{student.label} handed in files with different first answers for “{item.title}”. "
                 f"{_question_text(student, answers)}"
             )
             yield student.problem(ProblemCause.SECOND_TRY, words)
@@ -57,12 +57,12 @@ def _question_text(student: StudentRecord, answers: _FirstAnswers) -> str:
     places = (
         f"{_answer_text(result)} in {student.file_label(file)}" for result, file in answers.items()
     )
-    return f"“{next(iter(answers)).question}” has {', and '.join(places)}"
+    return f"For “{next(iter(answers)).question}”, the student {' and '.join(places)}"
 
 
 def _answer_text(result: AnswerResult) -> str:
     if result.is_shown:
-        return "a shown solution instead of an answer"
+        return "saw the solution instead of answering"
     if result.answer == WRONG_IN_TEST:
-        return "a wrong answer"
-    return f"the {'correct' if result.is_correct else 'wrong'} answer “{result.answer}”"
+        return "gave a wrong answer"
+    return f"gave the {'correct' if result.is_correct else 'wrong'} answer “{result.answer}”"

@@ -33,19 +33,16 @@ def _question(claim: Claim, claims: Sequence[Claim]) -> str:
     student_id = claim.file.student_id
     if claim.listed_name:
         return (
-            f"{claim.file.name} handed in with the id {student_id}, but the roster gives that id to "
+            f"{claim.file.name} used the ID {student_id}, but the roster says that ID belongs to "
             f"{claim.listed_name}. The file won't count until you say whose it is"
         )
     rivals = (other for other in claims if id_key(other.file.student_id) == id_key(student_id))
     names = sorted({other.separate_name for other in rivals} - {""})
-    return (
-        f"{listed(names)} handed in with the same id, {student_id}. They won't get a total until you "
-        "say whose files these are"
-    )
+    return f"{listed(names)} used the same ID, {student_id}. They won't get a total until you say whose files these are"
 
 
 def _decision(author: Author) -> str:
     return (
-        f"the work of {author.typed_name} ({author.typed_id}) counts for {author.name} "
-        f"({author.student_id}), as you decided"
+        f"you chose to count the work from {author.typed_name} ({author.typed_id}) for {author.name} "
+        f"({author.student_id})"
     )

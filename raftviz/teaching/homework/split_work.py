@@ -63,7 +63,7 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
         if change and (source := _source_of(student, at, change)):
             sources[at] = source.file
         if is_split and (file := _better_file(student.scores(at)[0], student.files[1:], at, given)):
-            best, result = file.score.items[at], "unchecked code"
+            best, result = file.score.items[at], "no score yet (unchecked code)"
             if best.is_checked:
                 result = f"{best.points:g} of {item.points:g}"
                 gain = student.id, item.id, best.points, item.points, BEST_RESULT, student.name
@@ -71,22 +71,22 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
             place = student.file_label(file)
             if differing_answers(assignment, at, (student.files[0], file)):
                 place += OTHER_ANSWERS
-            missing.append(f"“{item.title}” has {result} in {place}")
+            missing.append(f"“{item.title}” gets {result} in {place}")
         elif change:
-            taken.append(f"“{item.title}” has {given:g} of {item.points:g} from another file")
+            taken.append(f"“{item.title}” gets {given:g} of {item.points:g} from another file")
     if not (missing or taken or student.additions):
         return None
     start = (
         _opening(assignment, student)
         if missing or student.additions
-        else "you gave each item its best result"
+        else "you chose to use the best result for each item"
     )
     sentence = without_control_characters(". ".join((start, *missing, *taken)))
     return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken), sources=sources)
 
 
 def _opening(assignment: Assignment, student: StudentRecord) -> str:
-    start = f"the student's {len(student.files)} files cover different work"
+    start = f"this student's work is split across {len(student.files)} files"
     counting = student.file_label(student.files[0])
     if not student.additions:
         return f"{start}, but only {counting} counts"
@@ -94,7 +94,7 @@ def _opening(assignment: Assignment, student: StudentRecord) -> str:
         f"“{assignment.items[at].title}” from {student.file_label(file)}"
         for at, file in student.additions.items()
     )
-    return f"{start}. {counting} counts, plus {', '.join(added)}"
+    return f"{start}. {counting} counts, along with {', '.join(added)}"
 
 
 def is_superseded(student: StudentRecord, at: int, change: PointChange) -> bool:

@@ -58,7 +58,7 @@ class StudentRecord:
     def file_label(self, file: GradedFile) -> str:
         """Return the name of one of the student's files, for messages."""
         name = distinct_names(other.file for other in self.files)[file.file]
-        author = "" if file.name == self.name else f" of {file.name}"
+        author = "" if file.name == self.name else f" from {file.name}"
         return name + author + (" (late)" if upload_of(file.file).is_late else "")
 
     def scores(self, at: int) -> list[ItemScore]:
@@ -87,18 +87,16 @@ def student_problems(student: StudentRecord, *, has_roster: bool) -> Iterator[Fi
     """Yield what the teacher should know about a student."""
     if not student.files:
         if not student.has_refused_upload:
-            yield student.problem(ProblemCause.MISSING, f"no file of {student.label} was graded")
+            yield student.problem(ProblemCause.MISSING, f"no file was graded for {student.label}")
         return
     for file in student.counting_files:
         yield from (attrs.evolve(note, student_id=student.key) for note in file.notes)
     if is_late(student):
         yield student.problem(
-            ProblemCause.LATE, f"the platform marks the work of {student.label} as late"
+            ProblemCause.LATE, f"your course site says the work from {student.label} was late"
         )
     if has_roster and student.listed is None:
-        words = (
-            f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
-        )
+        words = f"{student.label} isn't on the roster, so the tables for Moodle and Canvas leave out this row"
         yield student.problem(ProblemCause.UNKNOWN_ID, words)
 
 
@@ -106,27 +104,26 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
     """Move the file that counts to the front, and return the problems about the choice."""
     if len(student.files) < 2:
         return []
-    reason = "no other has more points"
+    reason = "no other file has more points"
     if choice in (FileChoice.FIRST, FileChoice.LAST):
         if ordered := _in_order(student.files, is_reversed=choice is FileChoice.LAST):
             student.files, source = ordered
-            reason = f"it is the {choice} {source}"
+            reason = f"it's the {choice} one {source}"
         else:
-            reason += f". The files do not show which of them is the {choice}"
+            reason += f". There's no way to tell which file came {choice}"
     best, *others = student.files
     if student.listed is None:
         student.id, student.name = best.student_id, best.name
     names = distinct_names(file.file for file in student.files)
     words = (
-        f"{len(others) + 1} files belong to the student id {student.id}. The file {names[best.file]} "
-        f"of {best.name} counts, because {reason}"
+        f"{len(others) + 1} files have the student ID {student.id}. {names[best.file]} from {best.name} counts "
+        f"because {reason}"
     )
     problems = [] if student.additions else [student.problem(ProblemCause.DUPLICATE, words)]
     for file in (file for file in others if file not in student.additions.values()):
         words = (
-            f"the file {names[file.file]} of {file.name} belongs to the same student id {student.id} as "
-            f"{names[best.file]}, which counts instead. Points: {points_text(file)} in the first, and "
-            f"{points_text(best)} in the second"
+            f"the file {names[file.file]} from {file.name} (score: {points_text(file)}) has the same student "
+            f"ID, {student.id}, as {names[best.file]} (score: {points_text(best)}), which counts instead"
         )
         problems.append(
             attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.key)
@@ -138,7 +135,7 @@ def _in_order(files: list[GradedFile], *, is_reversed: bool) -> tuple[list[Grade
     """Sort files by time, and say what shows the time. Copying a file can change the date on the disk."""
     sources = {
         "that was uploaded": [upload_of(file.file).order for file in files],
-        "by the clock of the student's computer": [file.handed_in_s for file in files],
+        "according to the clock on the student's computer": [file.handed_in_s for file in files],
     }
     for source, times in sources.items():
         if all(times) and len(set(times)) > 1:

@@ -21,8 +21,8 @@ from raftviz.teaching.lessons.running.answers import answer_words, correct_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 
-_ADDED = "This item was not in the student's version of the assignment."
-_CHANGED = "This item cannot be matched with the version that the student had."
+_ADDED = "This item wasn't in the student's version of the assignment."
+_CHANGED = "This item doesn't match the version the student had."
 
 
 @attrs.frozen

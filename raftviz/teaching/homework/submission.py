@@ -116,7 +116,9 @@ def read_submission(data: bytes) -> Submission:
     if isinstance(version, int) and version > VERSION:
         raise SubmissionError("the file needs a newer version of raftviz")
     if content.pop("checksum", None) != _checksum(content) or version != VERSION:
-        raise SubmissionError("the file was edited after raftviz wrote it: its checksum is wrong")
+        raise SubmissionError(
+            "the file's checksum is wrong, so it was edited after raftviz saved it"
+        )
     try:
         keys = ("assignment", "title", "fingerprint", "name", "student_id")
         assignment, title, fingerprint, name, id_ = (
@@ -126,7 +128,7 @@ def read_submission(data: bytes) -> Submission:
             raise ValueError(fault)  # noqa: TRY301 - reported like all other invalid values
         items = content.get("items")
         if not isinstance(items, dict):
-            raise ValueError("“items” is not an object")  # noqa: TRY004, TRY301
+            raise ValueError("“items” isn't an object")  # noqa: TRY004, TRY301
         evidence = {item: evidence_from_json(stored) for item, stored in items.items()}
         results = _optional(content, "results", dict[str, SeenResult])
         left_out = _optional(content, "left_out", dict[str, int])
@@ -155,7 +157,7 @@ def _optional(content: Mapping[str, object], key: str, kind: type[_T]) -> _T:
     try:
         return msgspec.convert(content.get(key, kind()), kind)
     except msgspec.ValidationError:
-        raise ValueError(f"“{key}” has the wrong form") from None
+        raise ValueError(f"“{key}” has the wrong format") from None
 
 
 def _content(data: bytes) -> dict[str, object]:
@@ -169,11 +171,15 @@ def _content(data: bytes) -> dict[str, object]:
     except (ValueError, RecursionError) as error:
         if is_submission(data):
             is_whole = re.search(rb'"checksum"\s*:\s*"\w*"\s*\}', data[-200:])
-            cause = "was edited: it is not valid JSON" if is_whole else "is cut: its end is missing"
+            cause = (
+                "was edited and is no longer valid JSON"
+                if is_whole
+                else "is incomplete because the end is missing"
+            )
             raise SubmissionError(f"the file {cause}") from error
         content = None
     if not isinstance(content, dict) or content.get("format") != FORMAT:
-        raise SubmissionError("this is not a homework file of raftviz")
+        raise SubmissionError("this isn't a raftviz homework file")
     return content
 
 

@@ -50,7 +50,7 @@ class FoundFile(NamedTuple):
                     return problem(self.name, ProblemCause.OTHER_FILE, words)
                 data += chunk
                 if len(data) > max_size:
-                    words = f"this file has more than {max_size:,} bytes, which is too large for homework"
+                    words = f"this file is too large to be homework (over {max_size:,} bytes)"
                     return problem(self.name, ProblemCause.LIMIT, words)
         except (OSError, ScriptError) as error:
             return _unreadable(self.name, error)
@@ -60,14 +60,12 @@ class FoundFile(NamedTuple):
 def _other_file_text(head: bytes) -> str:
     """If a file with this beginning is clearly no homework, say what it is. Otherwise, return an empty text."""
     if head.startswith(_ZIP_STARTS):
-        return "this is a document or an archive, not homework. If it contains homework, unpack it"
+        return "this is a document or an archive, not a homework file. If there's homework inside, extract it first"
     kind = kind_of_head(head)
     if kind is None or kind not in _MISTAKEN_FILES:
         return ""
-    what = "the page of an assignment" if begins_assignment_page(head) else _MISTAKEN_FILES[kind]
-    return (
-        f"this is {what}, not a student's answers. Ask for the {SUFFIX} file that “Hand in” saves"
-    )
+    what = "the assignment's web page" if begins_assignment_page(head) else _MISTAKEN_FILES[kind]
+    return f"this is {what}, not a student's answers. Ask the student for the {SUFFIX} file they get from “Hand in”"
 
 
 def problem(
@@ -119,7 +117,7 @@ def _files_in(top: str, folder: Path) -> Iterable[tuple[str, Path] | FileProblem
     for parent, folders, files in os.walk(folder, onerror=report):
         folders[:] = sorted(set(folders) - _SYSTEM_NAMES)
         for path in (Path(parent, name) for name in sorted(set(files) - _SYSTEM_NAMES)):
-            words = "this is a link, and raftviz follows no links in folders"
+            words = "this is a link, and raftviz doesn't follow links inside folders"
             is_link = os.path.islink(path)  # noqa: PTH114 - never raises
             name = name_of(path)
             found.append(problem(name, ProblemCause.OTHER_FILE, words) if is_link else (name, path))
@@ -132,7 +130,7 @@ def _contents_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
     try:
         path.stat()
         if not path.is_file():  # Reading a named pipe could take forever.
-            yield problem(name, ProblemCause.OTHER_FILE, "this is not a regular file")
+            yield problem(name, ProblemCause.OTHER_FILE, "this isn't a regular file")
         elif path.suffix.lower() == ".zip":
             yield from _members_of(name, path)
         else:
@@ -157,19 +155,19 @@ def _members_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
 
 
 def _too_many(name: str) -> FileProblem:
-    words = f"this contains more than {MAX_FILES:,} files. Grade a part of them at a time"
+    words = f"there are more than {MAX_FILES:,} files here. Grade them in smaller batches"
     return problem(name, ProblemCause.LIMIT, words)
 
 
 def _unreadable(name: str, error: OSError | ScriptError) -> FileProblem:
     if isinstance(error, OSError):
         return problem(
-            name, ProblemCause.UNREADABLE, f"this cannot be read: {error.strerror or error}"
+            name, ProblemCause.UNREADABLE, f"couldn't read this: {error.strerror or error}"
         )
     if isinstance(error, LimitError):
         words = (
-            f"this archive is too large. It can have {MAX_FILES:,} files with {MAX_UNPACKED:,} bytes, "
-            f"and become {MAX_RATIO} times as large when it is unpacked. Grade a part of it at a time"
+            f"this archive is too large. The limits are {MAX_FILES:,} files, {MAX_UNPACKED:,} bytes, and "
+            f"{MAX_RATIO} times its own size once it's extracted. Grade it in smaller batches"
         )
         return problem(name, ProblemCause.LIMIT, words)
     return problem(name, ProblemCause.UNREADABLE, error.message.replace(name, "this file", 1))

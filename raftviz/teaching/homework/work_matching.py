@@ -29,14 +29,15 @@ from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, Firs
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
 UNKNOWN_VERSION = (
-    "may be unchanged, but the assignment was edited, and files of an earlier release do not say what "
-    "it asked. To grade them, run “raftviz lessons grades” with --original and the file that students received."
+    "may not have changed, but the assignment was edited, and files from an earlier version of raftviz don't "
+    "record what it asked. To grade them, run “raftviz lessons grades” with --original and the file you gave "
+    "your students."
 )
-ADDED = "was not in the students' version."
-OTHER_STEPS = "has other steps or actions than in the students' version."
+ADDED = "wasn't in the students' version."
+OTHER_STEPS = "had different steps or actions in the students' version."
 OTHER_TEXTS = (
-    "has other choices, or another text and key, than in the students' version. If they mean the same, "
-    "choose “Save as rewording”, or run “raftviz lessons grades” with --reworded."
+    "had different choices, or a different question and correct answer, in the students' version. If they "
+    "mean the same thing, choose “Save as rewording” or run “raftviz lessons grades” with --reworded."
 )
 
 

@@ -65,7 +65,7 @@ def omission_texts(step: LessonStep, shown: Iterable[str]) -> list[str]:
         for panel, title in PANEL_TITLES.items()
         if panel not in known and step_needs.uses_panel(step, panel)
     )
-    return [f"*This page omits raftviz's panel “{title}”.*" for title in titles]
+    return [f"*The “{title}” panel is only available in the raftviz app.*" for title in titles]
 
 
 def glossary_of(texts: Iterable[str]) -> list[GlossaryEntry]:

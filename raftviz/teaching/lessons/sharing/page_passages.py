@@ -28,7 +28,10 @@ from raftviz.teaching.lessons.running.solution_walk import StepPart
 def check_case(part: StepPart) -> None:
     """Raise ScriptError if a part has a case that no accusation solves."""
     if (case := part.start.state.current.case) and case.solution is None:
-        message = "a web page needs a case with exactly one illegal move; “raftviz lessons check” tells you more"
+        message = (
+            "to go on a web page, a case must have exactly one illegal move; run “raftviz lessons check” for "
+            "details"
+        )
         raise ScriptError(message, case.line, 1)
 
 

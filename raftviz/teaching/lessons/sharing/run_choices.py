@@ -37,7 +37,7 @@ from raftviz.teaching.lessons.sharing.shared_run import (
 MAX_CHOICES = 40
 """The maximum number of other branches that a page can play. Together, they have ``MAX_SHARED_EVENTS``."""
 
-UNCHANGED = "Go on unchanged"
+UNCHANGED = "Change nothing"
 
 _TIMEOUTS = 5
 """After a choice, the run continues for at least this many election timeouts."""
@@ -86,8 +86,8 @@ def omission_text(runs: Iterable[SharedRun]) -> str:
     if not (omitted := sum(run.omitted_choices for run in runs)):
         return ""
     return (
-        f"The page omits {counted(omitted, 'choice')}. A page can offer at most {MAX_CHOICES} choices, "
-        f"with {MAX_SHARED_EVENTS:,} events together. To decide which ones it offers, delete some branches."
+        f"The page will leave out {counted(omitted, 'choice')}. It only has room for {MAX_CHOICES} choices and "
+        f"{MAX_SHARED_EVENTS:,} events in total. To control which ones it keeps, delete some branches."
     )
 
 
@@ -102,17 +102,21 @@ def position_at(run: SharedRun, time_us: int) -> Cursor:
 def _check_faults(run: SharedRun, position: Cursor) -> None:
     stretch = run.stretches[0]
     if len(run.stretches) > 1:
-        raise ShareError("the page of a comparison cannot offer choices; share one branch")
+        raise ShareError(
+            "a page that shows a comparison can't offer choices; share a single branch instead"
+        )
     if stretch.history.is_recording:
-        raise ShareError("raftviz cannot add choices to a recording; share a simulation")
+        raise ShareError("raftviz can't add choices to a recording; share a simulation instead")
     if 2 * len(stretch.moment(stretch.end.count).servers) > MAX_CHOICES:
         raise ShareError(
-            f"raftviz can add choices for at most {MAX_CHOICES // 2} servers; use a smaller cluster"
+            f"raftviz can only add choices for up to {MAX_CHOICES // 2} servers; use a smaller cluster"
         )
     first_us, last_us = int(stretch.start.time_us), int(stretch.end.time_us)
     if not first_us <= int(position.time_us) <= last_us:
         times = f"{ms_text(first_us, 0)} ms and {ms_text(last_us, 0)} ms"
-        raise ShareError(f"the choices are outside the page; choose a time between {times}")
+        raise ShareError(
+            f"the choices fall outside the page's time range; choose a time between {times}"
+        )
 
 
 class _ChoiceTree:
@@ -202,7 +206,7 @@ class _ChoiceTree:
             case Partition(groups=(*_, (int(server),))) as act if act == _isolation(state, server):
                 return f"Isolate {self._history.naming.name(server)}"
             case VariantAction(variant=variant) if variant in self._history.hidden_variants:
-                return "Enable or disable a bug"
+                return "Turn a bug on or off"
             case act:
                 words = event_words(
                     ActionPerformed(act), branch[count].part, naming=self._history.naming_in(branch)

@@ -277,11 +277,11 @@ def shared_session(
     start_us = max(from_us or 0, *(side.branch.begins_us for side in sides))
     if start_us >= end_us:
         times = f"{ms_text(start_us, 0)} ms and {ms_text(end_us, 0)} ms"
-        raise ShareError(f"nothing happens between {times}; choose other times")
+        raise ShareError(f"nothing happens between {times}; choose a different time range")
     stretches = tuple(Stretch.of_times(side, start_us, end_us) for side in sides)
     if any(len(stretch) > MAX_SHARED_EVENTS for stretch in stretches):
         raise ShareError(
-            f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter period"
+            f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter time range"
         )
     secrecy = of_slide(sides[0].spoilers.secrecy.shown_details)
     is_whole = from_us is None and to_us is None
@@ -372,9 +372,9 @@ def block_text(block: Block) -> str:
         case SliderBlock():
             return prepared_markdown(block.study)
         case SliderTask():
-            return f"> *The task in raftviz:* {work_sentence(block)}"
+            return f"> *Task in the raftviz app:* {work_sentence(block)}"
         case Task():
-            return f"> *The task in raftviz, which this page plays for you:* {work_sentence(block)}"
+            return f"> *Task (this page does it for you):* {work_sentence(block)}"
         case Bugfix():
             return f"With the bug:\n~~~\n{block.bug}\n~~~\nCorrect:\n~~~\n{block.correct}\n~~~"
     return ""
@@ -409,7 +409,7 @@ def suggested_questions(moment: Moment) -> Iterator[Question]:
             wins = condition(f"leader == {me} and {me}.term == {term}")
             ends = condition(f"leader.term >= {term} or {me}.term > {term}")
             yield yes_or_no(
-                f"Will {moment.naming.name(host.id)} win the election of term {term}?", wins, ends
+                f"Will {moment.naming.name(host.id)} win the term {term} election?", wins, ends
             )
     leader = leader_of(hosts)
     elected = condition(f"leader.term > {leader.server.current_term if leader else 0}")
@@ -417,7 +417,7 @@ def suggested_questions(moment: Moment) -> Iterator[Question]:
     yield Question(0, text, "", (), "", condition("leader"), elected, QUESTION_US)
     if leader is not None:
         yield yes_or_no(
-            f"Will the servers elect a leader after {moment.naming.name(leader.id)}?", elected
+            f"Will the servers elect another leader after {moment.naming.name(leader.id)}?", elected
         )
     committed = moment.committed
     logs = [host.server.log for host in hosts.values()]
@@ -431,7 +431,9 @@ def suggested_questions(moment: Moment) -> Iterator[Question]:
     open_commands = [command for command in commands if not committed.has_command(command)]
     for command in open_commands[:_MOST_ENTRIES]:
         yield yes_or_no(f"Will {command} be committed?", condition(f'committed("{command}")'))
-    yield yes_or_no("Will the servers violate a property of Raft?", condition("any_violation"))
+    yield yes_or_no(
+        "Will the servers violate one of Raft's properties?", condition("any_violation")
+    )
 
 
 def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Prediction:
@@ -443,7 +445,9 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Predi
     scene = StateCursor(cursor.history, branch, asked.count, asked.count, cursor.checker)
     question, until = question.asked_in(scene), question.until
     if until is not None and until.holds(scene):
-        raise ShareError("the answer is already visible at this time; choose another question")
+        raise ShareError(
+            "readers can already see the answer at this point; choose a different question"
+        )
     simulator = cursor.second_cursor()
     simulator.restore_cursor(asked)
     if until is not None:
@@ -457,11 +461,11 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Predi
         is_due = until is not None and until.holds(scene)
     known, correct = simulator.cursor, question.answer_in(scene)
     if correct is None or not (is_due or until is None or question.asks_whether):
-        raise ShareError("this run does not answer the question; choose another question")
+        raise ShareError("this run doesn't answer that question; choose a different one")
     record = branch[known.count - 1] if is_due else None
     is_whiteboard = cursor.history.network_at(branch, known.count).is_whiteboard
     limit = "" if is_whiteboard else f" up to {ms_text(int(known.time_us), 0)} ms"
-    because = f"The answer holds for this run{limit}." if until else ""
+    because = f"That's the answer for this run{limit}." if until else ""
     if record is not None:
         found = cursor.checker.violations_at(branch, known.count)
         violated = [violation for violation in found if violation.event == known.count - 1]

@@ -26,6 +26,6 @@ def prepared_markdown(study: SliderStudy) -> str:
 
     def figure(positions: Positions) -> str:
         text = as_markdown(result_text(run_study(study, positions)))
-        return f"**{text}**\n\n![The timeline of this run]({picture_name(positions)})"
+        return f"**{text}**\n\n![Timeline of this run]({picture_name(positions)})"
 
     return "\n\n".join((*map(figure, study.prepared), as_markdown(study.omits)))

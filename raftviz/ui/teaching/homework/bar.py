@@ -51,7 +51,9 @@ class HomeworkBar(_Bar):
         listing, handing = context.actions["homework"], context.actions["hand-in"]
         self.list = push_button("‹ Homework", listing.trigger, tip=listing.statusTip())
         self.hand_in = push_button("Hand in…", handing.trigger, tip=handing.statusTip())
-        self.closing = link_button("Close homework", close, tip="Your work stays saved.")
+        self.closing = link_button(
+            "Close homework", close, tip="Your work will still be here when you come back."
+        )
         self.student = link_button("", change_student, tip="Switch to another student.")
         self._fill(self.list, self.student, self.hand_in, self.closing)
         context.get(ClassPlans).changed.connect(self.show)
@@ -80,7 +82,7 @@ class RunBar(_Bar):
     def __init__(self, context: AppContext, go_back: Callable[[], object]) -> None:
         super().__init__(context, "Grades")
         self.back = push_button(
-            "‹ Back to the grades", go_back, tip="Show the student's work (Esc)."
+            "‹ Back to grades", go_back, tip="Go back to the student's work (Esc)."
         )
         self._fill(self.back)
         self.hide()

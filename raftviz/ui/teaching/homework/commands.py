@@ -13,17 +13,17 @@ def _has_homework(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "homework", "Homework…", "Lessons", ("Alt+7",),
-        "Show what is left to do in your homework, or open the file of an assignment.",
+        "See what's left to do in your homework, or open an assignment.",
         lambda c: c.get(HomeworkController).show_list(),
     ),
     WindowCommand(
         "hand-in", "Hand in…", "Lessons", ("Alt+9",),
-        "Save your homework as a file that you can give to your teacher.",
+        "Save your homework as a file to give to your teacher.",
         lambda c: c.get(HomeworkController).hand_in(), _has_homework,
     ),
     WindowCommand(
         "grade-homework", "Grade…", "Lessons", ("Ctrl+Alt+U",),
-        "Compute the points for the homework that students have handed in, and save them as a table.",
+        "Score your students' submissions and save the results as a table.",
         lambda c: c.get(HomeworkController).grade(),
     ),
 )  # fmt: skip

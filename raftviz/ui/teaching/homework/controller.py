@@ -94,11 +94,11 @@ class HomeworkController(QObject):
         except (OSError, ScriptError) as error:
             edit = (
                 "edit",
-                "Show the slides",
+                "Show slides",
                 partial(self._context.get(ClassPlans).open, str(path)),
             )
             self._filing.ask(
-                f"“{path.name}” cannot be opened as homework.",
+                f"Couldn't open “{path.name}” as homework.",
                 as_sentence(str(getattr(error, "strerror", None) or error)),
                 *(
                     [edit]
@@ -274,7 +274,7 @@ class HomeworkController(QObject):
 
         self._context.controller.pause()
         self._context.run_task(
-            "Computing your points …",
+            "Adding up your points…",
             steps(),
             done=lambda: then(assignment, states),
             failed=self._show_error,
@@ -298,7 +298,7 @@ class HomeworkController(QObject):
             start()
         elif student_id:
             preparing = item.preparing(student_id)
-            self._context.run_task(f"Preparing the {item.question_noun}s …", preparing, done=start)
+            self._context.run_task(f"Preparing the {item.question_noun}s…", preparing, done=start)
         else:
             ask_before_test(self._context, item, partial(self.open_item, item))
 
@@ -383,14 +383,14 @@ class HomeworkController(QObject):
             return
         if self._is_page and loss != "vote":
             self._context.controller.show_status(
-                "This would reveal an open question. Answer it first."
+                "That would reveal the answer to a homework question. Answer it first."
             )
             return
         self._lessons.steps.ask_about(loss, go_on, costs_points=True)
 
     def _show_error(self, error: Exception) -> None:
         self._context.controller.show_status(
-            with_full_stop(f"The assignment has an error: {error}")
+            with_full_stop(f"There's an error in the assignment: {error}")
         )
 
     # Hand in and grade

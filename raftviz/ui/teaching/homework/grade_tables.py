@@ -38,7 +38,7 @@ _STUDENT = Qt.ItemDataRole.UserRole
 _OPENING_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
 
 _EFFORTS = {
-    Effort.NONE: "The file contains no answer, finished task or code for this item.",
+    Effort.NONE: "The student's file has no answers, finished tasks or code for this item.",
     Effort.SHOWN: "The student saw a solution before answering a question or finishing a task.",
 }
 
@@ -157,7 +157,7 @@ class StudentTable(_ReadOnlyTable):
         items = [_heading(column.title, column.possible) for column in book.columns]
         self.setSortingEnabled(False)
         self._fill(
-            ("Student id", "Name", _heading("Total", book.possible), *items),
+            ("Student ID", "Name", _heading("Total", book.possible), *items),
             ((row.key, _student_row(row, self.earlier)) for row in book.rows),
         )
         for at, column in enumerate(book.columns, FIRST_ITEM):
@@ -211,7 +211,7 @@ class FactTable(_ReadOnlyTable):
         )
         counting = {row.key: row.file for row in book.rows}
         for shared in book.shared_ids:
-            subject = f"Student id {shared.authors[0].typed_id}"
+            subject = f"Student ID {shared.authors[0].typed_id}"
             rows.append(("", _fact_cells(subject, as_sentence(shared.sentence))))
         for split in book.split_work:
             cells = _fact_cells(names[split.student_id], as_sentence(split.sentence))
@@ -229,12 +229,12 @@ class FactTable(_ReadOnlyTable):
                 sentence = f"{files[problem.file]}\n{sentence}"
             rows.append((problem.student_id, _fact_cells(subject, sentence, problem.file)))
         actions = ["Action"] if book.split_work or book.shared_ids else []
-        self._fill(("Student or file", "Fact", *actions), rows)
+        self._fill(("Student or file", "Details", *actions), rows)
         self.buttons = {}
         for at, shared in enumerate(book.shared_ids):
             text = "Decide…" if shared.is_open else "Change…"
             button = option_button(text, partial(self.decision_wanted.emit, shared))
-            self._add_button(at, button, f"id {shared.authors[0].typed_id}")
+            self._add_button(at, button, f"ID {shared.authors[0].typed_id}")
         for at, split in enumerate(book.split_work, len(book.shared_ids)):
             if split.gains or split.is_taken:
                 text = "Use best results" if split.gains else "Undo change"
@@ -284,7 +284,7 @@ def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell,
     points, before = row.final_total, earlier.get(row.key)
     text = "" if points is None else f"{points:g}"
     if row.is_undecided:
-        text = "shared id"
+        text = "shared ID"
     elif not (text or row.file):
         text = "not graded" if row.has_refused_upload else "no file"
     notes = ["late"] if row.is_late else []
@@ -317,17 +317,15 @@ def points_note(row: GradeRow, at: int) -> str:
     if change := row.changes[at]:
         computed = row.computed[at]
         start = (
-            "You set the points"
-            if computed is None
-            else f"You changed the points from {computed:g}"
+            "You set the score" if computed is None else f"You changed the score from {computed:g}"
         )
         return f"{start} to {row.points[at]:g}." + (change.remark and f" Remark: {change.remark}")
     if not row.file:
         return ""
     if row.outdated[at]:
-        return "This item cannot be matched with the version that the student had."
+        return "This item doesn't match the version the student had."
     if row.points[at] is None:
-        return "This work was not checked, so it has no points yet."
+        return "This work hasn't been checked, so it doesn't have a score yet."
     return _EFFORTS.get(row.efforts[at], "")
 
 

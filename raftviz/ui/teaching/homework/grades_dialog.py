@@ -36,10 +36,10 @@ from raftviz.ui.teaching.homework.work_page import WorkPage
 
 _MOST_NAMES = 3
 _CHOICES = {
-    FileChoice.FIRST: "The first file counts",
-    FileChoice.LAST: "The last file counts",
-    FileChoice.BEST: "The best file counts",
-    FileChoice.ALL: "All files count",
+    FileChoice.FIRST: "Use the first file",
+    FileChoice.LAST: "Use the last file",
+    FileChoice.BEST: "Use the best file",
+    FileChoice.ALL: "Use all files",
 }
 _READERS = {
     TableForm.SPREADSHEET: "a spreadsheet",
@@ -84,14 +84,15 @@ class GradesDialog(Dialog):
         self._title, self._summary = text_label(scale=1.3, bold=True), text_label(tone="muted")
         self.warning, self.message = text_label(tone="broken"), text_label(tone="muted")
         self.correcting = push_button(
-            "Correct assignment…",
+            "Edit assignment…",
             self.correction_wanted.emit,
-            tip="Change texts, points or correct answers, or remove an item. Then raftviz grades again.",
+            tip="Change the wording, points or correct answers, or remove an item. raftviz will then regrade "
+            "the homework.",
         )
         self.roster = push_button("", self._ask_for_roster)
         choices = ((text, choice.value) for choice, text in _CHOICES.items())
         self.choice = ComboBox("Which file counts", choices)
-        self.choice.setToolTip("Choose which file counts if a student has handed in several.")
+        self.choice.setToolTip("Choose which file counts when a student hands in more than one.")
         self.choice.activated.connect(self._use_choice)
         self.saving = push_button("", lambda: self._ask_for_file(self._form))
         self.saving.setProperty("primary", "true")
@@ -128,11 +129,11 @@ class GradesDialog(Dialog):
         self._summary.setText(_summary(book))
         self.warning.setText(" ".join(filter(None, (job.roster_fault, *_warnings(book)))))
         self.warning.setHidden(not self.warning.text())
-        self.message.setText("Click a student to see the work.")
+        self.message.setText("Click a student to see their work.")
         self.choice.setCurrentIndex(self.choice.findData(job.choice.value))
         self.roster.setText("Change roster…" if job.roster else "Add roster…")
         self.roster.setToolTip(
-            job.roster_text or "Choose the list of your students from Moodle or Canvas, as CSV."
+            job.roster_text or "Choose a CSV list of your students from Moodle or Canvas."
         )
         for at, table in enumerate((self.grades, self.mistakes, self.facts)):
             table.show_book(book)
@@ -151,7 +152,7 @@ class GradesDialog(Dialog):
         self.show_tables()
         self.refresh()
         if is_same:
-            self.message.setText(f"Graded again. {_changed_totals(self.book, totals)}")
+            self.message.setText(f"Regraded. {_changed_totals(self.book, totals)}")
 
     # Choose the roster, and the files that count
 
@@ -160,7 +161,7 @@ class GradesDialog(Dialog):
             self.use_roster(Path(names[0]))
 
         folder = self.job.path.parent
-        ask_for_files(self._context, self, "Choose the roster", folder, ROSTER_KINDS, take)
+        ask_for_files(self._context, self, "Choose a roster", folder, ROSTER_KINDS, take)
 
     def use_roster(self, path: Path) -> None:
         """Match the files with the students in a roster, or say why the roster cannot be read."""
@@ -188,7 +189,7 @@ class GradesDialog(Dialog):
                 self.job.undo_best_results(row)
         except ScriptError as error:
             cause, close = as_sentence(str(error)), ("close", "Close", nothing)
-            ConfirmDialog("The points were not changed.", cause, [close], self).open()
+            ConfirmDialog("Couldn't change the points.", cause, [close], self).open()
             return
         self.refresh()
         self.message.setText(_changed_totals(self.book, totals))
@@ -250,9 +251,9 @@ class GradesDialog(Dialog):
         try:
             write_atomically(path, as_csv(self.book, form))
         except OSError as error:
-            result, details = f"The table was not saved to {path}.", f"{error.strerror or error}."
+            result, details = f"Couldn't save the table to {path}.", f"{error.strerror or error}."
         else:
-            result, details = f"The table was saved as {path.name}.", _import_notes(self.book, form)
+            result, details = f"Saved the table as {path.name}.", _import_notes(self.book, form)
             self._context.controller.show_saved_file(path)
         self.message.setText(result)
         if details:
@@ -262,50 +263,54 @@ class GradesDialog(Dialog):
 def _summary(book: Gradebook) -> str:
     rows = [row for row in book.rows if row.file]
     if not rows:
-        return "No homework for this assignment was found."
-    words = f"Graded: {counted(len(rows), 'student')}."
+        return "Couldn't find any homework for this assignment."
+    words = f"Graded {counted(len(rows), 'student')}."
     if book.roster:
         unknown, listed = sum(row.is_unknown for row in rows), len(book.roster.students)
-        words = (
-            f"Graded: {len(rows) - unknown} of {counted(listed, 'student')} in {book.roster.name}."
-        )
-        words += f" Not in the roster: {unknown}." if unknown else ""
+        words = f"Graded {len(rows) - unknown} of the {counted(listed, 'student')} in {book.roster.name}."
+        words += f" Also graded {counted(unknown, 'student')} not on the roster." if unknown else ""
     if any(row.final_total is None for row in rows):
         return words
     average = sum(row.total for row in rows) / len(rows)
-    return f"{words} Average: {round(average, 1):g} of {book.possible:g} points."
+    return f"{words} The average is {round(average, 1):g} of {book.possible:g} points."
 
 
 def _changed_totals(book: Gradebook, earlier: dict[str, float | None]) -> str:
-    names: dict[str, list[str]] = {"Lower": [], "Higher": [], "Empty": [], "New": []}
+    names: dict[str, list[str]] = {"Lower": [], "Higher": [], "No": [], "New": []}
     for row in book.rows:
         old, new = earlier.get(row.key), row.final_total
         if old is not None and new is not None and old != new:
             names["Lower" if new < old else "Higher"].append(row.name)
         elif old != new:
-            names["Empty" if new is None else "New"].append(row.name)
+            names["No" if new is None else "New"].append(row.name)
     sentences = (
         with_full_stop(
-            f"{kind} total: {'; '.join(who) if len(who) <= _MOST_NAMES else counted(len(who), 'student')}"
+            f"{kind} total for {'; '.join(who) if len(who) <= _MOST_NAMES else counted(len(who), 'student')}"
         )
         for kind, who in names.items()
         if who
     )
-    return " ".join(sentences) or "No total has changed."
+    return " ".join(sentences) or "None of the totals changed."
 
 
 def _warnings(book: Gradebook) -> list[str]:
     sentences = []
     settled = (split for split in book.split_work if split.is_taken and not split.gains)
     if skipped := sum(not problem.is_graded for problem in book.problems_apart_from(settled)):
-        sentences.append(f"Not counted: {counted(skipped, 'file')}. See “To check”.")
+        sentences.append(
+            f"raftviz didn't count {counted(skipped, 'file')}. See “To check” for details."
+        )
     if any(shared.is_open for shared in book.shared_ids):
         sentences.append(
-            "Different names have the same id. Decide whose files they are under “To check”."
+            "The same ID appears with different names. Go to “To check” and say whose files these are."
         )
     if waiting := sum(bool(row.file) and None in row.points for row in book.rows):
-        cause = "code was not checked" if book.has_unchecked_code else "an item has no points"
-        sentences.append(f"The total is empty for {counted(waiting, 'student')}, because {cause}.")
+        cause = (
+            "their code wasn't checked"
+            if book.has_unchecked_code
+            else "an item doesn't have a score"
+        )
+        sentences.append(f"There's no total for {counted(waiting, 'student')} because {cause}.")
     return sentences
 
 
@@ -318,7 +323,10 @@ def _import_notes(book: Gradebook, form: TableForm) -> str:
     ]
     lists = (
         "\n".join((title, *(with_full_stop(f"{name}: {reason}") for name, reason in students)))
-        for title, students in (("Not in the table:", omitted), ("With an empty grade:", empty))
+        for title, students in (
+            ("Not in the table:", omitted),
+            ("In the table, but without a grade:", empty),
+        )
         if students
     )
     return "\n\n".join(filter(None, (import_hint(book, form), *lists)))

@@ -54,10 +54,10 @@ class GradingController(QObject):
 
         def cancel() -> None:
             self._close_grades()
-            self._context.controller.show_status("You canceled the grading.")
+            self._context.controller.show_status("Grading canceled.")
 
         self._context.run_task(
-            "Grading the homework …",
+            "Grading the homework…",
             job.grading(self._replays),
             done=partial(self._show_job, job),
             cancelled=cancel,
@@ -69,7 +69,7 @@ class GradingController(QObject):
     def _fail(self, error: Exception) -> None:
         self._close_grades()
         reason = as_sentence(str(getattr(error, "strerror", None) or error))
-        self._filing.ask("The homework was not graded.", reason, ("close", "Close", nothing))
+        self._filing.ask("Couldn't grade the homework.", reason, ("close", "Close", nothing))
 
     def _show_job(self, job: GradingJob) -> None:
         if self.dialog is None:
@@ -121,14 +121,14 @@ class GradingController(QObject):
         def show() -> None:
             assert self.dialog is not None
             self.dialog.hide()
-            session.title = f"Run of {name}"
+            session.title = f"{name}'s run"
             session.restore_cursor(Cursor(end.branch, start.count, start.time_us))
             session.pause_at(end.branch, end.count)
             context.controller.open(session)
             self._filing.let_go()  # The student's file contains the run, so it needs no automatic copy.
             context.show_panel(PanelId.CLUSTER)
             self.bar.show_run(f"{name}: {run.task}")
-            mode = Mode("Back to the grades", self.bar.isVisible, self.show_grades)
+            mode = Mode("Back to grades", self.bar.isVisible, self.show_grades)
             context.modes.enter(mode, has_hint=True)
             if end.count > start.count:
                 context.controller.play()

@@ -51,14 +51,14 @@ class GradingDialog(ScrollingDialog):
             f"Assignments (*{ENDING} *.md *.html)",
             self._choose_plan,
         )
-        roster = partial(self._ask, "Choose the roster", ROSTER_KINDS, self._choose_roster)
-        work = partial(self._ask, "Choose the files of the students", take=self.take_files)
+        roster = partial(self._ask, "Choose a roster", ROSTER_KINDS, self._choose_roster)
+        work = partial(self._ask, "Choose the students' files", take=self.take_files)
         archive = partial(work, f"Homework (*.zip *{SUFFIX})", mode=mode.ExistingFiles)
         self.fill(
             text_label("Assignment", bold=True),
             row_layout(None, (self._assignment_label, 1), push_button("Choose…", plan)),
             6,
-            text_label("Files of the students", bold=True),
+            text_label("Students' files", bold=True),
             row_layout(
                 None,
                 (self._files_label, 1),
@@ -72,7 +72,7 @@ class GradingDialog(ScrollingDialog):
             ),
             self.error,
             foot=(
-                text_label("You can also drop the files here.", tone="muted", wraps=False),
+                text_label("You can also drag files here.", tone="muted", wraps=False),
                 None,
                 push_button("Cancel", self.reject),
                 self.start,
@@ -135,7 +135,7 @@ class GradingDialog(ScrollingDialog):
 
     def _show(self, error: str = "") -> None:
         job, files = self.job, self._files
-        plan = f"Choose the file that “Set homework…” has saved for you. Its name ends in {ENDING}."
+        plan = f"Choose the file you saved from “Assign homework…”. Its name ends in {ENDING}."
         roster = self._roster and self._roster.name
         if job:
             points = counted(job.assignment.points, "point")
@@ -146,10 +146,10 @@ class GradingDialog(ScrollingDialog):
         work = files[0].name if len(files) == 1 else counted(len(files), "file")
         self._assignment_label.setText(plan)
         self._files_label.setText(
-            work if files else "Choose a folder, a zip archive or several files."
+            work if files else "Choose a folder, a zip file or several homework files."
         )
         self._roster_label.setText(
-            roster or "Optional: the list of your students from Moodle or Canvas, as CSV."
+            roster or "Optional: a CSV list of your students from Moodle or Canvas."
         )
         self._no_roster.setVisible(bool(roster or (job and job.roster_fault)))
         self.error.setText(error)
@@ -170,9 +170,10 @@ class GradingDialog(ScrollingDialog):
             grade(job)
             return
         self._context.get(DocumentController).ask(
-            "Run the code of your students?",
-            "To grade the exercises, raftviz must run the Python code in the students' files. It limits this "
-            "code, but code that is written to get around the limits could read or change your files.",
+            "Run your students' code?",
+            "To grade the exercises, raftviz has to run the Python code in your students' files. It limits "
+            "what that code can do, but code written to get around those limits could read or change your "
+            "files.",
             ("skip-code", "Grade without code", partial(grade, job)),
             ("run-code", "Run the code", run_code),
             ("cancel", "Cancel", nothing),

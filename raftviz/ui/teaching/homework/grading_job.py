@@ -90,7 +90,7 @@ class GradingJob:
             self.roster, self.roster_fault = read_roster(path) if path else None, ""
         except ScriptError as error:
             self.roster_fault = as_sentence(
-                f"the roster {path and path.name} was not read: {error}"
+                f"couldn't read the roster {path and path.name}: {error}"
             )
         else:
             self._roster_path = str(path.absolute()) if path else ""

@@ -26,8 +26,8 @@ from raftviz.ui.teaching.homework.model import ItemState, differences, summary
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.menus.students import Students, visible_name
 
-CORRECT_TEXT = "Correct name or id…"
-_CHECK_ID = "Your id determines your questions, so check it now."
+CORRECT_TEXT = "Correct name or ID…"
+_CHECK_ID = "The questions you get depend on your ID, so make sure it's right."
 
 
 class _NameDialog(ScrollingDialog):
@@ -46,7 +46,7 @@ class _NameDialog(ScrollingDialog):
         self.student_id = QLineEdit(store.student_id(), maxLength=LONGEST_NAME)
         self._form = form = QFormLayout()
         form.addRow(field_label("Name", self.name), self.name)
-        form.addRow(field_label("Student id", self.student_id), self.student_id)
+        form.addRow(field_label("Student ID", self.student_id), self.student_id)
         self.error = text_label(tone="broken")
         self.go_on = push_button(word, partial(self._finish, self._submit))
         self.go_on.setProperty("primary", "true")
@@ -82,10 +82,10 @@ class CorrectionDialog(_NameDialog):
 
     def __init__(self, context: AppContext, then: Callable[[], object]) -> None:
         about = (
-            "Fix a typo in your own name or id. You keep your answers, but another id can give you "
-            "other questions in tests and rounds."
+            "Fix a typo in your name or ID. You'll keep your answers, but a new ID may give you different "
+            "questions in tests and practice rounds."
         )
-        super().__init__(context, "Correct your name or id", about, "Save", then)
+        super().__init__(context, "Correct your name or ID", about, "Save", then)
         self.needs_id = bool(self._store.student_id())
 
     def _save(self, name: str, student_id: str) -> str:
@@ -107,11 +107,11 @@ class IdentityDialog(_NameDialog):
         """A button for each student without a name. The key None claims nothing."""
         work = self._store.unnamed_work()
         for number, (student, answers) in enumerate(work.items(), 1):
-            who = f"I was the {ordinal(number)} to start" if len(work) > 1 else "that was me"
+            who = f"I was the {ordinal(number)} person to start" if len(work) > 1 else "that was me"
             self.claims[student] = QRadioButton(f"Yes, {who} ({counted(answers, 'answer')})")
         if self.claims:
             self.claims[None] = QRadioButton("No, that was someone else")
-            question = "Someone has worked on this computer without a name. Was that you?"
+            question = "Someone worked on this computer without entering a name. Was that you?"
             for widget in (text_label(question), *self.claims.values()):
                 self._form.addRow(widget)
             if self._students.is_chosen and self._store.student_id():
@@ -121,7 +121,9 @@ class IdentityDialog(_NameDialog):
         """Return whose work the user claims. Either guess could cost someone points, so the user must say."""
         checked = [student for student, button in self.claims.items() if button.isChecked()]
         if self.claims and not checked:
-            raise StudentNameError("first say whether the work without a name is yours")
+            raise StudentNameError(
+                "choose Yes or No above, so raftviz knows whether that work is yours"
+            )
         return checked[0] if checked else None
 
     def _save(self, name: str, student_id: str) -> str:
@@ -137,12 +139,12 @@ class WhoDialog(IdentityDialog):
     def __init__(
         self, context: AppContext, assignment: Assignment | None, then: Callable[[], object]
     ) -> None:
-        about = "Several students use this computer. Enter your name, and your id if you have one."
+        about = "Several students use this computer. Enter your name and, if you have one, your student ID."
         if assignment is not None:
-            about = f"Enter your name and your student id for “{assignment.title}”."
+            about = f"Enter your name and student ID for “{assignment.title}”."
             if any(item.is_personal_test for item in assignment.items):
                 about += f" {_CHECK_ID}"
-        super().__init__(context, "Who are you?", about, "Begin", then)
+        super().__init__(context, "Who are you?", about, "Start", then)
         self.needs_id = assignment is not None
         self.name.clear()
         self.student_id.clear()
@@ -156,7 +158,9 @@ class WhoDialog(IdentityDialog):
                 button.clicked.connect(partial(self._continue_as, student))
                 self.column.addWidget(button)
         without_name = partial(self._finish, self._stay_unnamed)
-        self.later = push_button("Later", without_name, tip="Work without a name for now.")
+        self.later = push_button(
+            "Later", without_name, tip="Start working now and enter your name later."
+        )
         self.foot.insertWidget(0, self.later)
         order_focus(self)
         self.name.setFocus()
@@ -174,7 +178,7 @@ class WhoDialog(IdentityDialog):
 
 def ask_before_test(context: AppContext, item: AssignmentItem, then: Callable[[], object]) -> None:
     """Ask for the name and the id. Then call ``then``."""
-    context.open_dialog(IdentityDialog(context, item.kind_title, _CHECK_ID, "Begin", then))
+    context.open_dialog(IdentityDialog(context, item.kind_title, _CHECK_ID, "Start", then))
 
 
 def ask_to_hand_in(
@@ -198,16 +202,21 @@ def ask_to_hand_in(
         if not is_unnamed(shown_student) and store.student != shown_student:
             name = visible_name(store.student, store.student_id())
             notes = [
-                f"You're handing in as {name}. {shown_name} is another student and keeps their own answers."
+                (
+                    f"You're handing in this homework as {name}. {shown_name} is a different student, so their "
+                    "answers aren't included."
+                )
             ]
         if store.file.lacks_stored_rows:
-            notes.append(f"Your earlier work cannot be read, so the file lacks it. {store.problem}")
+            notes.append(
+                f"raftviz can't read your earlier work, so it won't be in the file. {store.problem}"
+            )
         save = partial(_ask_for_file, context, submission)
         if not notes:
             save()
             return
         ask(
-            f"Hand in with {graded.total:g} of {counted(assignment.points, 'point')}?",
+            f"Hand in your homework with {graded.total:g} of {counted(assignment.points, 'point')}?",
             "\n\n".join(notes),
             ("list", "Back to homework", show_list),
             ("save", "Save file…", save),
@@ -233,14 +242,17 @@ def _ask_for_file(context: AppContext, submission: Submission) -> None:
             write_submission(submission, path)
         except (OSError, SubmissionError) as error:
             ask(
-                f"“{path.name}” could not be saved.",
+                f"Couldn't save “{path.name}”.",
                 as_sentence(str(getattr(error, "strerror", None) or error)),
                 ("save-elsewhere", "Save as…", lambda: _ask_for_file(context, submission)),
                 ("close", "Close", nothing),
             )
             return
         context.controller.show_saved_file(path)
-        details = f"raftviz sends nothing. Upload this file to your course, or send it to your teacher:\n\n{path}"
-        ask("Your homework was saved.", details, ("close", "Close", nothing))
+        details = (
+            "Your teacher doesn't have it yet. Upload this file to your course site, or send it to your "
+            f"teacher:\n\n{path}"
+        )
+        ask("Your homework is saved.", details, ("close", "Close", nothing))
 
     context.ask_for_new_file("Hand in", f"Homework (*{SUFFIX})", submission.file_name, save)

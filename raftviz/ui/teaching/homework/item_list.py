@@ -17,8 +17,8 @@ from raftviz.ui.teaching.homework.model import ItemState, summary
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _RULES = (
-    "Click an item to work on it. Your first answer to each question counts. "
-    "If you click “Show me” or skip a step, its open questions and tasks give no points."
+    "Click an item to work on it. Only your first answer to each question counts. If you click “Show me” or "
+    "skip a step, you won't earn points for its unfinished questions and tasks."
 )
 
 

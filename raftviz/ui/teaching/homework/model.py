@@ -16,14 +16,14 @@ from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
 _FORFEITS = {
-    Forfeit.SHOW_ME: "You have used “Show me”.",
-    Forfeit.SKIPPED: "You have skipped a step.",
-    Forfeit.VOTE: "A question was answered with the vote of a class.",
-    Forfeit.SEEN: "You have seen a solution first.",
+    Forfeit.SHOW_ME: "You used “Show me”.",
+    Forfeit.SKIPPED: "You skipped a step.",
+    Forfeit.VOTE: "A question was answered by a class vote.",
+    Forfeit.SEEN: "You saw a solution before you finished.",
 }
 
 _NO_REPLAY = (
-    "This work cannot be replayed, so this item cannot be graded. Open the item, choose “Reset progress in "
+    "raftviz can't replay your work, so this item can't be graded. Open the item, choose “Reset progress in "
     "this lesson…”, and do it again."
 )
 
@@ -77,7 +77,11 @@ def summary(states: Sequence[ItemState]) -> str:
         Score(tuple(state.score for state in states)),
         sum(bool(state.left) for state in states),
     )
-    rest = f"Not finished: {counted(left, 'item')}." if left else "You have finished all items."
+    rest = (
+        f"You still need to finish {counted(left, 'item')}."
+        if left
+        else "You've finished everything."
+    )
     return f"You have {score.total:g} of {counted(int(score.possible), 'point')}. {rest}"
 
 
@@ -87,9 +91,11 @@ def differences(states: Sequence[ItemState], graded: Score) -> list[str]:
     for state, result in zip(states, graded.items, strict=True):
         title = state.item.title
         if not result.is_checked:
-            sentences.append(f"“{title}”: your teacher must set the points.")
+            sentences.append(f"Your teacher will have to score “{title}” by hand.")
         elif result.points != state.score.points:
-            sentences.append(f"“{title}”: {result.points:g} instead of {state.score.points:g}.")
+            sentences.append(
+                f"“{title}” will get a score of {result.points:g} instead of {state.score.points:g}."
+            )
     return sentences
 
 

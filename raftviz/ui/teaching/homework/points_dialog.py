@@ -23,7 +23,7 @@ class PointsDialog(ScrollingDialog):
         self.points.setFixedWidth(self.fontMetrics().horizontalAdvance("0" * 10))
         remark = change.remark if change and not change.is_best_result else ""
         self.remark = QLineEdit(remark, maxLength=1000)
-        self.remark.setPlaceholderText("Your reason. In Moodle, the student can read it.")
+        self.remark.setPlaceholderText("Your reason (the student can see it in Moodle)")
         self.fault = text_label(tone="broken")
         self.fault.hide()
         self.saving = push_button("Save", self._save)
@@ -40,7 +40,7 @@ class PointsDialog(ScrollingDialog):
             ),
             field_label("Remark", self.remark),
             self.remark,
-            text_label("Your change is saved in a file beside the assignment.", tone="muted"),
+            text_label("Your change is saved in a file next to the assignment.", tone="muted"),
             self.fault,
             foot=(None, push_button("Cancel", self.reject), self.saving),
         )

@@ -12,8 +12,8 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 
 _ADVICE = (
-    "If these are different students, correct the wrong id. If it's one student, use the same name. "
-    "To undo a correction, enter what the student typed."
+    "If these are different students, correct the wrong ID. If they're the same student, make the names "
+    "match. To undo a correction, enter what the student typed."
 )
 
 
@@ -26,11 +26,11 @@ class SharedIdDialog(ScrollingDialog):
         self.names = [QLineEdit(author.name) for author in shared.authors]
         self.ids = [QLineEdit(author.student_id) for author in shared.authors]
         grid = QGridLayout()
-        for column, title in enumerate(("Typed by the student", "Name", "Student id")):
+        for column, title in enumerate(("What the student typed", "Name", "Student ID")):
             grid.addWidget(text_label(title, bold=True, wraps=False), 0, column)
         for at, author in enumerate(shared.authors):
             self.names[at].setAccessibleName(f"Name for {author.typed_name}")
-            self.ids[at].setAccessibleName(f"Student id for {author.typed_name}")
+            self.ids[at].setAccessibleName(f"Student ID for {author.typed_name}")
             typed = text_label(f"{author.typed_name} ({author.typed_id})")
             for column, widget in enumerate((typed, self.names[at], self.ids[at])):
                 grid.addWidget(widget, at + 1, column)

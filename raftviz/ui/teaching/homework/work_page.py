@@ -56,7 +56,9 @@ class ItemCard(QFrame):
         self.changing = push_button("Change points…", change)
         self.changing.setProperty("small", "true")
         self.changing.setAccessibleDescription(item.title)
-        self.undoing = link_button("Undo change", undo, tip="Use the computed points again.")
+        self.undoing = link_button(
+            "Undo change", undo, tip="Go back to the points raftviz calculated."
+        )
         self.playing: list[QPushButton] = []
         self._grid = QGridLayout()
         self._grid.setColumnStretch(1, 1)
@@ -82,7 +84,7 @@ class ItemCard(QFrame):
     def _add_part(self, row: int, part: AnsweredQuestion | TaskRun) -> None:
         if isinstance(part, TaskRun):
             is_good, title = part.is_done, part.task
-            detail = "" if is_good else _missing_text(part, "The task was not finished.")
+            detail = "" if is_good else _missing_text(part, "The student didn't finish this task.")
             if part.session is not None:
                 play = push_button("Play run", partial(self.play_wanted.emit, part))
                 play.setProperty("small", "true")
@@ -154,7 +156,7 @@ class WorkPage(QWidget):
         self._name, self._total = text_label(scale=1.3, bold=True), text_label(scale=1.3, bold=True)
         self._total.setWordWrap(False)
         self._place = text_label(tone="muted", wraps=False)
-        self.back = push_button("‹ All students", self.left.emit, tip="Show the table (Esc).")
+        self.back = push_button("‹ All students", self.left.emit, tip="Go back to the table (Esc).")
         self.previous = push_button("Previous", partial(self.moved.emit, -1))
         self.next = push_button("Next", partial(self.moved.emit, 1))
         self._area = StretchingPageArea()
@@ -197,10 +199,10 @@ class WorkPage(QWidget):
                 QTimer.singleShot(0, card := self.cards[item], lambda: self._scroll_to(card))
 
         self._context.run_task(
-            "Replaying the student's work …",
+            "Replaying the student's work…",
             steps(),
             done=done,
-            failed=partial(self._show_error, "The work cannot be shown."),
+            failed=partial(self._show_error, "Couldn't show the student's work."),
             failures=(LessonNotFoundError,),
             progress=lambda: len(works) / len(files),
         )
@@ -235,7 +237,9 @@ class WorkPage(QWidget):
         facts = [fact.sentence for fact in problems if fact.student_id == row.key]
         facts += (split.sentence for split in book.split_work if split.student_id == row.key)
         if row.is_undecided:
-            facts.append(f"{empty_total_reason(row)}. Say whose files these are under “To check”")
+            facts.append(
+                f"{empty_total_reason(row)}. Go to “To check” and say whose files these are"
+            )
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))
         for at, card in enumerate(self.cards):
@@ -250,7 +254,7 @@ class WorkPage(QWidget):
         try:
             job.change(self._row, at, None)
         except ScriptError as error:
-            self._show_error("The change was not undone.", error)
+            self._show_error("Couldn't undo the change.", error)
         else:
             self.changed.emit()
 

@@ -19,7 +19,7 @@ from raftviz.ui.teaching.share.gif_encoder import Pixels
 from raftviz.ui.teaching.share.model import FRAME_MS, AnimationError, duration_ms, each_frame_time
 from raftviz.ui.teaching.share.time_box import time_boxes
 
-CALCULATING = "Calculating the length of the animation…"
+CALCULATING = "Calculating the animation's length…"
 
 _Export = Callable[[AppContext, list[float], Theme], None]
 
@@ -33,7 +33,9 @@ class AnimationForm(ExportForm):
     can_copy = True
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "A part of the run as an animated GIF, for a slide or a chat.")
+        super().__init__(
+            context, "Turn part of the run into an animated GIF for a slide or a chat."
+        )
         self._times: list[float] = []
         self._wanted: _Export | None = None
         """The export that the user has asked for while the length was not known yet."""

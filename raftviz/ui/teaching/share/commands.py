@@ -65,7 +65,7 @@ def _export_diagram(*, saves: bool) -> Run:
     return run
 
 
-@requires("The simulation has not started yet. Press Space to start it.")
+@requires("The simulation hasn't started yet. Press Space to start it.")
 def _has_events(context: AppContext) -> bool:
     return len(context.controller.session.branch) > 0
 
@@ -78,27 +78,27 @@ def _can_share(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "export-dialog", "Export…", "File", (),
-        "Copy or save a picture or a diagram for a slide, an animation, a web page or a recording.",
+        "Copy or save a picture or diagram for your slides, or export an animation, web page or recording.",
         _export("picture"),
     ),
     WindowCommand(
         "share", "Export web page…", "File", ("Ctrl+Shift+X",),
-        "Share the run, the comparison, the lesson or its step as one file that plays in every browser.",
+        "Share this run, comparison, lesson or step as a single file that plays in any browser.",
         _export("page"), _can_share, short="Export…",
     ),
     WindowCommand(
         "export-picture", "Export picture…", "File", ("Shift+Z",),
-        "Save the cluster or a diagram of its messages as a PDF, SVG or PNG file, for example for a slide.",
+        "Save the cluster or its message diagram as a PDF, SVG or PNG file to use in slides or elsewhere.",
         _export("picture"),
     ),
     WindowCommand(
         "export-animation", "Export animation…", "File", ("Ctrl+Shift+E",),
-        "Save a part of the simulation as an animated GIF.",
+        "Save part of the simulation as an animated GIF.",
         _export("animation"), _has_events,
     ),
     WindowCommand(
         "copy-picture", "Copy as picture", "Edit", ("Alt+Shift+X",),
-        "Copy the picture and its sentence to the clipboard, for example for a slide.",
+        "Copy the picture and its caption, ready to paste into a slide.",
         _copy_picture,
     ),
     WindowCommand(
@@ -108,12 +108,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "save-diagram", "Save diagram…", "File", (),
-        "Save the sequence diagram (message chart) as a PNG, SVG or PDF file. A PDF file can have all its pages.",
+        "Save the sequence diagram (message chart) as a PNG, SVG or PDF file. A PDF can hold all of its pages.",
         _export_diagram(saves=True),
     ),
     WindowCommand(
         "copy-animation", "Copy as animation…", "Edit", ("Ctrl+Alt+G",),
-        "Copy a part of the simulation to the clipboard as an animated GIF.",
+        "Copy part of the simulation to the clipboard as an animated GIF.",
         _export("animation"), _has_events,
     ),
 )  # fmt: skip

@@ -21,12 +21,10 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE
 
-SHOWS_ONLY_END = "This period has too many events, so the diagram shows only its end."
-NOTHING_TO_DRAW = (
-    "this period has no events for a diagram, which omits heartbeats; choose other times"
-)
-ENDS_TOO_EARLY = "the period ends before it begins; choose an earlier start"
-NO_ROOM = "the diagram does not fit into this width; choose a larger size or other times"
+SHOWS_ONLY_END = "This time range has too many events, so the diagram only shows the last part."
+NOTHING_TO_DRAW = "there's nothing to draw in this time range (diagrams leave out heartbeats); choose a different range"
+ENDS_TOO_EARLY = "the time range ends before it starts; choose an earlier start"
+NO_ROOM = "the diagram doesn't fit in this width; choose a larger size or a different time range"
 
 MAX_WIDTH = 3_000
 """Without a chosen size, a diagram grows to this number of pixels before it begins later."""

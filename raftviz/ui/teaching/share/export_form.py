@@ -102,8 +102,8 @@ class PictureExportForm(_ImageForm):
     """Exports the stage with its sentence."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "Copy the picture, and paste it on a slide.")
-        self.contents = ComboBox("Contents", [("Servers and logs", False), ("Only the logs", True)])
+        super().__init__(context, "Copy the picture and paste it into a slide.")
+        self.contents = ComboBox("Contents", [("Servers and logs", False), ("Logs only", True)])
         self.contents.currentIndexChanged.connect(self.preview)
         self.rows.addRow("Contents", self.contents)
         self.theme = self.add_themes()
@@ -126,7 +126,7 @@ class DiagramForm(_ImageForm):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(
-            context, "What happened in a part of the run, with a lane for each server."
+            context, "Show what happened in part of the run, with one lane per server."
         )
         self.start, self.end = time_boxes(self.session, "diagram")
         self.start.setValue(0)  # The last second often has only heartbeats.
@@ -154,8 +154,14 @@ class DiagramForm(_ImageForm):
 
 
 _FORMATS = {
-    ".jsonl": ("Recording", "raftviz opens this file, and other programs read it as JSON Lines."),
-    ".shiviz": ("Log file for ShiViz", "ShiViz draws the logs of distributed systems."),
+    ".jsonl": (
+        "Recording",
+        "You can open this file in raftviz, and other programs can read it as JSON Lines.",
+    ),
+    ".shiviz": (
+        "ShiViz log",
+        "ShiViz is a tool that draws diagrams from the logs of distributed systems.",
+    ),
 }
 
 
@@ -163,7 +169,7 @@ class RecordingForm(ExportForm):
     """Exports all events of the run."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "Save every event of this run as data.")
+        super().__init__(context, "Save every event in this run as data.")
         self.format = ComboBox("Format", [(title, end) for end, (title, _) in _FORMATS.items()])
         self.rows.addRow("Format", self.format)
         self.format.currentIndexChanged.connect(self._describe)

@@ -217,5 +217,5 @@ def _text(block: Block) -> str:
     """Return a text in Markdown, without instructions that need the window."""
     if not isinstance(block, Task):
         return block_text(block)
-    label = "Task" if isinstance(block, SliderTask) else "Task, which this page plays for you"
+    label = "Task" if isinstance(block, SliderTask) else "Task (this page does it for you)"
     return f"> *{label}:* {work_sentence(block)}"

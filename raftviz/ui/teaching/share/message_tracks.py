@@ -215,9 +215,9 @@ class MessageTracks:
         return number
 
     def _symbol(self, face: MessageFace, look: MessageLook) -> int:
-        """Return the number of a face's symbol. Its description is its words, or else the kind of message."""
+        """Return the number of a face's symbol. Its description is the kind of message and its words."""
         if not (symbol := self._known.get(key := (face, look.shape))):
-            about = f"Says: {face.words}" if face.words else TITLES[kind_of(look)]
+            about = TITLES[kind_of(look)] + (f": {face.words}" if face.words.strip("?") else "")
             shape = shapes.message(face)._replace(key=key, about=about)
             symbol = self._known[key] = self._symbols.number(shape)
         return symbol

@@ -60,13 +60,13 @@ def each_frame_time(session: Session, from_ms: float, to_ms: float) -> Iterator[
     end_us = min(ms(to_ms), session.end_of(branch))
     if start_us >= end_us:
         raise AnimationError(
-            f"nothing happens between {from_ms:g} ms and {to_ms:g} ms; choose other times"
+            f"nothing happens between {from_ms:g} ms and {to_ms:g} ms; choose a different time range"
         )
     for number, time_us in enumerate(frame_times(session, start_us, end_us, FRAME_MS / 1_000)):
         if number == LONGEST_MS // FRAME_MS:
             raise AnimationError(
-                f"the animation from {from_ms:g} ms to {to_ms:g} ms would be longer than "
-                f"{LONGEST_MS // 60_000} minutes; choose a shorter period"
+                f"an animation from {from_ms:g} ms to {to_ms:g} ms would take more than {LONGEST_MS // 60000} "
+                "minutes to play; choose a shorter time range"
             )
         yield time_us
 

@@ -331,7 +331,7 @@ class PageExport:
     def _check_size(self) -> None:
         if len(self._drawings) > MAX_SYMBOLS:
             raise ShareError(
-                "the run has too many different commands for a page; choose a shorter period"
+                "this run has too many different commands to fit on a page; choose a shorter time range"
             )
 
     def _legend(self) -> Iterator[object]:

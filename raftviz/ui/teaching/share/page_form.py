@@ -28,27 +28,27 @@ _CONTENTS = {
     "step": (
         "This step of the lesson",
         (
-            "Readers answer the questions of the step, and then watch what happens. The page contains no other "
-            "steps and no notes for teachers."
+            "Readers answer this step's questions and then watch what happens. The page leaves out the other "
+            "steps and the teacher's notes."
         ),
     ),
     "lesson": (
         "The whole lesson",
         (
-            "Readers go through all steps, answer their questions, and watch the solutions of their tasks. The "
-            "page has the lesson's glossary, and no notes for teachers."
+            "Readers go through every step, answer the questions, and watch the tasks being solved. The page "
+            "includes the lesson's glossary but not the teacher's notes."
         ),
     ),
     "whole": (
         "The whole run",
         (
-            "The page also contains all bookmarks, and offers the other branches as choices. Notes you typed "
-            "stay private. If you open the page in raftviz, you can continue from here."
+            "The page includes all your bookmarks and lets readers choose the other branches. Notes you typed "
+            "stay private. Open the page in raftviz to continue from here."
         ),
     ),
     "part": (
-        "A part of the run",
-        "The page contains only the events between these times. raftviz opens it as a recording.",
+        "Part of the run",
+        "The page only includes events between these two times. In raftviz, it opens as a recording.",
     ),
 }
 
@@ -63,7 +63,9 @@ class PageForm(ExportForm):
 
     def __init__(self, context: AppContext) -> None:
         """Create the fields. The contents that need a lesson are offered only if its solutions may be shown."""
-        super().__init__(context, "One file that plays in every browser, without raftviz.")
+        super().__init__(
+            context, "Save a single file that plays in any browser, even without raftviz."
+        )
         lessons = context.get(LessonController)
         self._lesson = None if lessons.hides_solutions else lessons.run
         session, beside = context.controller.session, context.controller.comparing.beside
@@ -74,7 +76,7 @@ class PageForm(ExportForm):
         self.title = QLineEdit(maxLength=200)
         self.start, self.end = time_boxes(session, "page")
         self.question = QuestionChooser(self._sides[0].moment)
-        self.faults = CheckBox("Readers can crash or isolate each server")
+        self.faults = CheckBox("Let readers crash or isolate any server")
         self._can_add_faults = len(self._sides) == 1 and not session.is_recording
         form = self.rows
         form.addRow("Contents", self.contents)
@@ -151,7 +153,7 @@ def _save_lesson(context: AppContext, title: str, lesson: Lesson) -> None:
             yield
 
     context.run_task(
-        "Reading the lesson …",
+        "Reading the lesson…",
         solving(),
         done=lambda: save_page(context, title, runs),
         failed=lambda error: context.controller.show_status(as_sentence(str(error))),

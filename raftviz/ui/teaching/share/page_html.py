@@ -49,7 +49,7 @@ def _meaning_of(link: str) -> str:
     if scheme == "word" and (entry := entry_of(word)):
         return plain_meaning(entry)
     rule = linked_rule(link)
-    return f"The rule in Raft: {rule}" if rule else ""
+    return f"Raft's rule: {rule}" if rule else ""
 
 
 def page_html(name: str, title: str, *libraries: str, **contents: object) -> bytes:

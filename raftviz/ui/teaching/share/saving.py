@@ -58,7 +58,7 @@ def copy_animation(context: AppContext, times: list[float], theme: Theme) -> Non
         data.setUrls([QUrl.fromLocalFile(str(path))])
         data.setData("image/gif", path.read_bytes())
         QGuiApplication.clipboard().setMimeData(data)
-        message = f"The animation was copied to the clipboard. {export.font_warning}"
+        message = f"Copied the animation to the clipboard. {export.font_warning}"
         context.controller.show_status(message.rstrip())
 
     export = AnimationExport(context.controller.session, times, path, theme)
@@ -77,8 +77,8 @@ def copy_picture(
 ) -> None:
     """Copy an area of a picture."""
     QGuiApplication.clipboard().setImage(painter.image(page, area))
-    advice = painter.font_warning(page) or "Paste it on your slide."
-    context.controller.show_status(f"The picture was copied. {advice}")
+    advice = painter.font_warning(page) or "You can paste it into a slide now."
+    context.controller.show_status(f"Copied the picture. {advice}")
 
 
 def copy_stage(context: AppContext) -> None:
@@ -127,7 +127,7 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
     if omission := omission_text(runs):
         answers = ("save-page", "Save page…", ask), ("cancel", "Cancel", nothing)
         context.get(DocumentController).ask(
-            "Save the page without all choices?", omission, *answers
+            "Save the page with some choices left out?", omission, *answers
         )
     else:
         ask()
@@ -143,11 +143,11 @@ def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], 
     """Write a page, a picture or an animation, and show the progress."""
     say = context.controller.show_status
     context.run_task(
-        f"Exporting the {noun} …",
+        f"Exporting the {noun}…",
         export.working(),
         done=done,
         failed=lambda error: say(
-            f"The {noun} was not saved: {getattr(error, 'strerror', None) or error}."
+            f"Couldn't save the {noun}: {getattr(error, 'strerror', None) or error}."
         ),
         cancelled=lambda: say(EXPORT_CANCELED),
         failures=(OSError, ShareError),

@@ -27,8 +27,8 @@ from raftviz.ui.teaching.lessons.questions.decide_card import CONTINUE_WITH_RAFT
 from raftviz.ui.teaching.lessons.questions.idea_card import BACK_TO_LESSON
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 
-_GOES_ON = "The run goes on with Raft's answer."
-_WITHOUT_BAD_LUCK = "The run goes on with Raft's answer, and without the bad luck."
+_GOES_ON = "The run continues with Raft's answer."
+_WITHOUT_BAD_LUCK = "The run continues with Raft's answer, this time without the bad luck."
 
 _SHEET_WIDTH, _SHEET_HEIGHT = 780, 600
 _SWITCHES = {"cards": SHOW_CARDS, "diagram": SHOW_DIAGRAM, "otherRun": SHOW_OTHER_RUN}

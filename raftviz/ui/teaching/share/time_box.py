@@ -69,8 +69,8 @@ def time_boxes(session: Session, noun: str) -> tuple[TimeBox, TimeBox]:
     """Return fields for the times at which an animation or a page begins and ends."""
     end_ms = min(_LATEST_MS, -(-session.end_of(session.branch) // US_PER_MS))
     start, end = (min(_LATEST_MS, time_ms) for time_ms in suggested_range_ms(session))
-    tip, times = f"The time at which the {noun}", session.history.times
+    tip, times = f"When the {noun}", session.history.times
     return (
-        TimeBox(times, end_ms, int(start), f"{tip} begins."),
+        TimeBox(times, end_ms, int(start), f"{tip} starts."),
         TimeBox(times, end_ms, ceil(end), f"{tip} ends."),
     )
