@@ -69,8 +69,8 @@ def _why_not_next(values: Values) -> Text:
     if values["other"] == values["me"]:
         return say("it was already the <leader>")
     if values.get("is_learner"):
-        return values.say("{other} was a learner, which has no <vote> and cannot be elected")
-    return values.say("{other} was not a voting member of the cluster")
+        return values.say("{other} was a learner, and learners can't <vote> or be elected")
+    return values.say("{other} wasn't a voting member of the cluster")
 
 
 def _missing_commit(values: Values) -> Text:
@@ -78,8 +78,8 @@ def _missing_commit(values: Values) -> Text:
     if "committed_term" not in values:
         return "the necessary entries"
     if values["committed_term"] != values["term"]:
-        return say("an entry of its own <term>")
-    return "the previous change of the members"
+        return say("an entry from its own <term>")
+    return "the previous membership change"
 
 
 _STATEMENT_FIELDS = {"why_not_next": _why_not_next, "missing_commit": _missing_commit}

@@ -186,11 +186,11 @@ FIRED_TOO_LATE = Reason("leader_has_no_timeout", "§5.2", "heartbeat")
 SEND_BATCH = Reason("batch_sent", "dissertation §10.2.2", "batch")
 NOTHING_GATHERED = Reason(
     "batch_empty", "dissertation §10.2.2", "batch",
-    statement="{me} sent nothing, <because> it had no new entries for its <followers>.",
+    statement="{me} didn't send anything <because> it had no new entries for its <followers>.",
 )
 APPLY_LATE = Reason(
     "entries_applied", "§5.3", "apply",
-    statement="{me} applied no further entry.",
+    statement="{me} didn't apply any more entries.",
 )
 
 # Snapshots
@@ -198,7 +198,7 @@ APPLY_LATE = Reason(
 COMPACT = Reason("log_compacted", "§7", "compact", notable=True)
 NOTHING_TO_COMPACT = Reason(
     "nothing_to_compact", "§7", "compact",
-    statement="{me} took no snapshot, <because> it has applied no entries since its last snapshot.",
+    statement="{me} didn't take a snapshot <because> it hasn't applied anything since its last one.",
 )
 STORE_CHUNK = Reason("chunk_stored", "§7", "store-chunk")
 OLDER_CHUNK = Reason("chunk_outdated", "§7", "later-snapshot")

@@ -14,31 +14,31 @@ LEARNER_TOO_SLOW = Reason("learner_too_slow", "dissertation §4.2.1", "catch-up"
 APPEND_CONFIGURATION = Reason("configuration_appended", "§6, dissertation §4.1", "append-configuration", notable=True)
 CHANGE_WITHOUT_LEADER = Reason(
     "change_without_leader", "§6", "append-configuration",
-    statement="{me} cannot change the members of the cluster, <because> it is not the <leader>.",
+    statement="{me} can't change the membership <because> it isn't the <leader>.",
 )
 CHANGE_TOO_EARLY = Reason(
     "change_too_early", "dissertation §4.1, dissertation errata", "one-change",
-    statement="{me} cannot change the members of the cluster yet, <because> it must first <commit> {missing_commit}.",
+    statement="{me} can't change the membership yet <because> it has to <commit> {missing_commit} first.",
 )
 CHANGE_DURING_TRANSFER = Reason(
     "change_during_transfer", "dissertation §3.10", "one-change",
-    statement="{me} cannot change the members of the cluster now, <because> it is handing the <leadership> to {other}.",
+    statement="{me} can't change the membership right now <because> it's transferring <leadership> to {other}.",
 )
 NOTHING_TO_CHANGE = Reason(
     "members_unchanged", "§6", "append-configuration",
-    statement="{me} did not change the members, <because> the requested <servers> are already the voting members.",
+    statement="{me} didn't change the membership <because> those <servers> are already the voting members.",
 )
 LEARNERS_UNCHANGED = Reason(
     "learners_unchanged", "dissertation §4.2.1", "permanent-learners",
-    statement="{me} did not change the learners, <because> the cluster already has exactly the requested learners.",
+    statement="{me} didn't change anything <because> the cluster already has exactly those learners.",
 )
 LEARNERS_DURING_CHANGE = Reason(
     "learners_during_change", "dissertation §4.1", "one-change",
-    statement="{me} cannot change the learners now, <because> a change of the voting members has not ended yet.",
+    statement="{me} can't change the learners right now <because> a membership change is still in progress.",
 )
 NO_VOTER_LEFT = Reason(
     "no_voter_left", "dissertation §4.2.1", "permanent-learners",
-    statement="{me} cannot make these <servers> learners, <because> no voting member would be left.",
+    statement="{me} can't make these <servers> learners <because> that would leave no voters.",
 )
 CONTINUE_CHANGE = Reason("change_continued", "§6", "catch-up")
 LEARNER_CAUGHT_UP = Reason("learner_caught_up", "dissertation §4.2.1", "catch-up")
@@ -75,15 +75,15 @@ ASK_SUCCESSOR = Reason("successor_ready", "dissertation §3.10", "timeout-now")
 HOLD_COMMAND = Reason("command_held", "dissertation §3.10", "transfer-leadership")
 TRANSFER_PENDING = Reason(
     "transfer_pending", "dissertation §3.10", "transfer-leadership",
-    statement="{me} did nothing, <because> it was already handing the <leadership> to {other}.",
+    statement="{me} did nothing <because> it was already transferring <leadership> to {other}.",
 )
 TRANSFER_REFUSED = Reason(
     "transfer_refused", "dissertation §3.10", "transfer-leadership",
-    statement="{me} could not hand the <leadership> to {other}, <because> {why_not_next}.",
+    statement="{me} couldn't transfer <leadership> to {other} <because> {why_not_next}.",
 )
 TRANSFER_WITHOUT_LEADER = Reason(
     "transfer_without_leader", "dissertation §3.10", "transfer-leadership",
-    statement="{me} cannot hand over the <leadership>, <because> it is not the leader.",
+    statement="{me} can't transfer <leadership> <because> it isn't the leader.",
 )
 IGNORE_TIMEOUT_NOW = Reason("election_request_late", "dissertation §3.10", "timeout-now")
 

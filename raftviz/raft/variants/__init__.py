@@ -155,7 +155,7 @@ def with_variant(on: tuple[str, ...], name: str) -> tuple[str, ...]:
     )
     if rival is not None:
         raise ValueError(
-            f"the bugs “{name}” and “{rival}” change the same rule, so only one of them can be enabled. Disable “{rival}” first"
+            f"the bugs “{name}” and “{rival}” change the same rule, so you can't enable both. Disable “{rival}” first"
         )
     names = {*on, name}
     return (*(bug for bug in VARIANTS if bug in names), *sorted(names.difference(VARIANTS)))

@@ -14,14 +14,14 @@ from raftviz.raft.variants.variant import replaces
     "applied_in_order",
 )
 def apply_error_skips(last_applied: int, index: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: after a temporary local error, a server tries the command again before the next command.
+    """Correct: after a temporary local error, a server retries the command before applying the next one.
 
-    Mistake: the code increases last_applied first and then executes the command. If the command
-    fails, the server does not try it again. This is right only for errors that all servers get, because
-    such an error is the result of the command.
+    Mistake: the code increments last_applied before executing the command, so a failed command is
+    never retried. That's only right for errors every server gets, because then the error is the
+    command's result.
 
-    Effect: the property "Applied In Order" is violated. This server never executes the command. So
-    its state machine differs from those of the other servers, although all logs are equal.
+    Effect: the “Applied In Order” property is violated. This server never executes the command, so
+    its state machine differs from the others even though all the logs are identical.
     """
     return index
 
@@ -29,19 +29,19 @@ def apply_error_skips(last_applied: int, index: int) -> int:  # noqa: ARG001 - s
 @replaces(
     "may_answer",
     "§8",
-    "The leader responds to the client before it commits the command",
+    "The leader responds to the client before committing the command",
     "correct_responses",
     lesson="replicating-a-command",
 )
 def ack_before_commit(index: int, commit_index: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: the leader responds to a client after the command is committed and executed.
+    """Correct: the leader responds to a client once the command is committed and executed.
 
-    Mistake: the leader appends the command to its log, sends it to the followers and responds "ok"
-    to the client at once. It does not wait until the followers have stored the command.
+    Mistake: the leader appends the command to its log, sends it to the followers, and tells the
+    client “ok” right away. It doesn't wait for the followers to store it.
 
-    Effect: the property "Correct Responses" is violated. If the leader crashes before a majority
-    has the entry, the next leader can replace the entry. Then the command is lost, although the
-    client has received "ok".
+    Effect: the “Correct Responses” property is violated. If the leader crashes before a majority
+    has the entry, the next leader can replace it. Then the command is lost, even though the client
+    got an “ok”.
     """
     return True
 
@@ -49,18 +49,19 @@ def ack_before_commit(index: int, commit_index: int) -> bool:  # noqa: ARG001 - 
 @replaces(
     "execute",
     "§8; dissertation §6.3",
-    "A repeated client request is executed twice",
+    "A retried client request is executed twice",
     "exactly_once_execution",
     lesson="clients",
 )
 def no_sessions(replica: Replica, command: Command) -> tuple[Replica, str]:
-    """Correct: servers recognize a repeated request of a client, and execute its command only once.
+    """Correct: servers detect a duplicate client request and only execute its command once.
 
-    Mistake: the log entries do not say which client sent a command. If a client receives no response,
-    it sends its request again. The servers cannot detect that both requests are the same.
+    Mistake: log entries don't say which client sent a command. When a client gets no response and
+    retries, the servers can't tell that the two requests are the same.
 
-    Effect: the property "Exactly-Once Execution" is violated. If the first request was executed and only
-    the response was lost, the command is executed a second time. For example, a counter increases twice.
+    Effect: the “Exactly-Once Execution” property is violated. If the first request was executed and
+    only the response was lost, the command runs a second time. For example, a counter goes up
+    twice.
     """
     # The number 0 means that the client is unknown.
     return replica.apply(replace(command, client=0))
@@ -69,16 +70,16 @@ def no_sessions(replica: Replica, command: Command) -> tuple[Replica, str]:
 @replaces(
     "session_id",
     "dissertation §6.3",
-    "A client always has the same session",
+    "A client always gets the same session",
     "linearizability",
 )
 def session_per_client(index: int, client: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: each registration of a client starts a new session with a new id.
+    """Correct: each time a client registers, it gets a new session with a new ID.
 
-    Mistake: the code uses the number of the client as the id of its session.
+    Mistake: the code uses the client's number as its session ID.
 
-    Effect: Linearizability is violated. After a session has expired, a delayed copy of the client's
-    registration makes the session valid again. But the servers have forgotten which commands they have
-    executed in this session. If a delayed copy of such a command arrives, they execute it a second time.
+    Effect: Linearizability is violated. After a session expires, a delayed copy of the client's
+    registration makes it valid again. But the servers have forgotten which commands they executed
+    in that session. If a delayed copy of one arrives, they execute it a second time.
     """
     return -client

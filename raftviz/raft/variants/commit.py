@@ -10,19 +10,19 @@ from raftviz.raft.variants.variant import Extension, Liveness, replaces
 @replaces(
     "commit_index_from",
     "§5.3",
-    "A follower commits entries that may differ from the leader's entries",
+    "A follower commits entries that may not match the leader's",
     "state_machine_safety",
     lesson="repairing-a-follower",
 )
 def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
-    """Correct: a follower commits only entries that the request shows to match the leader's log.
+    """Correct: a follower only commits as far as the request shows that its log matches the leader's.
 
-    Mistake: Figure 2 says "index of last new entry", which is the last entry of the request. The
-    code uses the last entry of the follower's log instead. After a heartbeat, which contains no
-    entries, this can be a later entry.
+    Mistake: Figure 2 says “index of last new entry”, meaning the last entry in the request. The
+    code uses the last entry in the follower's log instead. A heartbeat has no entries, so after
+    one, the follower's last entry can be a later one.
 
-    Effect: State Machine Safety is violated. The end of the follower's log can contain entries from
-    an old leader. The follower applies these entries before the new leader can replace them.
+    Effect: State Machine Safety is violated. The follower's log may end with entries from an old
+    leader, and it applies them before the new leader can replace them.
     """
     return max(commit_index, min(request.leader_commit, log.last_index))
 
@@ -30,7 +30,7 @@ def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: in
 @replaces(
     "replicated_index",
     "§5.2, §5.3",
-    "Half of the servers are enough to commit an entry",
+    "Half the servers are enough to commit an entry",
     "commit_quorum",
     safety=False,
     unsafe_if=Extension.MEMBERS,
@@ -38,16 +38,16 @@ def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: in
     lesson="replicating-a-command",
 )
 def even_majority(leader: Leader, configuration: Configuration) -> int:
-    """Correct: to commit an entry, a leader must count more than half of the servers, such as 3 of 4.
+    """Correct: to commit an entry, a leader needs copies on more than half the servers, such as 3 of 4.
 
-    Mistake: the leader commits an entry when only half of the servers store it. Most tests miss
-    this, because they use 3 or 5 fixed members, and then half rounds up to a majority.
+    Mistake: the leader commits an entry when only half the servers have stored it. Most tests miss
+    this because they use 3 or 5 fixed members, where half rounds up to a majority.
 
-    Effect: Commit Quorum is violated. Two of four servers are enough to commit an entry. If the
-    disks of these two servers are destroyed, the entry is lost. While the members stay the same,
-    crashes alone do not delete the entry: a candidate still needs three of four votes, and at least
-    one of these servers has the entry. While the members change, this code also counts only the new
-    members. That is wrong even for 3 and 5 servers.
+    Effect: Commit Quorum is violated. Two out of four servers are enough to commit an entry, so
+    it's lost if those two disks are destroyed. With fixed members, crashes alone can't lose it. A
+    candidate still needs three of the four votes, and at least one of those voters has the entry.
+    During a membership change, this code also counts only the new members, which is wrong even with
+    3 or 5 servers.
     """
     match = sorted(leader.match_index.get(voter, 0) for voter in configuration.voters)
     return match[len(match) // 2]
@@ -56,19 +56,19 @@ def even_majority(leader: Leader, configuration: Configuration) -> int:
 @replaces(
     "leader_commit_index",
     "§5.4.2",
-    "A leader commits entries of earlier terms by counting copies",
+    "A leader commits entries from earlier terms by counting copies",
     "state_machine_safety",
     lesson="what-is-committed",
 )
 def commit_any_term(log: Log, replicated: int, current_term: int, commit_index: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: a leader commits entries from earlier terms only together with an entry from its own term.
+    """Correct: a leader only commits entries from earlier terms along with one from its own term.
 
-    Mistake: the code commits every entry that a majority stores, even an entry from an earlier
-    term. The difference appears only after several crashes, so most tests do not find this mistake.
+    Mistake: the code commits any entry that's stored on a majority, even one from an earlier term.
+    It takes several crashes to see the difference, so most tests miss this.
 
     Effect: State Machine Safety is violated, as in Figure 8 of the paper. The leader commits an old
-    entry. Then a server without this entry can still win an election, because its last entry has a
-    higher term.
+    entry. But a server without that entry can still win an election if its last entry has a higher
+    term.
     """
     return max(replicated, commit_index)
 
@@ -76,24 +76,24 @@ def commit_any_term(log: Log, replicated: int, current_term: int, commit_index: 
 @replaces(
     "replicated_index",
     "§5.3",
-    "A leader commits an entry only if all servers store it",
+    "A leader only commits an entry once every server has it",
     "liveness",
     safety=False,
-    slowdown="how long entries remain uncommitted (as long as one server does not respond)",
+    slowdown="how long entries stay uncommitted (as long as any server isn't responding)",
     progress=Liveness.STUCK,
     counts_like="commits: copies == servers and entryTerm == currentTerm",
 )
 def commit_needs_all(leader: Leader, configuration: Configuration) -> int:
-    """Correct: a leader commits an entry of its term as soon as a majority of the servers stores it.
+    """Correct: a leader commits an entry from its own term as soon as a majority has stored it.
 
-    Mistake: the leader waits for all servers. This seems safer, and it works as long as all servers
+    Mistake: the leader waits for every server. This seems safer, and it works as long as they all
     respond.
 
-    Effect: the cluster makes no progress while a single server has crashed or cannot be reached. No
-    committed entry is lost, because all servers together are also a majority.
+    Effect: the cluster can't make progress if even one server is down or unreachable. No committed
+    entry is lost, because all the servers together are also a majority.
 
-    Safe: all servers are also a majority, so the leader commits only entries that Raft would commit, too.
-    But it commits nothing while a single server does not respond.
+    Safe: all the servers together are also a majority, so the leader only commits entries Raft
+    would commit too. But it can't commit anything while even one server isn't responding.
     """
     voters = configuration.voters + configuration.outgoing
     return min(leader.match_index.get(voter, 0) for voter in voters)
@@ -106,12 +106,12 @@ def commit_needs_all(leader: Leader, configuration: Configuration) -> int:
     "monotonic_commit_index",
 )
 def commit_index_decreases(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: a follower's commit index never decreases, whichever request the follower receives.
+    """Correct: a follower's commit index never decreases, no matter what request it gets.
 
-    Mistake: the code takes the commit index from each request, without comparing it with the follower's
-    own. But a late request, or the request of a new leader, can contain a lower commit index.
+    Mistake: the code takes the commit index from each request without comparing it to the
+    follower's own. But a late request, or one from a new leader, can have a lower commit index.
 
     Effect: Monotonic Commit Index is violated. The follower treats committed entries as uncommitted
-    again. It then installs even an outdated snapshot, which can delete these entries.
+    again. It will then even install a stale snapshot, which can delete those entries.
     """
     return min(request.leader_commit, request.last_new_index)

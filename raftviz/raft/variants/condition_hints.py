@@ -12,9 +12,7 @@ from raftviz.raft.variants.condition_spelling import (
 from raftviz.system.input_errors import similar_word
 from raftviz.system.word_lists import listed
 
-NO_COMMIT_INDEX = (
-    "A vote request does not carry the candidate's commit index, and “commitIndex” is the voter's"
-)
+NO_COMMIT_INDEX = "A vote request doesn't include the candidate's commit index, so “commitIndex” means the voter's"
 
 _SENDER_WORDS = (*REQUEST_OBJECTS, "candidate", "cand", "leader", "sender", "their", "other", "peer", "remote")  # fmt: skip
 _RECEIVER_WORDS = (*SERVER_OBJECTS, "voter", "follower", "receiver", "my", "our", "own", "local")
@@ -38,12 +36,14 @@ def name_hint(typed: str, names: Mapping[str, str]) -> str:
     for name in carried:
         if name.lower().replace("log", "") == re.sub("get|log|entry|current", "", value):
             return _suggestion(name, names)
-    return f". Of the sender's values, this rule knows only {listed(carried)}"
+    return f". From the sender, this rule only knows {listed(carried)}"
 
 
 def merged_names_text(first: NameUse, second: NameUse, names: Mapping[str, str]) -> str:
     """Return the message about two spellings that would stand for one name."""
-    advice = f"If they are one value, write “{first.name}” for both. Otherwise, replace one of them"
+    advice = (
+        f"If they're the same value, write “{first.name}” for both. Otherwise, replace one of them"
+    )
     if first.name == "commitIndex":
         advice = NO_COMMIT_INDEX
     return f"“{first.typed}” and “{second.typed}” would both mean {names[first.name]}. {advice}"
@@ -67,4 +67,4 @@ def _own_suggestion(value: str, own: Mapping[str, str]) -> str:
 def _suggestion(typed: str, names: Mapping[str, str]) -> str:
     """Suggest a similar name with its meaning, because a similar name can stand for another value."""
     name = similar_word(typed, names)
-    return f". Did you mean “{name}”? It is {names[name]}" if name else ""
+    return f". Did you mean “{name}”? That's {names[name]}" if name else ""

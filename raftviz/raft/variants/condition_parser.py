@@ -25,13 +25,11 @@ Values = tuple[int, ...]
 Names = Mapping[str, str]
 """What each name of a rule stands for."""
 
-_NO_COMMENT = "“//” divides. To begin a comment, write “#”"
+_NO_COMMENT = "“//” means division. To start a comment, use “#”"
 _SECTION_COMMENT = re.compile(r"//\s*[3-8]\.[1-9]\s*$")
 """A comment such as ``// 5.1``, which names a section of the paper or the dissertation."""
 
-_UNCLEAR_SHIFT = (
-    "Go calculates “>>” before “+” and “-”, but other languages do not. Add parentheses"
-)
+_UNCLEAR_SHIFT = "Go evaluates “>>” before “+” and “-”, but other languages don't. Add parentheses"
 _SHIFT_IN_GO = re.compile(r"[-+] ?[a-z]\w*>>")
 """A sum such as ``1 + servers>>1``, with the spaces of Go, in which the shift comes first."""
 
@@ -69,7 +67,7 @@ def parse_rule_condition(typed: str, names: Names) -> tuple[str, ast.expr]:
         tree = syntax.syntax_tree(text)
     except syntax.SYNTAX_ERRORS as error:
         offset = (getattr(error, "offset", 0) or len(text)) - 1
-        raise _located("cannot read the condition", typed, text, offset, names) from error
+        raise _located("can't read the condition", typed, text, offset, names) from error
     syntax.check_size(tree)
     for node in ast.walk(tree):
         if has_question and isinstance(node, ast.IfExp):

@@ -13,10 +13,10 @@ from raftviz.raft.variants.variant import PROGRESS, Extension, Liveness, replace
 @replaces(
     "last_log",
     "§5.4.1",
-    "A candidate sends a last log index that is one too low",
+    "A candidate sends a last log index that's one too low",
     "liveness",
     safety=False,
-    slowdown="how long the cluster has no leader (forever, if all logs are equal and not empty)",
+    slowdown="how long the cluster has no leader (forever, if all logs are identical and not empty)",
     progress=Liveness.STUCK,
     lesson="off-by-one",
 )
@@ -24,15 +24,15 @@ def last_index_off_by_one(log: Log) -> tuple[int, int]:
     """Correct: a candidate sends the index and term of its last entry.
 
     Mistake: the paper counts entries from 1, but most programming languages count from 0. So the
-    code sends a last log index that is one too low.
+    code sends a last log index that's one too low.
 
-    Effect: the cluster makes no progress. A voter with an equal log rejects the request, because
-    the candidate's log seems to be shorter. If all logs are equal and not empty, no server can win
-    an election.
+    Effect: the cluster can't make progress. A voter with an identical log votes no because the
+    candidate's log looks shorter. If all logs are identical and not empty, no one can win an
+    election.
 
-    Safe: a candidate only understates its log, so each winner would also win in Raft. But a log that equals
-    the voter's log seems to be one entry shorter. So servers with the same entries refuse each other, and
-    elect no leader.
+    Safe: a candidate only makes its log look shorter, so any winner would also win in Raft. But a
+    log that's identical to the voter's looks one entry behind. Servers with the same entries won't
+    vote for each other, so they can't elect a leader.
     """
     return max(log.last_index - 1, 0), log.last_term
 
@@ -40,20 +40,20 @@ def last_index_off_by_one(log: Log) -> tuple[int, int]:
 @replaces(
     "add_vote",
     "§5.2",
-    "A duplicated vote counts twice",
+    "A duplicate vote counts twice",
     "election_safety",
     lesson="a-leader-falls",
 )
 def votes_counted_not_set(
     granted: frozenset[int], voter: int, configuration: Configuration
 ) -> frozenset[int]:
-    """Correct: a candidate stores which servers voted for it, so each vote counts only once.
+    """Correct: a candidate records which servers voted for it, so each vote only counts once.
 
-    Mistake: a candidate stores only the number of votes and adds 1 for each response. This is
-    correct only if the network never duplicates a message.
+    Mistake: the candidate just keeps a count and adds 1 for each vote it receives. That only works
+    if the network never duplicates a message.
 
-    Effect: Election Safety is violated. A candidate can win without a majority. Another candidate
-    can then win in the same term.
+    Effect: Election Safety is violated. A candidate can win without a majority, so another
+    candidate can win the same term.
     """
     if voter not in granted:
         return granted | {voter}
@@ -64,19 +64,19 @@ def votes_counted_not_set(
 @replaces(
     "quorum",
     "§5.2",
-    "Half of the votes are enough to become the leader",
+    "Half the votes are enough to become leader",
     "election_safety",
     lesson="a-leader-falls",
     counts_like="wins: 2 * votes >= servers and (votes > 1 or servers == 1)",
 )
 def half_of_votes_wins(voters: Collection[int], configuration: Configuration) -> bool:
-    """Correct: a candidate needs the votes of more than half of the servers, such as 3 of 4.
+    """Correct: a candidate needs votes from more than half the servers, such as 3 of 4.
 
-    Mistake: a candidate wins with half of the votes. Most tests miss this, because their clusters
-    always have 3 or 5 members. If the division is exact, 2 of 5 votes are still too few.
+    Mistake: a candidate wins with half the votes. Most tests miss this because their clusters
+    always have 3 or 5 members. With exact division, 2 out of 5 votes still aren't enough.
 
-    Effect: Election Safety is violated. With four servers, two candidates can win in the same term,
-    each with two votes. Then they can commit different entries at the same index.
+    Effect: Election Safety is violated. With four servers, two candidates can win the same term
+    with two votes each. They can then commit different entries at the same index.
     """
     return all(
         2 * sum(voter in voters for voter in members) >= len(members)
@@ -92,13 +92,13 @@ def half_of_votes_wins(voters: Collection[int], configuration: Configuration) ->
     lesson="terms-and-heartbeats",
 )
 def stale_response_accepted(current_term: int, message_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a server ignores a response from an earlier term, such as a vote in an earlier election.
+    """Correct: a server ignores responses from earlier terms, such as a vote from a past election.
 
-    Mistake: the code does not compare the term of a response with the current term. Responses usually
-    arrive quickly, so most tests do not find this mistake.
+    Mistake: the code doesn't compare a response's term with the current term. Responses usually
+    arrive quickly, so most tests miss this.
 
-    Effect: Election Safety is violated. A candidate counts a late vote from its previous election. But in
-    the current term, the voter can vote for another candidate. Then both candidates can win.
+    Effect: Election Safety is violated. A candidate counts a late vote from its previous election.
+    But that voter is free to vote for someone else in the current term, so both candidates can win.
     """
     return True
 
@@ -106,18 +106,18 @@ def stale_response_accepted(current_term: int, message_term: int) -> bool:  # no
 @replaces(
     "log_is_up_to_date",
     "§5.4.1",
-    "Servers vote for candidates with an outdated log",
+    "Servers vote for candidates whose logs are behind",
     "leader_completeness",
     lesson="who-may-lead",
 )
 def no_log_check(log: Log, last_log_index: int, last_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a server rejects the vote request of a candidate whose log is less up-to-date.
+    """Correct: a server votes no if the candidate's log is less up-to-date than its own.
 
-    Mistake: the code does not compare the logs. It checks only that each server votes once per
-    term. This is enough to elect at most one leader per term, so the mistake is easy to overlook.
+    Mistake: the code doesn't compare logs. It only checks that each server votes once per term.
+    That's enough to get at most one leader per term, so the mistake is easy to miss.
 
-    Effect: Leader Completeness is violated. A server whose log lacks a committed entry can become
-    the leader. Then it replaces this entry on all other servers.
+    Effect: Leader Completeness is violated. A server that's missing a committed entry can become
+    leader and then replace that entry on all the other servers.
     """
     return True
 
@@ -125,7 +125,7 @@ def no_log_check(log: Log, last_log_index: int, last_log_term: int) -> bool:  # 
 @replaces(
     "wins_at_once",
     "§5.2",
-    "A candidate counts votes only when a response arrives",
+    "A candidate only counts votes when a response arrives",
     "liveness",
     safety=False,
     slowdown="how long the cluster has no leader (forever)",
@@ -133,16 +133,16 @@ def no_log_check(log: Log, last_log_index: int, last_log_term: int) -> bool:  # 
     lesson="off-by-one",
 )
 def single_node_no_win(granted: frozenset[int], configuration: Configuration) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a candidate counts its own vote at once and checks whether this is a majority.
+    """Correct: a candidate counts its own vote right away and checks whether that's a majority.
 
-    Mistake: the code checks for a majority only when a response arrives. In a cluster of one
-    server, the candidate's own vote is a majority, but no response ever arrives.
+    Mistake: the code only checks for a majority when a response arrives. In a one-server cluster,
+    the candidate's own vote is a majority, but no response ever comes.
 
-    Effect: the cluster makes no progress. The single server remains a candidate forever, and its
-    clients receive no response.
+    Effect: the cluster can't make progress. Its only server stays a candidate forever, and clients
+    never get a response.
 
-    Safe: a winner still needs the votes of a majority. Larger clusters work as before. But a single server
-    receives no response, so it never counts its own vote.
+    Safe: a winner still needs votes from a majority, and larger clusters work as before. But a
+    server on its own never gets a response, so it never counts its own vote.
     """
     return False
 
@@ -150,24 +150,23 @@ def single_node_no_win(granted: frozenset[int], configuration: Configuration) ->
 @replaces(
     "timer_after_vote_request",
     "Figure 2, Followers; §5.2",
-    "Refusing a vote resets the election timer",
+    "Voting no resets the election timer",
     PROGRESS,
     safety=False,
-    slowdown="how long the cluster has no leader while a server that cannot win requests votes",
+    slowdown="how long the cluster has no leader while a server that can't win keeps asking for votes",
     progress=Liveness.SLOWER,
     lesson="election-timer",
 )
 def timer_reset_by_anyone(granted: bool) -> Timer:  # noqa: ARG001, FBT001 - same signature as the rule
-    """Correct: a server resets its timer if it hears from the leader, votes, or starts an election.
+    """Correct: a server resets its timer when it hears from the leader, votes yes, or starts an election.
 
-    Mistake: the code resets the timer for every vote request, even if the server rejects this
-    request.
+    Mistake: the code resets the timer on every vote request, even when the server votes no.
 
-    Effect: the cluster makes no progress for a long time. A server with an outdated log requests
-    votes again and again. Each request resets the timers of the servers that could win an election.
+    Effect: the cluster can't make progress for a long time. A server whose log is behind keeps
+    asking for votes, and each request resets the timers of the servers that could win.
 
-    Safe: timers only decide when elections start, and Raft's safety does not depend on timing. But a server
-    that cannot win can delay the elections of all others.
+    Safe: timers only decide when elections start, and Raft's safety doesn't depend on timing. But a
+    server that can't win can delay everyone else's elections.
     """
     return ELECTION
 
@@ -183,16 +182,17 @@ def timer_reset_by_anyone(granted: bool) -> Timer:  # noqa: ARG001, FBT001 - sam
     lesson="split-votes",
 )
 def same_timeout_again() -> Timer:
-    """Correct: a server chooses a new random timeout for each election.
+    """Correct: a server picks a new random timeout for each election.
 
-    Mistake: when a server starts an election, the code restarts its timer with the previous timeout.
+    Mistake: when a server starts an election, the code restarts its timer with the previous
+    timeout.
 
-    Effect: the cluster makes no progress for a long time. If two servers have nearly equal
-    timeouts, they start elections at the same time, and neither of them gets a majority. After the
-    next timeout, the same happens again.
+    Effect: the cluster can't make progress for a long time. If two servers have nearly the same
+    timeout, they start elections together, and neither gets a majority. When they time out again,
+    the same thing happens.
 
-    Safe: timers only decide when elections start, and Raft's safety does not depend on timing. But servers
-    with similar timeouts can split the votes again and again.
+    Safe: timers only decide when elections start, and Raft's safety doesn't depend on timing. But
+    servers with similar timeouts can split the vote again and again.
     """
     return SAME
 
@@ -200,24 +200,25 @@ def same_timeout_again() -> Timer:
 @replaces(
     "vote_request_recipients",
     "§5.1, §5.2",
-    "A candidate requests votes from one server at a time",
+    "A candidate asks for votes one server at a time",
     PROGRESS,
     safety=False,
-    slowdown="how long the cluster has no leader while one server does not respond",
+    slowdown="how long the cluster has no leader while one server isn't responding",
     progress=Liveness.STUCK,
     lesson="a-leader-falls",
 )
 def votes_one_by_one(others: tuple[int, ...], answered: frozenset[int]) -> tuple[int, ...]:
-    """Correct: a candidate sends its vote requests to all other servers at the same time.
+    """Correct: a candidate sends vote requests to all the other servers at the same time.
 
-    Mistake: the code sends a request to one server and waits for the response before it sends the
-    next request. While all servers are running, this makes elections only a little slower.
+    Mistake: the code asks one server and waits for its response before asking the next. As long as
+    every server is running, this only makes elections a little slower.
 
-    Effect: the cluster makes no progress. If the first server has crashed, its response never
-    arrives. So the candidate never sends the other requests, although it could win a majority.
+    Effect: the cluster can't make progress. If the first server has crashed, its response never
+    comes. The candidate never asks the others, even though it could get a majority.
 
-    Safe: this only delays requests, as the network can, and a winner still needs a majority. But if the
-    first server is down, each candidate waits for its response, and never asks the others.
+    Safe: this only delays requests, which the network can do anyway, and a winner still needs a
+    majority. But if the first server is down, every candidate waits for it and never asks the
+    others.
     """
     return tuple(other for other in others if other not in answered)[:1]
 
@@ -225,22 +226,22 @@ def votes_one_by_one(others: tuple[int, ...], answered: frozenset[int]) -> tuple
 @replaces(
     "hears_from_leader",
     "dissertation §4.2.3",
-    "Servers vote although they hear from a leader",
+    "Servers vote even while they're hearing from a leader",
     PROGRESS,
     safety=False,
-    slowdown="how often the cluster changes its leader, although the leader works",
+    slowdown="how often the cluster replaces a working leader",
     unsafe_if=Extension.LEASES,
     lesson="pre-vote-and-check-quorum",
 )
 def vote_despite_leader(server: Server, heard_recently: bool) -> bool:  # noqa: ARG001, FBT001 - same signature as the rule
-    """Correct: a server that recently heard from a leader ignores vote requests and pre-vote requests.
+    """Correct: a server that has recently heard from a leader ignores vote and pre-vote requests.
 
-    Mistake: the code responds to each of these requests, as the basic algorithm does. It does not check
-    whether the server has a leader.
+    Mistake: the code answers all of these requests, as the basic algorithm does. It doesn't check
+    whether the server already has a leader.
 
-    Effect: the cluster changes its leader again and again. A server that receives no heartbeats
-    requests votes, and the other servers elect it, although their leader works. If the old leader
-    uses leases to answer reads, its clients can even read old values.
+    Effect: the cluster keeps changing leaders. A server that isn't getting heartbeats asks for
+    votes, and the others elect it even though their leader is working. If the old leader uses
+    leases for reads, its clients can even read stale values.
     """
     return False
 
@@ -248,24 +249,24 @@ def vote_despite_leader(server: Server, heard_recently: bool) -> bool:  # noqa: 
 @replaces(
     "keeps_leading",
     "dissertation §6.2",
-    "With CheckQuorum, a leader needs responses from only one follower",
+    "With CheckQuorum, a leader only needs to hear from one follower",
     "leader_keeps_a_majority",
     safety=False,
     progress=Liveness.STUCK,
     lesson="pre-vote-and-check-quorum",
 )
 def one_follower_is_enough(heard: Collection[int], configuration: Configuration) -> bool:
-    """Correct: with CheckQuorum, a leader steps down if a majority of the servers no longer responds.
+    """Correct: with CheckQuorum, a leader steps down if it no longer hears from a majority.
 
-    Mistake: the code checks only whether any follower has responded. While a cluster has three
-    members, this makes no difference.
+    Mistake: the code only checks whether any follower has responded. In a cluster with three
+    members, that makes no difference.
 
-    Effect: Leader Keeps a Majority is violated. In a cluster of five servers, a leader that reaches
-    only one follower remains the leader. Its clients wait for responses that never arrive.
+    Effect: Leader Keeps a Majority is violated. In a five-server cluster, a leader that can only
+    reach one follower stays leader. Its clients wait for responses that never come.
 
-    Safe: a leader without a majority cannot commit or confirm a read, whether it steps down or not. But
-    with CheckQuorum, its last follower ignores all candidates while the heartbeats arrive. If the other
-    servers need the vote of this follower, they cannot elect a new leader.
+    Safe: a leader without a majority can't commit anything or confirm a read, whether it steps down
+    or not. But with CheckQuorum, its last follower ignores all candidates as long as the heartbeats
+    keep coming. If the other servers need that follower's vote, they can't elect a new leader.
     """
     return len(heard) > 1 or len(configuration.voters) == 1
 
@@ -273,24 +274,24 @@ def one_follower_is_enough(heard: Collection[int], configuration: Configuration)
 @replaces(
     "may_take_over",
     "dissertation §3.10",
-    "A leader hands over its role before its successor has all entries",
+    "A leader transfers leadership before its successor has every entry",
     "successor_has_all_entries",
     safety=False,
     progress=Liveness.SLOWER,
     lesson="changing-members",
 )
 def hand_over_too_early(match_index: int, last_index: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: to hand over its role, a leader first sends all entries to the next leader.
+    """Correct: to transfer leadership, a leader first makes sure its successor has every entry.
 
-    Mistake: the code asks the next leader at once to start an election, because this server usually has
-    all entries.
+    Mistake: the code tells the successor to start an election right away, since it usually has
+    every entry already.
 
-    Effect: Successor Has All Entries is violated. If the chosen server lacks an entry that a majority
-    stores, it cannot win the election. But its vote requests force the leader to step down, so the
-    cluster has no leader for some time.
+    Effect: Successor Has All Entries is violated. If the chosen server is missing an entry that's
+    stored on a majority, it can't win. But its vote requests still force the leader to step down,
+    so the cluster has no leader for a while.
 
-    Safe: the successor must still win an ordinary election, in which the voters compare the logs. If it
-    loses, the cluster has no leader for some time.
+    Safe: the successor still has to win a normal election, where the voters compare logs. If it
+    loses, the cluster has no leader for a while.
     """
     return True
 
@@ -298,24 +299,25 @@ def hand_over_too_early(match_index: int, last_index: int) -> bool:  # noqa: ARG
 @replaces(
     "log_is_up_to_date",
     "§5.4.1",
-    "Servers vote only for candidates with a strictly better log",
+    "Servers only vote for candidates with a strictly better log",
     "liveness",
     safety=False,
-    slowdown="how long the cluster has no leader (forever, if all logs are equal)",
+    slowdown="how long the cluster has no leader (forever, if all logs are identical)",
     progress=Liveness.STUCK,
 )
 def vote_needs_better_log(log: Log, last_log_index: int, last_log_term: int) -> bool:
     """Correct: a server can also vote for a candidate whose log is exactly as up-to-date as its own.
 
-    Mistake: the code compares with > instead of >=. So the candidate's log must be more up-to-date
-    than the log of the voter.
+    Mistake: the code uses > instead of >=, so the candidate's log has to be more up-to-date than
+    the voter's.
 
-    Effect: the cluster makes no progress if all logs are equal, as in a new cluster. Each candidate
-    then has only its own vote. A candidate that does win would also win with the correct rule, so it
-    has all committed entries.
+    Effect: the cluster can't make progress if all logs are identical, as they are in a new cluster.
+    Each candidate only gets its own vote. A candidate that does win would also win under the
+    correct rule, so it has all the committed entries.
 
-    Safe: a voter accepts only logs that it would also accept in Raft, so each winner has all committed
-    entries. But servers with equal logs refuse each other, and elect no leader.
+    Safe: a voter only accepts logs it would also accept in Raft, so every winner has all the
+    committed entries. But servers with identical logs won't vote for each other, so they can't
+    elect a leader.
     """
     return (last_log_term, last_log_index) > (log.last_term, log.last_index)
 
@@ -326,20 +328,20 @@ def vote_needs_better_log(log: Log, last_log_index: int, last_log_term: int) -> 
     "A leader ignores messages with a higher term",
     "liveness",
     safety=False,
-    slowdown="how long an old leader and its clients wait (until it restarts)",
+    slowdown="how long a stale leader and its clients wait (until it restarts)",
     progress=Liveness.STUCK,
 )
 def leader_ignores_higher_term(leader: Server, message: ServerMessage) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a leader that receives a message with a higher term moves to this term.
+    """Correct: a leader that gets a message with a higher term moves to that term.
 
-    Mistake: the leader discards such a message, and stays the leader of its old term. Only followers and
-    candidates compare the terms.
+    Mistake: the leader drops the message and stays leader in its stale term. Only followers and
+    candidates compare terms.
 
-    Effect: the old leader makes no progress. The others reject its requests, so it commits nothing new.
-    It also never votes or stores their entries, so the cluster has one server fewer.
+    Effect: the old leader can't make progress. The others reject its requests, so it can't commit
+    anything new. It also never votes or stores their entries, so the cluster is missing a server.
 
-    Safe: the effect is the same as if the network had lost these messages, which Raft tolerates. But the
-    old leader never rejoins the cluster, and its clients get no response.
+    Safe: it's as if the network had lost those messages, which Raft tolerates. But the old leader
+    never rejoins the cluster, and its clients never get a response.
     """
     return False
 
@@ -347,16 +349,17 @@ def leader_ignores_higher_term(leader: Server, message: ServerMessage) -> bool: 
 @replaces(
     "steps_down",
     "§5.1",
-    "A leader adopts a higher term, but stays the leader",
+    "A leader adopts a higher term but stays leader",
     "election_safety",
 )
 def leader_stays_in_higher_term(leader: Server, message: ServerMessage) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a leader that moves to a higher term becomes a follower, because it has not won this term.
+    """Correct: a leader that moves to a higher term becomes a follower, since it hasn't won that term.
 
-    Mistake: the code stores the higher term, but does not change the role. For a follower, this is correct.
+    Mistake: the code stores the higher term but doesn't change the role. That's only correct for a
+    follower.
 
-    Effect: Election Safety is violated. The old leader now leads a term that another server wins. Followers
-    accept the entries of both leaders.
+    Effect: Election Safety is violated. The old leader is now leading in a term that another server
+    wins, and followers accept entries from both of them.
     """
     return False
 
@@ -371,17 +374,18 @@ def leader_stays_in_higher_term(leader: Server, message: ServerMessage) -> bool:
     progress=Liveness.SLOWER,
 )
 def candidate_stays_after_rejection() -> bool:
-    """Correct: a candidate becomes a follower when it receives a request from the leader of its term.
+    """Correct: a candidate becomes a follower when it gets a request from the leader of its term.
 
-    Mistake: the code checks the log first. If the logs differ, it rejects the request before it changes
-    its role or resets its election timer.
+    Mistake: the code checks the log first. If the logs differ, the candidate rejects the request
+    without changing its role or resetting its election timer.
 
-    Effect: the cluster has unnecessary elections. The candidate can time out before the leader has found
-    an entry that matches. The candidate's higher term then makes a working leader step down.
+    Effect: the cluster has unnecessary elections. The candidate can time out while the leader is
+    still looking for an entry that matches. The candidate's higher term then makes a working leader
+    step down.
 
-    Safe: the candidate cannot win in this term, because a majority has voted for the leader. It follows
-    the leader as soon as a request matches its log. But if it times out first, the cluster needs another
-    election.
+    Safe: the candidate can't win this term because a majority has voted for the leader. It follows
+    the leader as soon as a request matches its log. But if it times out first, the cluster needs
+    another election.
     """
     return False
 

@@ -19,9 +19,7 @@ class NeededOption:
     is_met: Callable[[Options], bool]
 
 
-_LEASES = NeededOption(
-    "reads", "lease", "reads with a lease", lambda options: options.reads == "lease"
-)
+_LEASES = NeededOption("reads", "lease", "lease reads", lambda options: options.reads == "lease")
 _READ_INDEX = NeededOption(
     "reads", "index", "reads without the log", lambda options: options.confirms_leader
 )
@@ -31,7 +29,7 @@ _CHECK_QUORUM = NeededOption(
 _SKIP_TERMS = NeededOption(
     "skip_terms",
     value=True,
-    title="leaders that go back by whole terms",
+    title="leaders that go back a whole term at a time",
     is_met=lambda options: options.skip_terms,
 )
 
@@ -56,7 +54,7 @@ _NEEDS = {
     "one_entry_per_request": NeededOption(
         "max_entries",
         Options().max_entries,
-        "room for several entries in a request",
+        "room for several entries per request",
         lambda options: options.max_entries > 1,
     ),
 }

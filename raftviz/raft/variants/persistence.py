@@ -15,13 +15,13 @@ from raftviz.raft.variants.variant import Liveness, replaces
     lesson="what-must-be-on-disk",
 )
 def vote_not_persisted(before: Server, after: Server) -> bool:
-    """Correct: a server writes its term and its vote to disk before it sends them to other servers.
+    """Correct: a server writes its term and vote to disk before sending them to other servers.
 
-    Mistake: the code writes to disk only when the log changes. An election does not change the log, so
-    the vote is never written.
+    Mistake: the code only writes to disk when the log changes. An election doesn't change the log,
+    so the vote is never written.
 
-    Effect: Election Safety is violated. A server can vote, crash, restart and vote again in the same
-    term. Then two candidates can have a majority.
+    Effect: Election Safety is violated. A server can vote, crash, restart, and vote again in the
+    same term. Two candidates can then each have a majority.
     """
     return after.log is not before.log or after.snapshot is not before.snapshot
 
@@ -29,19 +29,19 @@ def vote_not_persisted(before: Server, after: Server) -> bool:
 @replaces(
     "must_persist",
     "Figure 2, §5.3",
-    "A follower confirms entries before they are on disk",
+    "A follower acknowledges entries before they're on disk",
     "leader_completeness",
     lesson="what-must-be-on-disk",
 )
 def log_not_persisted(before: Server, after: Server) -> bool:
-    """Correct: a follower confirms new entries only after they are on its disk.
+    """Correct: a follower only acknowledges new entries once they're on its disk.
 
-    Mistake: disk writes are slow, so the code responds first and writes later. When the response
-    arrives, the leader assumes that the entries are already on the follower's disk.
+    Mistake: disk writes are slow, so the code responds first and writes later. When the leader gets
+    the response, it assumes the entries are already on the follower's disk.
 
     Effect: Leader Completeness is violated. The leader commits an entry, and the follower crashes
-    before it has written the entry. After the restart, the follower can vote for a candidate
-    without this entry.
+    before writing it. After restarting, the follower can vote for a candidate that doesn't have
+    that entry.
     """
     return (
         after.current_term != before.current_term
@@ -54,19 +54,18 @@ def log_not_persisted(before: Server, after: Server) -> bool:
 @replaces(
     "recovered",
     "Figure 2, §5.2, §5.4",
-    "A server with a damaged disk starts with an empty state",
+    "A server with a corrupted disk starts with an empty state",
     "leader_completeness",
     lesson="what-must-be-on-disk",
 )
 def corrupt_state_ignored(found: Persistent | None) -> Persistent | None:
-    """Correct: a server that cannot read its term, vote and log from its disk does not start.
+    """Correct: a server that can't read its term, vote, and log from disk doesn't start.
 
-    Mistake: the code treats a read error like a missing file. So the server starts as if it were
-    new, with an empty log and without a vote.
+    Mistake: the code treats a read error like a missing file, so the server starts as if it were
+    new, with an empty log and no vote.
 
-    Effect: Leader Completeness is violated. The server can vote twice in a term. It can also vote
-    for a candidate whose log lacks committed entries, because the server has lost these entries
-    itself.
+    Effect: Leader Completeness is violated. The server can vote twice in one term. And since it has
+    lost committed entries itself, it can vote for a candidate that's missing them.
     """
     return found or Persistent()
 
@@ -74,19 +73,19 @@ def corrupt_state_ignored(found: Persistent | None) -> Persistent | None:
 @replaces(
     "compaction_index",
     "§7",
-    "A snapshot includes entries that are not applied yet",
+    "A snapshot includes entries that haven't been applied yet",
     "ordering",
     lesson="snapshots",
 )
 def compact_uncommitted(server: Server, through: int | None) -> int:
-    """Correct: a snapshot ends at the last entry that the state machine has applied.
+    """Correct: a snapshot ends at the last entry the state machine has applied.
 
-    Mistake: the code does not check which entries are applied. It replaces all entries in the log
-    with the snapshot.
+    Mistake: the code doesn't check which entries have been applied. It replaces the whole log with
+    the snapshot.
 
-    Effect: the property "Ordering" is violated. The snapshot replaces an entry that the server has
-    not applied. So this server never executes the command of the entry. If the entry is not
-    committed, the next leader can no longer replace it on this server.
+    Effect: the “Ordering” property is violated. The snapshot replaces an entry the server hasn't
+    applied, so the server never executes its command. If that entry isn't committed, the next
+    leader can no longer replace it on this server.
     """
     last_index = server.log.last_index
     return last_index if through is None else min(through, last_index)
@@ -95,25 +94,25 @@ def compact_uncommitted(server: Server, through: int | None) -> int:
 @replaces(
     "prev_log_term",
     "§5.3, §7",
-    "The leader does not store the term of the last entry in its snapshot",
+    "The leader doesn't store the term of the last entry in its snapshot",
     "liveness",
     safety=False,
-    slowdown="how many entries a follower lacks (more with every command)",
+    slowdown="how many entries a follower is missing (more with every command)",
     progress=Liveness.STUCK,
     lesson="snapshots",
 )
 def boundary_term_lost(log: Log, first: int) -> int:
     """Correct: a server stores the term of the last entry in its snapshot.
 
-    Mistake: the code removes the entries together with their terms. So the leader does not know the
-    term of the last entry in the snapshot. If the leader must send this term to a follower, it sends 0.
+    Mistake: the code throws away the entries along with their terms, so the leader doesn't know the
+    term of the snapshot's last entry. When it has to send that term to a follower, it sends 0.
 
-    Effect: the cluster makes no progress. The follower compares 0 with the correct term of this entry,
-    and rejects each of these requests.
+    Effect: the cluster can't make progress. The follower compares 0 with the entry's real term and
+    rejects every one of these requests.
 
-    Safe: no entry has the term 0, so a follower accepts no request that it would reject in Raft. But the
-    leader sends 0 as the term of the last entry in its snapshot. So a follower rejects the next entry again
-    and again.
+    Safe: no entry has term 0, so a follower never accepts a request it would reject in Raft. But
+    the leader sends 0 as the term of its snapshot's last entry, so a follower keeps rejecting the
+    next entry.
     """
     return 0 if first - 1 == log.snapshot_index else RULES.prev_log_term(log, first)
 
@@ -124,21 +123,22 @@ def boundary_term_lost(log: Log, first: int) -> int:
     "A server keeps its old vote in a new term",
     "liveness",
     safety=False,
-    slowdown="how long the cluster has no leader after the first leader has crashed",
+    slowdown="how long the cluster has no leader after the first one crashes",
     progress=Liveness.STUCK,
     lesson="a-leader-falls",
 )
 def vote_never_reset(voted_for: int, current_term: int, new_term: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: in each new term, a server can vote again, even if it voted in an earlier term.
+    """Correct: a server can vote again in each new term, even if it voted in an earlier one.
 
-    Mistake: the code sets the new term and role, but does not clear voted_for. In the first
-    election this causes no problem, because voted_for is still empty.
+    Mistake: the code sets the new term and role but doesn't clear voted_for. The first election
+    works fine because voted_for is still empty.
 
-    Effect: the cluster makes no progress. All servers have voted for the first leader. After this
-    leader crashes, they still reject all other candidates, even in later terms.
+    Effect: the cluster can't make progress. Every server has voted for the first leader. After that
+    leader crashes, they still say no to every other candidate, even in later terms.
 
-    Safe: a server still votes for at most one candidate in a term, and only refuses more. But a server that
-    has voted once refuses all other candidates in later terms, so they cannot get a majority.
+    Safe: a server still votes for at most one candidate per term. It just says no more often. But
+    once it has voted, it says no to every other candidate in later terms, so they can't get a
+    majority.
     """
     return voted_for
 
@@ -146,18 +146,18 @@ def vote_never_reset(voted_for: int, current_term: int, new_term: int) -> int:  
 @replaces(
     "vote_in_term",
     "§5.2, Figure 2",
-    "A server deletes its vote when it starts to follow a leader",
+    "A server clears its vote when it starts following a leader",
     "election_safety",
     lesson="a-leader-falls",
 )
 def vote_reset_in_term(voted_for: int, current_term: int, new_term: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: a server keeps its vote when it receives a message from the leader of the same term.
+    """Correct: a server keeps its vote when it hears from the leader of the same term.
 
-    Mistake: when a server starts to follow a leader, the code clears its vote. This is correct only if
-    the server also moves to a higher term.
+    Mistake: the code clears the vote whenever a server starts following a leader. That's only right
+    if the server also moves to a higher term.
 
-    Effect: Election Safety is violated. A server votes, receives a message from the new leader and
-    clears its vote. Then it can vote for a second candidate in the same term.
+    Effect: Election Safety is violated. A server votes, hears from the new leader, and clears its
+    vote. It can then vote for a second candidate in the same term.
     """
     return 0
 
@@ -169,15 +169,15 @@ def vote_reset_in_term(voted_for: int, current_term: int, new_term: int) -> int:
     "election_safety",
 )
 def vote_saved_before_term(stored: Persistent, changed: Persistent) -> Persistent:
-    """Correct: a server saves a new term and its vote in this term together, in one atomic write.
+    """Correct: a server saves a new term and its vote for that term together, in one atomic write.
 
-    Mistake: the code first writes voted_for, and then current_term. It responds only after both writes.
-    But between them, the disk has the new value of voted_for with the old term.
+    Mistake: the code writes voted_for first and current_term second. It doesn't respond until both
+    are done, but in between, the disk has the new voted_for with the old term.
 
-    Effect: Election Safety is violated. A server learns of a higher term, clears its vote on the disk,
-    and crashes. It restarts in the old term without a vote, so it can elect a second leader of this term.
-    If it has saved a vote for a new candidate instead, it can also vote twice. But this candidate has
-    left the old term, and ignores the vote.
+    Effect: Election Safety is violated. A server sees a higher term, clears its vote on disk, and
+    crashes. It restarts in the old term with no vote, so it can help elect a second leader for that
+    term. If it saved a vote for a new candidate instead, it can also vote twice. But that candidate
+    has left the old term and ignores the vote.
     """
     return Persistent(stored.current_term, changed.voted_for, stored.log, stored.snapshot)
 
@@ -189,14 +189,14 @@ def vote_saved_before_term(stored: Persistent, changed: Persistent) -> Persisten
     "leader_completeness",
 )
 def snapshot_clears_log(log: Log, last_included_index: int, last_included_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: if a follower's log contains the last entry of a snapshot, it keeps all later entries.
+    """Correct: if a follower's log has the snapshot's last entry, it keeps everything after that entry.
 
-    Mistake: the code always deletes the whole log. Usually, a snapshot is newer than all entries of the
-    follower, so this makes no difference.
+    Mistake: the code always deletes the whole log. A snapshot is usually newer than all of the
+    follower's entries, so this rarely matters.
 
-    Effect: Leader Completeness is violated. A follower confirms entries, and then receives a snapshot
-    that ends before them. It deletes these entries, but the leader still counts its copies. So a
-    committed entry is not on a majority, and a server without it can win an election.
+    Effect: Leader Completeness is violated. A follower acknowledges some entries, then gets a
+    snapshot that ends before them. It deletes those entries, but the leader still counts its
+    copies. Now a committed entry isn't on a majority, and a server without it can win an election.
     """
     return False
 
@@ -210,11 +210,11 @@ def snapshot_clears_log(log: Log, last_included_index: int, last_included_term: 
 def snapshot_merged(old: Replica, received: Replica) -> Replica:
     """Correct: when a follower installs a snapshot, the snapshot replaces its whole state machine.
 
-    Mistake: the code copies the values of the snapshot into the state machine without clearing it first.
-    If no command deletes a key, this makes no difference.
+    Mistake: the code copies the snapshot's values into the state machine without clearing it first.
+    That makes no difference unless a command deletes a key.
 
-    Effect: the property "Applied In Order" is violated. The follower keeps a key that the other servers
-    have deleted. If it becomes the leader, clients read the deleted value.
+    Effect: the “Applied In Order” property is violated. The follower keeps a key that the other
+    servers have deleted. If it becomes leader, clients read the deleted value.
     """
     values = {**old.values, **received.values}
     return Replica(received.machine.with_values(values), received.sessions)
@@ -223,16 +223,17 @@ def snapshot_merged(old: Replica, received: Replica) -> Replica:
 @replaces(
     "needs_snapshot",
     "Figure 13, §7",
-    "A follower installs an outdated snapshot",
+    "A follower installs a stale snapshot",
     "monotonic_commit_index",
 )
 def old_snapshot_installed(last_included_index: int, commit_index: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a follower ignores a snapshot if it has already committed all entries of this snapshot.
+    """Correct: a follower ignores a snapshot if it has already committed everything in it.
 
-    Mistake: the code installs every snapshot of the leader, although the network can delay a snapshot.
+    Mistake: the code installs every snapshot the leader sends, even one the network has delayed.
 
-    Effect: Monotonic Commit Index is violated. The follower returns to an earlier state. If it has a newer
-    snapshot of its own, it also loses committed entries. Then a server without them can win an election.
+    Effect: Monotonic Commit Index is violated. The follower goes back to an earlier state. If it
+    has a newer snapshot of its own, it also loses committed entries, and then a server without them
+    can win an election.
     """
     return True
 
@@ -244,12 +245,13 @@ def old_snapshot_installed(last_included_index: int, commit_index: int) -> bool:
     "correct_snapshots",
 )
 def snapshot_keeps_conflict(log: Log, last_included_index: int, last_included_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: if a follower's log conflicts with the last entry of a snapshot, it deletes its whole log.
+    """Correct: if a follower's log conflicts with the snapshot's last entry, it deletes its whole log.
 
-    Mistake: the code checks only that the log has an entry at this index, and does not compare the terms.
-    So the log keeps the wrong term for this index, and all later entries.
+    Mistake: the code only checks that the log has an entry at that index, without comparing terms.
+    So the log keeps the wrong term at that index, along with all the entries after it.
 
-    Effect: Correct Snapshots is violated. The follower rejects the entries that follow the snapshot. If it
-    later becomes the leader, it sends the wrong term. Then another server can commit the conflicting entry.
+    Effect: Correct Snapshots is violated. The follower rejects the entries that come after the
+    snapshot. If it later becomes leader, it sends the wrong term, and another server can then
+    commit the conflicting entry.
     """
     return log.term_at(last_included_index) is not None

@@ -10,17 +10,17 @@ from raftviz.raft.variants.variant import replaces
 @replaces(
     "confirmed_round",
     "§8, dissertation §6.4",
-    "A leader answers reads without asking whether it is still the leader",
+    "A leader answers reads without checking that it's still the leader",
     "current_reads",
     lesson="reads-with-read-index",
 )
 def read_unconfirmed(confirmed: Mapping[int, int], configuration: Configuration) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: a leader answers a read request only after a majority has acknowledged a new heartbeat.
+    """Correct: a leader only answers a read after a majority has acknowledged a new heartbeat.
 
-    Mistake: the code answers at once, because only the leader receives read requests.
+    Mistake: the code answers right away, since only the leader gets reads.
 
-    Effect: Current Reads is violated. A leader in a partition does not know that the other servers have
-    elected a new leader. So its clients read old values.
+    Effect: Current Reads is violated. A leader cut off by a partition doesn't know that the others
+    have elected a new one, so its clients read stale values.
     """
     return max(confirmed.values(), default=0)
 
@@ -33,13 +33,13 @@ def read_unconfirmed(confirmed: Mapping[int, int], configuration: Configuration)
     lesson="reads-with-read-index",
 )
 def read_before_own_commit(log: Log, commit_index: int, current_term: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: a new leader answers read requests only after it has committed an entry of its own term.
+    """Correct: a new leader only answers reads after committing an entry from its own term.
 
-    Mistake: the code answers as soon as the leader has applied all entries that it knows to be
-    committed. Later in the term, this is correct.
+    Mistake: the code answers as soon as the leader has applied every entry it knows is committed.
+    That's only correct later in the term.
 
-    Effect: Current Reads is violated. The log of a new leader contains all committed entries, but the
-    leader does not know yet that the last ones are committed. So clients read old values.
+    Effect: Current Reads is violated. A new leader has all the committed entries, but it doesn't
+    know yet that the last ones are committed. So clients read stale values.
     """
     return commit_index
 
@@ -47,18 +47,18 @@ def read_before_own_commit(log: Log, commit_index: int, current_term: int) -> in
 @replaces(
     "read_is_ready",
     "dissertation §6.4",
-    "A server answers reads before it has applied the committed entries",
+    "A server answers reads before applying the committed entries",
     "current_reads",
     lesson="reads-with-read-index",
 )
 def read_before_apply(index: int, commit_index: int, last_applied: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a server answers a read request only after it has applied all entries up to the read index.
+    """Correct: a server only answers a read after applying every entry up to the read index.
 
-    Mistake: the code only waits until these entries are committed. Usually, a server applies an entry
-    directly after that.
+    Mistake: the code only waits until those entries are committed, since a server usually applies
+    them right after that.
 
-    Effect: Current Reads is violated. If the state machine is slow or must repeat a command, it lacks
-    committed entries. So clients read old values.
+    Effect: Current Reads is violated. If the state machine is slow or has to retry a command, it's
+    missing committed entries, so clients read stale values.
     """
     return index <= commit_index
 
@@ -66,16 +66,17 @@ def read_before_apply(index: int, commit_index: int, last_applied: int) -> bool:
 @replaces(
     "lease_is_valid",
     "dissertation §6.4.1",
-    "The lease of a leader never ends",
+    "A leader's lease never expires",
     "current_reads",
     lesson="reads-with-leases",
 )
 def lease_never_ends(beats: int, lease_until: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: after a majority has responded, a leader can answer reads at once for a short time (lease).
+    """Correct: once a majority responds, a leader can answer reads right away for a short time (a lease).
 
-    Mistake: the code stores that the leader has a lease, but never checks whether the lease has ended.
+    Mistake: the code records that the leader has a lease but never checks whether it has expired.
 
-    Effect: Current Reads is violated. After an election timeout without heartbeats, the other servers
-    elect a new leader. The old leader still answers reads, so its clients read old values.
+    Effect: Current Reads is violated. After an election timeout with no heartbeats, the other
+    servers elect a new leader. The old leader keeps answering reads, so its clients get stale
+    values.
     """
     return lease_until > 0

@@ -121,8 +121,8 @@ class Variant:
             return self.replacement.__doc__ or ""
         rule = CONDITION_RULES[self.condition.rule]
         return (
-            f"Correct: {rule.sentence} {rule.raft}.\n\nMistake: {self.title}.\n\n"
-            "Effect: the effect of a written condition is not known in advance."
+            f"Correct: {rule.sentence} {rule.raft}.\n\nMistake: {self.title}.\n\nEffect: there's no way to "
+            "know in advance what a condition you wrote will do."
         )
 
     def paragraph(self, label: str) -> str:

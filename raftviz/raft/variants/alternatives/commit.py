@@ -12,27 +12,27 @@ from raftviz.raft.variants.variant import Liveness, alternative
 
 @alternative("leader_commit_index", "§5.4.2")
 def commits_whole_log(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
-    """A leader commits its whole log as soon as a majority stores one new entry."""
+    """A leader commits its whole log as soon as a majority has stored one new entry."""
     commits = leader_commit_index(log, replicated, current_term, commit_index) > commit_index
     return log.last_index if commits else commit_index
 
 
 @alternative("leader_commit_index", "§5.4.2", Liveness.SLOWER)
 def commits_one_entry(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
-    """A leader commits at most one entry for each response.
+    """A leader commits at most one entry per response.
 
-    Safe: the leader commits only entries that Raft would commit, too. The other entries wait for further
-    responses with new copies, so their clients can wait until the next command.
+    Safe: the leader only commits entries Raft would commit too. The rest have to wait for more
+    responses that report new copies, so their clients may wait until the next command.
     """
     return min(leader_commit_index(log, replicated, current_term, commit_index), commit_index + 1)
 
 
 @alternative("leader_commit_index", "§5.4.2", Liveness.STUCK)
 def old_entries_block(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
-    """A leader never commits an entry of an earlier term.
+    """A leader never commits an entry from an earlier term.
 
-    Safe: the leader commits only entries that Raft would commit, too. But entries are committed in order,
-    so one old entry after its commit index blocks all later entries.
+    Safe: the leader only commits entries Raft would commit too. But entries are committed in order,
+    so one old entry past its commit index blocks everything after it.
     """
     if log.term_at(commit_index + 1) != current_term:
         return commit_index
@@ -43,7 +43,7 @@ def old_entries_block(log: Log, replicated: int, current_term: int, commit_index
 def one_copy_of_own_term(
     leader: Server, members: Configuration, log: Log, replicated: int, term: int, commit_index: int
 ) -> int:
-    """A leader commits an old entry if a majority stores it and one follower has an entry of the current term."""
+    """A leader commits an old entry if a majority has it and one follower has a current-term entry."""
     matches = leader.as_leader.match_index
     confirmed = max((matches[other] for other in matches if other != leader.id), default=replicated)
     return max(replicated, commit_index) if log.term_at(confirmed) == term else commit_index
@@ -51,7 +51,7 @@ def one_copy_of_own_term(
 
 @alternative("commit_index_from", "§5.3")
 def commits_up_to_previous(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
-    """A follower commits up to the entry before the new entries."""
+    """A follower commits up to the entry just before the new ones."""
     return max(commit_index, request.prev_log_index)
 
 
@@ -63,9 +63,10 @@ def commits_stored_entries(request: AppendEntriesRequest, log: Log, commit_index
 
 @alternative("commit_index_from", "§5.3", Liveness.SLOWER)
 def commits_no_new_entries(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
-    """A follower never commits an entry with the request that brings it.
+    """A follower never commits an entry in the same request that delivers it.
 
-    Safe: the follower commits only entries that Raft would commit, too. It applies them one request later.
+    Safe: the follower only commits entries Raft would commit too. It just applies them one request
+    later.
     """
     return max(commit_index, min(request.leader_commit, request.prev_log_index))
 
@@ -74,7 +75,7 @@ def commits_no_new_entries(request: AppendEntriesRequest, log: Log, commit_index
 def heartbeat_commits_nothing(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
     """A follower ignores the leader's commit index in a heartbeat.
 
-    Safe: the follower commits only entries that Raft would commit, too. It applies the latest entries only
-    when the leader sends further entries.
+    Safe: the follower only commits entries Raft would commit too. It just doesn't apply the latest
+    ones until the leader sends more.
     """
     return commit_index_from(request, log, commit_index) if request.entries else commit_index

@@ -22,10 +22,10 @@ def many_votes(voted_for: int, candidate_id: int) -> bool:
 
 @alternative("may_vote", "§5.2", Liveness.SLOWER)
 def repeated_vote_refused(voted_for: int, candidate_id: int) -> bool:
-    """A server refuses a repeated request of the candidate that it has voted for.
+    """A server votes no when the candidate it voted for asks again.
 
-    Safe: a server still votes only once in a term, so no term has two leaders. If a vote is lost, the
-    candidate cannot get it again, and may need another election.
+    Safe: a server still only votes once per term, so no term has two leaders. But if a vote is
+    lost, the candidate can't get it again and may need another election.
     """
     return voted_for == 0
 
@@ -38,13 +38,13 @@ def own_vote_not_recorded(server: Server, request: RequestVoteRequest) -> int:
 
 @alternative("binding_vote", "§5.2")
 def second_vote_for_longer_log(server: Server, request: RequestVoteRequest) -> int:
-    """A server votes again if the second candidate has a longer log than the server."""
+    """A server votes again if the second candidate's log is longer than its own."""
     return 0 if request.last_log_index > server.log.last_index else server.voted_for
 
 
 @alternative("election_term", "§5.2")
 def term_not_increased(server: Server) -> int:
-    """A server starts an election without increasing its term."""
+    """A server starts an election without incrementing its term."""
     return max(server.current_term, 1)  # The first term has the number 1.
 
 
@@ -52,8 +52,8 @@ def term_not_increased(server: Server) -> int:
 def election_repeated_in_term(server: Server) -> int:
     """A candidate whose election times out tries again in the same term.
 
-    Safe: this only repeats the vote requests, and each server still votes once in the term. But a split
-    vote is then final, so a healthy cluster can stay without a leader.
+    Safe: this only resends the vote requests, and each server still votes once per term. But a
+    split vote is now final, so a healthy cluster can be left without a leader.
     """
     return server.current_term if isinstance(server.role, Candidate) else server.current_term + 1
 
@@ -68,15 +68,15 @@ def responses_are_votes(role: Candidate, has_quorum: bool, configuration: Config
 def more_votes_than_refusals(
     role: Candidate, has_quorum: bool, configuration: Configuration
 ) -> bool:
-    """After a response, a candidate wins if it has more votes than refusals."""
+    """After a response, a candidate wins if it has more yes votes than no votes."""
     return len(role.granted) > len(role.refused)
 
 
 @alternative("has_won", "§5.2", Liveness.SLOWER)
 def refusal_is_veto(role: Candidate, has_quorum: bool, configuration: Configuration) -> bool:
-    """A candidate cannot win after one refusal.
+    """A candidate can't win once any server has voted no.
 
-    Safe: a winner still has the votes of a majority, so it would also win in Raft. But more elections
+    Safe: a winner still has votes from a majority, so it would also win in Raft. But more elections
     end without a leader.
     """
     return has_quorum and not role.refused
@@ -86,9 +86,9 @@ def refusal_is_veto(role: Candidate, has_quorum: bool, configuration: Configurat
 def term_of_response_ignored(leader: Server, message: ServerMessage) -> bool:
     """A leader ignores a response with a higher term.
 
-    Safe: the effect is the same as if the network had lost the response, which Raft tolerates. Usually,
-    the old leader steps down later, when a candidate asks for its vote. If no election starts, it stays the
-    leader, although the others reject its entries.
+    Safe: it's as if the network had lost the response, which Raft tolerates. The old leader usually
+    steps down later, when a candidate asks for its vote. If no election starts, it stays leader
+    even though the others reject its entries.
     """
     is_response = isinstance(message, AppendEntriesResponse | RequestVoteResponse)
     return message.term > leader.current_term and not is_response
@@ -96,13 +96,13 @@ def term_of_response_ignored(leader: Server, message: ServerMessage) -> bool:
 
 @alternative("steps_down", "§5.1")
 def steps_down_only_for_leaders(leader: Server, message: ServerMessage) -> bool:
-    """A leader adopts a higher term, but steps down only for the request of a newer leader."""
+    """A leader adopts a higher term but only steps down for a newer leader's request."""
     return message.term > leader.current_term and isinstance(message, AppendEntriesRequest)
 
 
 @alternative("steps_down", "§5.1")
 def stays_for_shorter_log(leader: Server, message: ServerMessage) -> bool:
-    """A leader adopts the higher term of a candidate with a shorter log, but stays the leader."""
+    """A leader adopts a candidate's higher term but stays leader if that candidate's log is shorter."""
     if isinstance(message, RequestVoteRequest) and message.last_log_index < leader.log.last_index:
         return False
     return message.term > leader.current_term
@@ -110,19 +110,21 @@ def stays_for_shorter_log(leader: Server, message: ServerMessage) -> bool:
 
 @alternative("steps_down", "§5.1", Liveness.SLOWER)
 def steps_down_for_equal_term(leader: Server, message: ServerMessage) -> bool:
-    """A leader also steps down for a request of its own term.
+    """A leader also steps down for a request from its own term.
 
-    Safe: a leader may become a follower at any time, as after a restart, because it keeps its term, vote
-    and log. But a late request of a losing candidate causes a needless election.
+    Safe: a leader can safely become a follower at any time, as it does after a restart, because it
+    keeps its term, vote, and log. But a late request from a losing candidate causes an unnecessary
+    election.
     """
     return message.term >= leader.current_term
 
 
 @alternative("steps_down", "§5.1", Liveness.SLOWER)
 def steps_down_for_any_leader(leader: Server, message: ServerMessage) -> bool:
-    """A leader also steps down for the request of an older leader.
+    """A leader also steps down for a stale leader's request.
 
-    Safe: a leader may become a follower at any time, as after a restart, because it keeps its term, vote
-    and log. It still rejects the old request, but the cluster needs another election.
+    Safe: a leader can safely become a follower at any time, as it does after a restart, because it
+    keeps its term, vote, and log. It still rejects the stale request, but the cluster needs another
+    election.
     """
     return message.term > leader.current_term or isinstance(message, AppendEntriesRequest)

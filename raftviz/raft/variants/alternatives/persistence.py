@@ -27,18 +27,18 @@ def log_never_saved(found: Persistent | None) -> Persistent | None:
 
 @alternative("must_persist", "Figure 2, §5.2")
 def saves_only_for_new_term(before: Server, after: Server) -> bool:
-    """A server writes to its disk only if its term changes."""
+    """A server only writes to disk when its term changes."""
     return after.current_term != before.current_term
 
 
 @alternative("must_persist", "Figure 2, §5.1", Liveness.STUCK, unsafe_if=Extension.LEASES)
 def term_not_saved_alone(before: Server, after: Server) -> bool:
-    """A server saves a new term only together with a vote or an entry.
+    """A server only saves a new term along with a vote or an entry.
 
-    Safe: a server still saves each vote and each new entry, so no election and no commit
-    is undone. But a restart can take a follower back to an earlier term. An old leader can then replace an
-    uncommitted entry that the follower has confirmed to the new leader. The new leader never sends a
-    confirmed entry again, so it cannot repair this follower.
+    Safe: a server still saves every vote and every new entry, so no election or commit is undone.
+    But a restart can take a follower back to an earlier term. An old leader can then replace an
+    uncommitted entry that the follower already acknowledged to the new leader. The new leader never
+    resends an acknowledged entry, so it can't repair that follower.
     """
     is_same_log = after.log is before.log and after.snapshot is before.snapshot
     return must_persist(before, after) and not (is_same_log and after.voted_for == 0)
@@ -46,19 +46,19 @@ def term_not_saved_alone(before: Server, after: Server) -> bool:
 
 @alternative("must_persist", "Figure 2, §5.3", Liveness.SLOWER)
 def commit_index_saved(before: Server, after: Server) -> bool:
-    """A server also writes to its disk if its commit index changes.
+    """A server also writes to disk when its commit index changes.
 
-    Safe: the server saves all that Raft saves, and a committed entry stays committed. The further writes
-    are needless, because a restarted server learns the commit index from the leader.
+    Safe: the server saves everything Raft saves, and a committed entry stays committed. The extra
+    writes are unnecessary because a restarted server learns the commit index from the leader.
     """
     return must_persist(before, after) or after.commit_index != before.commit_index
 
 
 @alternative("must_persist", "Figure 2, §5.2", Liveness.SLOWER)
 def always_saves(before: Server, after: Server) -> bool:
-    """A server writes to its disk even if its term, vote and log have not changed.
+    """A server writes to disk even when its term, vote, and log haven't changed.
 
-    Safe: the server saves all that Raft saves, and a repeated write changes nothing. It only keeps the disk
-    busy.
+    Safe: the server saves everything Raft saves, and writing it again changes nothing. It just
+    keeps the disk busy.
     """
     return True

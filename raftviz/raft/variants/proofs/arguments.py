@@ -26,17 +26,17 @@ _MEMBERS = frozenset({Extension.MEMBERS})
 
 CONDITION_ARGUMENTS = {
     ON_ALL_SERVERS: SafetyArgument(
-        "A leader may commit an entry of an earlier term if all servers store it. Then every later leader "
-        "has this entry, so no leader replaces it (§5.4.2).",
+        "A leader may commit an entry from an earlier term if every server has stored it. Every later leader "
+        "then has that entry, so none of them will replace it (§5.4.2).",
         Liveness.UNCHANGED,
         _MEMBERS,
     ),
     # This also holds if the members change. A change still needs a committed entry of the leader's own term, so
     # the members of a later winner without the entry differ by at most one change, and the majorities overlap.
     OF_PREVIOUS_TERM: SafetyArgument(
-        "A leader may commit an entry of the previous term if a majority stores it. A server without the entry "
-        "could only win with an entry from a term in between, as in Figure 8. No such term exists, so every "
-        "later leader has the entry.",
+        "A leader may commit an entry from the previous term if a majority has stored it. A server without "
+        "that entry could only win with an entry from a term in between, as in Figure 8. There's no such "
+        "term, so every later leader has the entry.",
         Liveness.UNCHANGED,
     ),
 }
@@ -57,8 +57,8 @@ _RAFT = SafetyArgument(
 )
 _WORST_FIRST = (Liveness.STUCK, Liveness.UNKNOWN, Liveness.SLOWER, Liveness.UNCHANGED)
 _GROUPS_MEET = (
-    "Any two groups that can elect share a server, so no term has two leaders. Each of them also shares "
-    "a server with every group that can commit, so each new leader has all committed entries."
+    "Any two groups that can elect a leader share a server, so no term has two leaders. Each of them also "
+    "shares a server with every group that can commit, so a new leader has all the committed entries."
 )
 
 
@@ -101,9 +101,12 @@ def safety_argument(changes: tuple[str, ...], servers: int | None = None) -> Saf
 
 def _with_extension_rule(others: SafetyArgument, variant: Variant) -> SafetyArgument:
     """Extend an argument by a change of a rule that Figure 2 does not have."""
-    text = f"Such a cluster does not rely on the rule that you have changed (“{variant.title}”)."
+    text = f"A cluster like this doesn't rely on the rule you changed (“{variant.title}”)."
     if variant.slowdown:
-        text = f"The safety of such a cluster does not rely on the changed rule. But one thing becomes worse: {variant.slowdown}."
+        text = (
+            "A cluster like this doesn't need the changed rule to stay safe. But one thing gets worse: "
+            f"{variant.slowdown}."
+        )
     progress = variant.progress
     if progress is Liveness.UNKNOWN:
         progress = Liveness.SLOWER if variant.slowdown else Liveness.UNCHANGED
@@ -122,11 +125,11 @@ def _by_implication(changes: Sequence[str], servers: int | None) -> SafetyArgume
     if not looser:
         where = f"With {counted(servers, 'server')}" if servers else "In a cluster of any size"
         if only_allows_more(changes, servers):
-            text = f"{where}, the changed rule always decides as Raft's rule does."
+            text = f"{where}, the changed rule always makes the same decision as Raft's."
         else:
             text = (
-                f"{where}, the changed rule never allows more than Raft's rule. A stricter rule can make "
-                "the cluster wait, but it cannot do harm."
+                f"{where}, the changed rule never allows more than Raft's does. A stricter rule can make the "
+                "cluster wait, but it can't break safety."
             )
         return SafetyArgument(text, excepted=_MEMBERS if servers else frozenset(), sizes=sizes)
     own = None if looser[1:] else variant_named(looser[0]).condition
@@ -151,5 +154,8 @@ def _by_arithmetic(changes: Sequence[str], one_size: range | None) -> SafetyArgu
         if counts is None or not counts.are_safe:
             return None
         if one_size and counts.votes and counts.copies:
-            text = f"An election needs {counts.votes} of the {servers} servers, and a commit needs {counts.copies}. {text}"
+            text = (
+                f"An election needs {counts.votes} of the {servers} servers, and a commit needs "
+                f"{counts.copies}. {text}"
+            )
     return SafetyArgument(text, excepted=_MEMBERS, sizes=sizes)
