@@ -32,15 +32,15 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.sentences import paragraph
 from raftviz.system.generators import result_of
 
-BROKEN_ASSUMPTION = "An assumption of Raft was broken"
+BROKEN_ASSUMPTION = "One of Raft's assumptions was broken"
 
 STABLE_STORAGE = "stable storage"
 
-NOT_THE_ALGORITHM = ", not the algorithm"
+NOT_THE_ALGORITHM = ", so the algorithm isn't at fault"
 
 MAYBE = ", which may be the cause"
 
-NOT_TRIED = "The run was not repeated without this fault, so the cause is not known."
+NOT_TRIED = "The run wasn't repeated without this fault, so the cause is unknown."
 
 _MOST_TRIED = 6
 """Only so many of the latest suspects are removed one at a time, because each needs a simulation."""
@@ -116,7 +116,7 @@ class Blame:
                 self._can_start[appointed] = origin.is_possible
         if self._can_start.get(appointed) is not False:
             return None
-        return Suspect("a possible start", frozenset(), "the position at the start cannot occur")
+        return Suspect("a possible start", frozenset(), "the starting position is impossible")
 
     def _harmful_losses(self, branch: Branch, count: int, actions: Actions) -> list[Suspect]:
         numbers = sorted(number for number, act in actions.items() if isinstance(act, LOSSES))
@@ -137,7 +137,7 @@ class Blame:
 
     def _loss_suspect(self, server: int, action: str, *events: int) -> Suspect:
         name = self._history.naming.name(server)
-        cause = f"the disk of {name} lost data by the action “{action} {name}”"
+        cause = f"the action “{action} {name}” made {name}'s disk lose data"
         return Suspect(STABLE_STORAGE, frozenset(events), cause)
 
     def _repeats(self, violation: Violation, branch: Branch) -> _Repeats | None:
@@ -170,7 +170,7 @@ def _tried(
     if not others or repeats(others):
         return _assumption_sentence(broken, NOT_THE_ALGORITHM), broken
     also = (
-        f"The same actions do not cause this violation without {_names(_needed(others, repeats))}."
+        f"The same actions don't cause this violation without {_names(_needed(others, repeats))}."
     )
     return f"{_assumption_sentence(broken, MAYBE)} {also}", broken
 
@@ -195,7 +195,7 @@ def _needed(suspects: list[Suspect], repeats: _Repeats) -> list[Suspect]:
 def _cause_sentence(others: Sequence[Suspect], *, is_certain: bool) -> str:
     if not others:
         return ""
-    return f"The cause {'is' if is_certain else 'can be'} {_names(others)}."
+    return f"The cause {'is' if is_certain else 'may be'} {_names(others)}."
 
 
 def _names(suspects: Sequence[Suspect]) -> str:

@@ -17,12 +17,12 @@ from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Server
 
 ONE_PROTECTS = (
-    "{followers} protects its <leader> {leader} and does not <vote>, although {leader} hears from no "
-    "majority. CheckQuorum would end this."
+    "{followers} is protecting its <leader>, {leader}, and won't <vote>, even though {leader} isn't hearing "
+    "from a majority. CheckQuorum would fix this."
 )
 SEVERAL_PROTECT = (
-    "{followers} protect their <leader> {leader} and do not <vote>, although {leader} hears from no "
-    "majority. CheckQuorum would end this."
+    "{followers} are protecting their <leader>, {leader}, and won't <vote>, even though {leader} isn't "
+    "hearing from a majority. CheckQuorum would fix this."
 )
 
 

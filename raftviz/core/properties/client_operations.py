@@ -259,8 +259,8 @@ def _failure(check: KeyCheck, end: Return, server: int, naming: Naming) -> Check
         and step.event < call.event
     ]  # fmt: skip
     account = say(
-        "{client} received {result} from {server} for {command}{although}. "
-        "No order of the operations{on_key} that respects their times explains this response.",
+        "{client} got {result} from {server} for {command}{although}. Given their timing, no order of the "
+        "operations{on_key} can explain this response.",
         client=naming.mention(call.client),
         result=_shown(end.result),
         server=naming.mention(server),
@@ -272,16 +272,16 @@ def _failure(check: KeyCheck, end: Return, server: int, naming: Naming) -> Check
         start = "…" if len(order) > LONGEST_ORDER else ""
         steps = joined(", ", [start, *(_step(step, naming) for step in order[-LONGEST_ORDER:])])
         account = paragraph(
-            account, say("All other responses fit this order: {steps}.", steps=steps)
+            account, say("All the other responses fit this order: {steps}.", steps=steps)
         )
     earlier = known[-1].event if known else -1
     return CheckFailure(account, frozenset({server}), earlier, key=(call.client, call.event))
 
 
 def _although(end: Return, naming: Naming) -> Phrase:
-    template = ", although {client} had already received {result} for {command}"
+    template = ", even though {client} had already received {result} for {command}"
     if end.result == "ok":
-        template = ", although {command} was already confirmed to {client}"
+        template = ", even though {command} had already been confirmed to {client}"
     client = naming.mention(end.call.client)
     return say(
         template, client=client, result=_shown(end.result), command=command_words(end.call.text)

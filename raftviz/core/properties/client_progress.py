@@ -70,8 +70,8 @@ def check_client_progress(world: World) -> Violation | None:
     if not _still_leads(world, leader):
         return None
     explanation = say(
-        "{clients} received no response for {duration}, although the <leader> {leader} was reachable "
-        "and committed other commands.",
+        "{clients} didn't get a response for {duration}, even though the <leader>, {leader}, was reachable "
+        "and committing other commands.",
         clients=naming.mentions(missing()),
         duration=duration_text(world.time_us - began_us),
         leader=naming.mention(leader.id),

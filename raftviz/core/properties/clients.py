@@ -75,7 +75,7 @@ def _why_uncommitted(context: CheckContext, client: int, serial: int) -> Phrase:
         request = entry.command and (entry.command.client, entry.command.serial)
         if request == (client, serial) and context.facts.find(("committed", entry.index)):
             return say("a different entry had been <committed> at index {at}", at=entry.index)
-    return say("no server knew then that the command of this request was <committed>")
+    return say("at that point no server knew the command was <committed>")
 
 
 def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:
@@ -107,8 +107,8 @@ def stays_acknowledged(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "{server} sent {client} the result of the command “{text}”, and {other_server} executed this "
-            "command. But {witness} applied a different entry at the same index.",
+            "{server} sent {client} the result of “{text}”, and {other_server} executed that command. But "
+            "{witness} applied a different entry at the same index.",
             server=context.naming.mention(told.server),
             client=context.naming.mention(command.client),
             text=command.text,
@@ -140,8 +140,8 @@ def check_client_response(facts: BranchFacts, _: int, record: Record) -> CheckFa
     server = event.flight.source
     return CheckFailure(
         say(
-            "{server} sent {other_server} the result “{last_result}” for the command “{text}”. But the "
-            "correct result is “{result}”.",
+            "{server} sent {other_server} the result “{last_result}” for “{text}”, but the correct result is "
+            "“{result}”.",
             server=facts.history.naming.mention(server),
             other_server=facts.history.naming.mention(after.id),
             last_result=after.last_result,

@@ -47,8 +47,8 @@ def commit_quorum(context: CheckContext) -> CheckFailure | None:
     if term != leader.current_term and not any(is_quorum(confirmers(leader), one) for one in used):
         return CheckFailure(
             say(
-                "{leader} is the <leader>[ of <term> {term}] and committed {index:entry}, which is[ from "
-                "<term> {other_term}]. A <leader> must first commit an entry from its own <term>.",
+                "{leader}, the <leader>[ in <term> {term}], committed {index:entry}[ from <term> "
+                "{other_term}]. A <leader> must first commit an entry from its own <term>.",
                 leader=context.naming.mention(leader.id),
                 term=leader.current_term,
                 index=index,
@@ -87,9 +87,9 @@ def confirmers(leader: Server) -> list[int]:
 def _copies_text(holders: list[int], naming: Naming) -> Text:
     """Return a text about these servers, such as ``only S1 and S2 have this entry on disk``."""
     if not holders:
-        return "no server has this entry on disk"
+        return "no server has it on disk"
     return say(
-        "only {holders} {verb} this entry on disk",
+        "only {holders} {verb} it on disk",
         holders=naming.mentions(holders),
         verb="has" if len(holders) == 1 else "have",
     )
@@ -128,7 +128,7 @@ def _rule_text(context: CheckContext, members: Configuration) -> Text:
     if count.needs_majority or not count.is_plain:
         return ""
     noun = "copy" if [group.needed for group in count.groups] == [1] else "copies"
-    return f"With the present voters, the changed rule needs {count.needed_text} {noun}."
+    return f"With the current voters, the changed rule needs {count.needed_text} {noun}."
 
 
 def _majority_words(configuration: Configuration) -> Text:
@@ -171,8 +171,7 @@ def durable_commits(context: CheckContext) -> CheckFailure | None:
     me = context.new.id
     return CheckFailure(
         say(
-            "The disk of {me} lost {index:entry}, although {server} knew that this entry was "
-            "<committed>. Now {copies}. {needed}",
+            "{me}'s disk lost {index:entry}, even though {server} knew it was <committed>. Now {copies}. {needed}",
             me=context.naming.mention(me),
             index=index,
             server=context.naming.mention(known.server),
@@ -212,8 +211,8 @@ def correct_match_index(context: CheckContext) -> CheckFailure | None:
         if next_index is not None and next_index <= match:
             return CheckFailure(
                 say(
-                    "{leader} knows that {follower} has all entries up to entry {match}. But the next entry that "
-                    "{leader} will send to {follower} is {next_index:entry}.",
+                    "{leader} knows that {follower} has everything up to entry {match}, but the next entry it "
+                    "will send {follower} is {next_index:entry}.",
                     leader=context.naming.mention(leader.id),
                     follower=context.naming.mention(follower),
                     match=match,
@@ -257,9 +256,8 @@ def progress_kept(context: CheckContext) -> CheckFailure | None:
 def lost_entries_advice(leader: int, follower: int, naming: Naming) -> Text:
     """Say how to repair a follower whose disk has lost entries that the follower had confirmed."""
     return say(
-        "Raft relies on disks that keep their data, so {leader} does not send the lost entries "
-        "again. {follower} must join the cluster again as a new member: remove {follower} from the "
-        "members, and then add it again.",
+        "Raft assumes disks keep their data, so {leader} won't resend the lost entries. {follower} has to "
+        "rejoin as a new member: remove it from the cluster, then add it again.",
         leader=naming.mention(leader),
         follower=naming.mention(follower),
     )
@@ -296,8 +294,8 @@ def _progress_failure(
 ) -> CheckFailure:
     return CheckFailure(
         say(
-            "The <leader> {leader} stores {match} as the match index of {follower}. But the disk of "
-            "{follower} does not have all entries of {leader} up to entry {match}.",
+            "The <leader>, {leader}, has a match index of {match} for {follower}. But {follower}'s disk "
+            "doesn't have all of {leader}'s entries up to entry {match}.",
             leader=context.naming.mention(leader.id),
             match=match,
             follower=context.naming.mention(follower),
@@ -334,7 +332,7 @@ def write_before_sending(context: CheckContext) -> CheckFailure | None:
             )
             return CheckFailure(
                 say(
-                    "{me} sent the message {message_name}{target} before {me} had written {early} to its disk.",
+                    "{me} sent its {message_name}{target} before writing {early} to disk.",
                     me=context.naming.mention(me),
                     message_name=messages.message_name(flight.message),
                     target=target,

@@ -30,10 +30,10 @@ def one_change_at_a_time(context: CheckContext) -> CheckFailure | None:
     pending = [index for index in changes if index > leader.commit_index]
     me, index = context.naming.mention(leader.id), changes[-1]
     if len(pending) > 1:
-        why = say("but the change in {pending:entry} was not <committed> yet", pending=pending[0])
+        why = say("but the change in {pending:entry} wasn't <committed> yet", pending=pending[0])
     elif log.term_at(leader.commit_index) != leader.current_term:
         why = say(
-            "but {me} had not <committed> an entry of its own <term> {term} yet",
+            "but {me} hadn't yet <committed> an entry from its own <term> ({term})",
             me=me,
             term=leader.current_term,
         )
@@ -41,7 +41,7 @@ def one_change_at_a_time(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "{me} appended a change of the members as {index:entry}, {why}.",
+            "{me} appended a membership change as {index:entry}, {why}.",
             me=me,
             index=index,
             why=why,
@@ -61,8 +61,8 @@ def overlapping_majorities(context: CheckContext) -> CheckFailure | None:
         if isinstance(context.new.role, Leader) and not majorities_overlap(old, new):
             return CheckFailure(
                 say(
-                    "{server} changed the members from {old_members} to {new_members}. These configurations have "
-                    "majorities without a common server.",
+                    "{server} changed the membership from {old_members} to {new_members}. An old majority and "
+                    "a new majority might not have any server in common.",
                     server=context.naming.mention(context.new.id),
                     old_members=about_servers(old.text_in(context.naming), old.members),
                     new_members=about_servers(new.text_in(context.naming), new.members),
@@ -102,7 +102,7 @@ def pre_vote_before_election(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "{server} started an <election>[ in <term> {term}], but only {voters} would vote for it.",
+            "{server} started an <election>[ for <term> {term}], but only {voters} would vote for it.",
             server=context.naming.mention(new.id),
             term=new.current_term,
             voters=context.naming.mentions([*would_vote]),
@@ -142,8 +142,8 @@ def leader_keeps_a_majority(context: CheckContext) -> CheckFailure | None:
         if record.time_us < now - longest_us:
             return CheckFailure(
                 say(
-                    "{leader} is still the <leader>[ of <term> {term}], although it has received no response "
-                    "from a majority for {whole_ms}.",
+                    "{leader} is still the <leader>[ in <term> {term}], even though it hasn't heard from a "
+                    "majority for {whole_ms}.",
                     leader=context.naming.mention(leader.id),
                     term=leader.current_term,
                     whole_ms=whole_ms_text(longest_us),
@@ -198,8 +198,7 @@ def successor_has_all_entries(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "{leader} told {target} to take over, but {target} does not have {last:entry} of {leader} on "
-            "its disk.",
+            "{leader} told {target} to take over, but {target} doesn't have {leader}'s {last:entry} on disk.",
             leader=context.naming.mention(leader.id),
             target=context.naming.mention(target.id),
             last=log.last_index,
@@ -232,8 +231,8 @@ def current_reads(context: CheckContext) -> CheckFailure | None:
             other = me if committed is None else committed.server
             return CheckFailure(
                 say(
-                    "{me} answered a read of {target} without {value:entry}. But {other} knew that this entry "
-                    "was <committed> before {target} sent the read.",
+                    "{me} answered {target}'s read without {value:entry}, but {other} knew that entry was "
+                    "<committed> before {target} sent the read.",
                     me=context.naming.mention(me),
                     target=context.naming.mention(flight.target),
                     value=asked.value,

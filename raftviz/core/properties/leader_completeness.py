@@ -87,12 +87,11 @@ def _failure(
     )
     return CheckFailure(
         say(
-            "{leader} {verb} the <leader>[ of <term> {term}], but its log {does} not have the committed "
-            "{index:entry}. {server} knew[ in <term> {value}] that this entry was <committed>.",
+            "{leader} {verb} the <leader>[ in <term> {term}], but its log {verb} missing {index:entry}, which "
+            "is committed. {server} knew[ in <term> {value}] that this entry was <committed>.",
             leader=context.naming.mention(leader.id),
             verb="is" if still_leads else "was",
             term=leader.current_term,
-            does="does" if still_leads else "did",
             index=entry.index,
             server=context.naming.mention(commit.server),
             value=term,

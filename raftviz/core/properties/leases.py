@@ -95,13 +95,11 @@ def _wrong_clocks(
     if not speeds:
         return None
     name = facts.history.naming.name
-    clocks = (
-        f"the clock of {name(server)} ran at {speed_words(at)}" for server, at in speeds.items()
-    )
+    clocks = (f"{name(server)}'s clock ran at {speed_words(at)}" for server, at in speeds.items())
     return BrokenAssumption(
         CLOCKS,
-        f"{', and '.join(clocks)} of the correct speed, but the lease of {name(leader)} assumes an "
-        f"error of at most {speed_words(bound)}",
+        f"{', and '.join(clocks)} of the correct speed, but {name(leader)}'s lease assumes an error of at most "
+        f"{speed_words(bound)}",
     )
 
 
@@ -119,14 +117,14 @@ def _other_settings(
     for server, (network, _) in early:
         other = settings_of(facts.history.settings, network, server)
         if other.options.reads != "lease":
-            causes.setdefault(server, f"{name(server)} did not use leases")
+            causes.setdefault(server, f"{name(server)} wasn't using leases")
         elif (shortest_us := other.election_timeout_us[0]) < assumed_us:
-            words = f"the shortest election timeout of {name(server)} was {ms_words(shortest_us)}"
+            words = f"{name(server)}'s shortest election timeout was {ms_words(shortest_us)}"
             causes.setdefault(server, words)
     if not causes:
         return None
     return BrokenAssumption(
         SAME_LEASES,
-        f"{', and '.join(causes.values())}, but the lease of {name(leader)} assumes that no server "
-        f"votes for {ms_words(assumed_us)} after a heartbeat",
+        f"{', and '.join(causes.values())}, but {name(leader)}'s lease assumes that no server votes for "
+        f"{ms_words(assumed_us)} after a heartbeat",
     )

@@ -37,11 +37,11 @@ from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Leader, Server
 from raftviz.system.plurals import counted
 
-MACHINES_DIFFER = "the state machines of {servers} were different"
+MACHINES_DIFFER = "the state machines on {servers} were different"
 
-LOGS_DIFFER = "the logs of {servers} were different"
+LOGS_DIFFER = "{servers} had different logs"
 
-NO_LEADER = "no server was the leader"
+NO_LEADER = "there was no leader"
 
 ELECTION_TIMEOUTS = 30
 """The default time limit for progress, in multiples of the longest election timeout.
@@ -220,7 +220,7 @@ def _missing_progress(world: World) -> tuple[Text, list[int]] | None:
     ]
     if strays:
         fact = say(
-            "{servers} did not follow the <leader> {leader}",
+            "{servers} still didn't follow the <leader>, {leader}",
             servers=naming.mentions(strays),
             leader=naming.mention(leader.id),
         )
@@ -228,7 +228,7 @@ def _missing_progress(world: World) -> tuple[Text, list[int]] | None:
     waiting = [client.id for client in world.clients.values() if client.retries]
     if waiting:
         fact = say(
-            "{clients} received no response from the <leader> {leader}",
+            "{clients} hadn't received a response from the <leader>, {leader}",
             clients=naming.mentions(waiting),
             leader=naming.mention(leader.id),
         )

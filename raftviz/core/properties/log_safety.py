@@ -15,16 +15,12 @@ def election_safety(context: CheckContext) -> CheckFailure | None:
     known = context.first(("leader", leader.current_term), leader.id)
     if known is None or known.server == leader.id:
         return None
-    began = (
-        "kept its role as the leader in"
-        if context.record.has(STAY_LEADER)
-        else "was <elected> leader of"
-    )
+    began = "stayed leader in" if context.record.has(STAY_LEADER) else "was <elected> leader in"
     return CheckFailure(
         say(
             "{leader} "
             + began
-            + " <term> {term}, although {server} had already become the leader of this term.",
+            + " <term> {term}, even though {server} had already become leader in that term.",
             leader=context.naming.mention(leader.id),
             term=leader.current_term,
             server=context.naming.mention(known.server),
@@ -61,7 +57,7 @@ def log_matching(context: CheckContext) -> CheckFailure | None:
         if known is not None and known.value != shown:
             context.first(DIVERGED, None)
             differs = (
-                "the commands of these entries differ"
+                "their commands are different"
                 if known.value[1] != entry.content
                 else say("the entries before them are from different <terms>")
             )
@@ -143,8 +139,8 @@ def ordering(context: CheckContext) -> CheckFailure | None:
             if entry.term < previous:
                 return CheckFailure(
                     say(
-                        "{index:Entry} of {server} is[ from <term> {term}], but the entry before it is[ from <term> "
-                        "{previous}]. <Terms> in a log must not decrease.",
+                        "{server}'s {index:entry} is[ from <term> {term}], but the entry before it is[ from "
+                        "<term> {previous}]. <Terms> in a log must never decrease.",
                         index=entry.index,
                         server=context.naming.mention(server.id),
                         term=entry.term,

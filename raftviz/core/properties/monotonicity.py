@@ -33,7 +33,7 @@ def monotonic_term(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "The <term> of {me} decreased from {old} to {new}.",
+            "{me}'s <term> decreased from {old} to {new}.",
             me=context.naming.mention(me),
             old=old,
             new=new,
@@ -51,8 +51,7 @@ def monotonic_commit_index(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "The <commit> index of {server} decreased from {commit_index} to {other_commit_index} while "
-            "the server was running.",
+            "{server}'s <commit> index decreased from {commit_index} to {other_commit_index} while it was running.",
             server=context.naming.mention(new.id),
             commit_index=old.commit_index,
             other_commit_index=new.commit_index,
@@ -119,11 +118,11 @@ def _voted_twice(
     again = (
         say("<voted> for {twice}", twice=context.naming.mention(twice))
         if twice
-        else say("deleted this <vote>")
+        else say("cleared that <vote>")
     )
     return CheckFailure(
         say(
-            "{me} <voted> for {once} in <term> {term}, and then {again} in the same term.",
+            "{me} <voted> for {once} in <term> {term} and then {again} in the same term.",
             me=me,
             once=context.naming.mention(once),
             term=term,
@@ -149,8 +148,7 @@ def leader_append_only(context: CheckContext) -> CheckFailure | None:
     lost = context.last_common_index + 1
     return CheckFailure(
         say(
-            "{server} is the <leader>[ of <term> {term}], but it deleted or replaced {lost:entry} of its "
-            "own log.",
+            "{server} is the <leader>[ in <term> {term}], but it deleted or replaced {lost:entry} in its own log.",
             server=context.naming.mention(new.id),
             term=new.current_term,
             lost=lost,
@@ -216,8 +214,7 @@ def _lost(
     known, index = lost[0], lost[0].value[1].index
     return CheckFailure(
         say(
-            "{server} lost {lost:entry} from its {where}, although {other_server} knew that this entry "
-            "was <committed>.",
+            "{server} lost {lost:entry} from its {where}, even though {other_server} knew it was <committed>.",
             server=context.naming.mention(context.new.id),
             lost=index,
             where=where,

@@ -45,102 +45,98 @@ ELECTION_SAFETY = Property("Election Safety", "§5.2", "Each <term> has at most 
 LEADER_APPEND_ONLY = Property(
     "Leader Append-Only",
     "§5.3",
-    "A leader never overwrites or deletes entries in its own log. It only appends new entries.",
+    "A leader never overwrites or deletes entries in its own log. It only appends new ones.",
 )
 LOG_MATCHING = Property(
     "Log Matching",
     "§5.3",
-    "If two logs contain an entry with the same index and <term>, the logs are identical up to that "
-    "entry.",
+    "If two logs have an entry with the same index and <term>, they're identical up through that entry.",
 )
 LEADER_COMPLETENESS = Property(
     "Leader Completeness",
     "§5.4",
-    "If an entry is committed in a <term>, it is in the log of every leader of a higher term.",
+    "If an entry is committed in some <term>, every leader in a later term has it in its log.",
 )
 STATE_MACHINE_SAFETY = Property(
     "State Machine Safety",
     "§5.4.3",
-    "If a server has applied an entry at an index, no server ever applies a different entry at "
-    "that index.",
+    "Once a server has applied an entry at some index, no server ever applies a different entry at that index.",
 )
 COMMIT_QUORUM = Property(
     "Commit Quorum",
     "§5.3, §5.4.2",
-    "A leader commits an entry of its own <term> only after a majority of the servers has this entry on "
-    "disk. All earlier entries are then committed, too.",
+    "A leader only commits an entry from its own <term> once a majority of the servers has it on disk. That "
+    "commits all earlier entries too.",
 )
 DURABLE_COMMITS = Property(
     "Durable Commits",
     "§5.3, dissertation §3.8",
-    "A majority of the servers always has each committed entry on disk.",
+    "Every committed entry is always on disk on a majority of the servers.",
 )
 ORDERING = Property(
     "Ordering",
     "§5.3, §7",
-    "A server applies only committed entries, and its snapshot contains only applied entries. The "
-    "<terms> in its log never decrease.",
+    "A server only applies committed entries, and its snapshot only covers applied entries. The <terms> in "
+    "its log never decrease.",
 )
 CORRECT_MATCH_INDEX = Property(
     "Correct Match Index",
     "Figure 2",
-    "If a leader's match index for a follower is n, the follower has all entries of the leader up to "
+    "If a leader's match index for a follower is n, that follower has all the leader's entries up through "
     "entry n on disk.",
 )
 CORRECT_SNAPSHOTS = Property(
     "Correct Snapshots",
     "§7",
-    "A snapshot contains exactly the state that results from executing all entries that the snapshot "
-    "replaces.",
+    "A snapshot holds exactly the state you'd get by executing all the entries it replaces.",
 )
 MONOTONIC_TERM = Property(
     "Monotonic Term",
     "§5.1",
-    "The current <term> of a server never decreases, even if the server crashes.",
+    "A server's current <term> never decreases, even if the server crashes.",
 )
 MONOTONIC_COMMIT_INDEX = Property(
     "Monotonic Commit Index",
     "Figure 2",
-    "The commit index of a server never decreases while the server runs.",
+    "A server's commit index never decreases while the server is running.",
 )
 VOTE_ONCE = Property(
     "Vote Once",
     "§5.2",
-    "A server votes for at most one candidate in each <term>, even if it crashes and restarts.",
+    "A server votes for at most one candidate per <term>, even if it crashes and restarts.",
 )
 COMMITTED_ENTRIES_KEPT = Property(
     "Committed Entries Kept",
     "§5.4",
-    "If an entry is committed in a <term>, no server deletes the entry in this term or a later one. "
-    "A crash may lose an unsaved copy, and a snapshot may replace the entry.",
+    "If an entry is committed in some <term>, no server deletes it in that term or a later one. A crash may "
+    "still lose an unsaved copy, and a snapshot may replace the entry.",
 )
 WRITE_BEFORE_SENDING = Property(
     "Write Before Sending",
     "Figure 2",
-    "A server writes its <term> and its vote to disk before it sends them to other servers. It writes new "
-    "entries to disk before it confirms them.",
+    "A server writes its <term> and vote to disk before sending them to other servers. It also writes new "
+    "entries to disk before acknowledging them.",
 )
 APPLIED_IN_ORDER = Property(
     "Applied In Order",
     "§5.3",
-    "A running server applies the entries of its log in order, each exactly once.",
+    "A running server applies its log entries in order, each exactly once.",
 )
 CORRECT_RESPONSES = Property(
     "Correct Responses",
     "§8",
-    "If a client receives the result of a command, the command is committed, and the result is "
-    "correct.",
+    "If a client gets a result, its command is committed and the result is correct.",
 )
 EXACTLY_ONCE_EXECUTION = Property(
     "Exactly-Once Execution",
     "§8",
-    "If a client sends a command again, each server still executes the command only once.",
+    "Even if a client retries a command, each server only executes it once.",
     former_names=("applied_in_order", "correct_responses"),
 )
 LINEARIZABILITY = Property(
     "Linearizability",
     "§8",
-    "Each operation of a client seems to happen at one moment between its request and its response.",
+    "Each client operation appears to happen at a single instant between its request and its response.",
 )
 NO_PANIC = Property(
     "No Panic",
@@ -150,56 +146,52 @@ NO_PANIC = Property(
 TIMELY_REPLICATION = Property(
     "Timely Replication",
     "§5.3, §7",
-    "After a leader commits an entry, its followers soon learn that the entry is committed, unless a "
-    "fault prevents this. Slow disks and clocks only delay it.",
+    "After a leader commits an entry, its followers soon find out, unless a fault prevents it. Slow disks and "
+    "clocks only delay the news.",
 )
 BOUNDED_MESSAGES = Property(
     "Bounded Messages",
     "§5.5",
-    "If the network duplicates a follower's response, the leader still sends its next request only "
-    "once.",
+    "If the network duplicates a follower's response, the leader still only sends its next request once.",
 )
 ONE_CHANGE_AT_A_TIME = Property(
     "One Change at a Time",
     "dissertation §4.1, dissertation errata",
-    "A leader appends a change of the members only after it has committed the last change and an entry "
-    "of its own <term>.",
+    "A leader only appends a membership change after committing the previous change and an entry from its own <term>.",
 )
 OVERLAPPING_MAJORITIES = Property(
     "Overlapping Majorities",
     "§6, dissertation §4.1",
-    "When the members change, each majority of the new configuration shares a server with each majority "
-    "of the old one.",
+    "In a membership change, every majority of the new configuration shares a server with every majority of "
+    "the old one.",
 )
 PRE_VOTE_BEFORE_ELECTION = Property(
     "Pre-Vote Before Election",
     "dissertation §9.6",
-    "If PreVote is enabled, a server starts an election only after a majority has said that it would vote "
-    "for this server, or if the leader wants the election.",
+    "With PreVote, a server only starts an election if a majority says it would vote yes, or if the leader asks it to.",
 )
 LEADER_KEEPS_A_MAJORITY = Property(
     "Leader Keeps a Majority",
     "dissertation §6.2",
-    "If CheckQuorum is enabled, no server stays the leader for more than two election timeouts without "
-    "responses from a majority.",
+    "With CheckQuorum, no server stays leader for more than two election timeouts without hearing from a majority.",
 )
 SUCCESSOR_HAS_ALL_ENTRIES = Property(
     "Successor Has All Entries",
     "dissertation §3.10",
-    "A leader tells another server to take over only if this server has stored all entries of the leader.",
+    "A leader only tells another server to take over once that server has stored all the leader's entries.",
 )
 CURRENT_READS = Property(
     "Current Reads",
     "§8, dissertation §6.4",
-    "The result of a read includes all entries that were committed when the client sent the read. Only "
-    "local reads can be older. Reads with a lease assume that clocks are nearly correct.",
+    "A read reflects every entry that was committed when the client sent it. Only local reads can be stale. "
+    "Lease reads assume that clocks are nearly accurate.",
 )
 LIVENESS = Property(
     "Liveness",
     "§5.4, §5.6",
-    "After all faults end, the servers soon elect one leader, commit new commands and have equal "
-    "logs. A client that can reach a working majority receives its response, even during a fault. "
-    "This assumes timeouts that suit the disks and the network, and a server that may start elections.",
+    "Once all faults end, the servers soon elect one leader, commit new commands, and have identical logs. A "
+    "client that can reach a working majority gets its response, even during a fault. This assumes that the "
+    "timeouts suit the disks and network, and that some server is allowed to start elections.",
 )
 
 PROPERTIES = tuple([member for member in vars().values() if isinstance(member, Property)])

@@ -87,9 +87,8 @@ def _overdue(context: CheckContext, host: Host) -> CheckFailure | None:
     me = context.new.id
     return CheckFailure(
         say(
-            "{index:Entry} was <committed> {whole_ms} ago. But {server}, a <follower> of {me}, does not "
-            "know about the commit yet. Without faults, a <follower> knows about a commit after at most "
-            "{other_whole_ms}.",
+            "{index:Entry} was <committed> {whole_ms} ago, but {me}'s <follower> {server} still doesn't know "
+            "that. Without faults, a <follower> finds out within {other_whole_ms}.",
             index=index,
             whole_ms=whole_ms_text(waited_us),
             server=context.naming.mention(host.id),
@@ -211,8 +210,7 @@ def bounded_messages(context: CheckContext) -> CheckFailure | None:
         return None
     return CheckFailure(
         say(
-            "{leader} sent the same request to {follower} twice, because {leader} received the same "
-            "response twice.",
+            "{leader} got the same response twice, so it sent {follower} the same request twice.",
             leader=context.naming.mention(leader),
             follower=context.naming.mention(follower),
         ),

@@ -23,8 +23,8 @@ def applied_in_order(context: CheckContext) -> CheckFailure | None:
     if context.runs and new.last_applied < old.last_applied:
         return CheckFailure(
             say(
-                "The last applied entry of {server} was {last_applied:entry}, but is now only "
-                "{other_last_applied:entry}. This index must not decrease while the server is running.",
+                "{server} had applied up to {last_applied:entry}, but now it's back at "
+                "{other_last_applied:entry}. This index must never decrease while the server is running.",
                 server=context.naming.mention(new.id),
                 last_applied=old.last_applied,
                 other_last_applied=new.last_applied,
@@ -37,7 +37,7 @@ def applied_in_order(context: CheckContext) -> CheckFailure | None:
     if known is None or not context.contradicted or _repeated(context):
         return None
     mistake = say(
-        "{server} skipped an entry or executed an entry incorrectly.",
+        "{server} skipped an entry or executed one incorrectly.",
         server=context.naming.mention(new.id),
     )
     witness = known.server if _had_state(context, known) else new.id
@@ -48,7 +48,7 @@ def applied_in_order(context: CheckContext) -> CheckFailure | None:
         )
     return CheckFailure(
         say(
-            "{server} has applied {count}, but its state machine has the wrong state. {mistake}",
+            "{server} has applied {count}, but its state machine is in the wrong state. {mistake}",
             server=context.naming.mention(new.id),
             count=counted(new.last_applied, "entry"),
             mistake=mistake,
@@ -75,8 +75,8 @@ def exactly_once_execution(context: CheckContext) -> CheckFailure | None:
     first = context.find(("applied", first_index))
     return CheckFailure(
         say(
-            "{server} executed the command “{text}” of {client} a second time. The log contains this "
-            "command twice: as {first_index:entry} and as {index:entry}.",
+            "{server} executed {client}'s command “{text}” a second time. The command is in the log twice, as "
+            "{first_index:entry} and {index:entry}.",
             server=context.naming.mention(context.new.id),
             text=command.text,
             client=context.naming.mention(command.client),
@@ -127,10 +127,10 @@ def correct_snapshots(context: CheckContext) -> CheckFailure | None:
     known = context.find(("replica", index, term))
     servers = {me}
     if known is None:
-        why: Text = "no server has applied this entry yet"
+        why: Text = "no server has applied that entry yet"
     elif (log.snapshot_index, log.snapshot_term) != (index, term):
         why = say(
-            "the log of {me} starts after {snapshot_index:entry}[ (<term> {snapshot_term})]",
+            "{me}'s log starts after {snapshot_index:entry}[ (<term> {snapshot_term})]",
             me=context.naming.mention(me),
             snapshot_index=log.snapshot_index,
             snapshot_term=log.snapshot_term,
@@ -140,18 +140,18 @@ def correct_snapshots(context: CheckContext) -> CheckFailure | None:
             # The wrong state of this server is already reported. Do not also report the server's
             # snapshot of this state.
             return None
-        why = "the entries up to this one result in a different state"
+        why = "the entries up to there produce a different state"
         if _had_state(context, known):
             servers.add(known.server)
             why = say(
-                "{server} had a different state after this entry",
+                "{server} had a different state after that entry",
                 server=context.naming.mention(known.server),
             )
     else:
         return None
     return CheckFailure(
         say(
-            "The snapshot of {me} ends at {index:entry}[ (<term> {term})], but {why}.",
+            "{me}'s snapshot ends at {index:entry}[ (<term> {term})], but {why}.",
             me=context.naming.mention(me),
             index=index,
             term=term,

@@ -15,9 +15,7 @@ from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.settings import Settings
 
-LOCAL_READS = (
-    "the setting reads=local, with which a server answers reads without asking other servers"
-)
+LOCAL_READS = "the reads=local setting, which lets a server answer reads without asking the others"
 
 _SUSPECT_KINDS = (
     *LOSSES,
@@ -78,7 +76,7 @@ def _changes_leases(act: acts.Action) -> bool:
 def bug_suspects(history: History, actions: Actions) -> Iterator[Suspect]:
     """Yield the rules of the user, and each bug that was enabled. A bug can do harm after it is disabled."""
     if history.needs_own_rules:
-        yield Suspect("a rule that you wrote", frozenset())
+        yield Suspect("a rule you wrote", frozenset())
     enabled = {n: act.variant for n, act in actions.items() if isinstance(act, acts.EnableVariant)}
     for variant in dict.fromkeys((*history.start.network.all_variants, *enabled.values())):
         is_secret = history.is_bug_hunt or variant in history.hidden_variants

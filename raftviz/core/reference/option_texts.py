@@ -29,21 +29,21 @@ SWITCHES = (
 READS = (
     OptionText(
         "log", "through the log",
-        "The leader appends each read to its log, like a write. This is slow, but always correct.",
+        "The leader appends each read to its log, just like a write. This is slow but always correct.",
     ),
     OptionText(
         "index", "read index",
-        "The leader sends heartbeats before it answers, to confirm that it is still the leader. Followers "
-        "can also answer, after they have asked the leader for the index of the last committed entry.",
+        "Before answering, the leader sends heartbeats to confirm that it's still the leader. Followers can "
+        "answer too, after asking the leader for its commit index.",
     ),
     OptionText(
         "lease", "lease",
-        "For a short time after each round of heartbeats, the leader answers reads at once. This is "
-        "correct only if the clocks of the servers run at nearly the same speed.",
+        "For a short time after each round of heartbeats, the leader answers reads right away. This is only "
+        "correct if the servers' clocks run at nearly the same speed.",
     ),
     OptionText(
         "local", "local",
-        "Each server answers from its own state, without asking other servers. The answer can be outdated.",
+        "Each server answers from its own state without asking the others, so the answer can be stale.",
     ),
 )  # fmt: skip
 """The ways in which servers can answer the read requests of clients."""

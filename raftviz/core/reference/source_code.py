@@ -39,7 +39,7 @@ def source_of(thing: Callable[..., Any]) -> Source:
         lines, first = inspect.getsourcelines(thing)
     except (OSError, TypeError) as error:
         raise SourceMissingError(
-            f"this installation of raftviz does not contain the file {path}"
+            f"this installation of raftviz doesn't include the file {path}"
         ) from error
     return Source(path, first, dedent("".join(lines)).rstrip() + "\n")
 

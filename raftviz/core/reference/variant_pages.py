@@ -46,12 +46,12 @@ def falls_words(variant: Variant) -> str:
 def safety_verdict(variant: Variant, *, is_short: bool = False) -> str:
     """Return sentences that say whether a bug breaks safety or only progress. A short verdict omits what this means."""
     if variant.safety:
-        broken, meaning = "safety", "servers can disagree, lose data or give clients wrong results"
+        broken, meaning = "safety", "servers can disagree, lose data, or give clients wrong results"
     elif variant.unsafe_if:
-        otherwise = "it breaks only progress" if variant.slowdown else "the results stay correct"
+        otherwise = "it only hurts progress" if variant.slowdown else "the results stay correct"
         return f"This bug breaks safety if {variant.unsafe_if}. Otherwise, {otherwise}."
     else:
-        broken = "only progress"
+        broken = "progress but not safety"
         meaning = "the cluster can slow down or stop, but its results stay correct"
     return f"This bug breaks {broken}." if is_short else f"This bug breaks {broken}: {meaning}."
 

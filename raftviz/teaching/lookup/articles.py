@@ -25,7 +25,7 @@ GROUPS = {
     "Question": "Questions about Raft",
     "Glossary": "Glossary",
     "Lesson": "Lessons",
-    "Guide": "Guides to raftviz",
+    "Guide": "raftviz guides",
     "Scenario": "Scenarios",
     "Rule": "Rules",
     "Bug": "Bugs",

@@ -7,23 +7,23 @@ _VOTES = (
         "A server starts {}.",
         "start-election",
         slot("each election in a new term", {
-            "an election without increasing its term": "term_not_increased",
-            "an election in a new term, but repeats a failed one in the same term": "election_repeated_in_term",
+            "an election without incrementing its term": "term_not_increased",
+            "an election in a new term but retries a failed one in the same term": "election_repeated_in_term",
         }),
     ),
     clause(
-        "A candidate sends its requests to {}. They contain {}.",
+        "A candidate sends vote requests to {}. They include {}.",
         "start-election",
         slot("all servers at once", {"one server at a time": "votes_one_by_one"}),
-        slot("its last log index", {"an index that is one too low": "last_index_off_by_one"}),
+        slot("its last log index", {"an index that's one too low": "last_index_off_by_one"}),
     ),
     clause(
         "A candidate counts {}.",
         "count-votes",
-        slot("each server's vote once", {"a repeated vote again": "votes_counted_not_set"}),
+        slot("each server's vote once", {"a duplicate vote twice": "votes_counted_not_set"}),
     ),
     clause(
-        "A candidate follows the leader of its term {}.",
+        "A candidate follows the leader of its current term {}.",
         "follow-leader",
         slot("even if their logs differ", {"only if their logs match": "candidate_stays_after_rejection"}),
     ),
@@ -44,14 +44,14 @@ _VOTES = (
         "A server saves {}.",
         "persist-first",
         slot("a new term and its vote in one write", {
-            "its vote first, and the new term in a second write": "vote_saved_before_term",
+            "its vote first and the new term in a second write": "vote_saved_before_term",
         }),
     ),
 )  # fmt: skip
 
 _SENDING = (
     clause(
-        "When a server becomes the leader, {}.",
+        "When a server becomes leader, {}.",
         "follow-leader win",
         slot("all servers keep their logs", {
             "it deletes its own uncommitted entries": "leader_deletes_uncommitted",
@@ -61,12 +61,12 @@ _SENDING = (
     clause(
         "A new leader appends {}.",
         "win",
-        slot("a no-op", {"no entry of its own": "no_no_op"}),
+        slot("a no-op", {"nothing of its own": "no_no_op"}),
     ),
     clause(
         "A new leader's nextIndex for each follower starts {}.",
         "next-index",
-        slot("after its last entry", {
+        slot("just after its last entry", {
             "at 1": "next_index_starts_at_one",
             "at its last entry": "next_index_is_len",
         }),
@@ -77,29 +77,29 @@ _SENDING = (
         slot("its current term", {"term 1": "caller_supplies_term"}),
     ),
     clause(
-        "After a success, a leader sets matchIndex to {}.",
+        "When a follower accepts a request, the leader sets matchIndex to {}.",
         "count-copies",
-        slot("the last entry of the request", {"the last entry of its log": "match_is_current_len"}),
+        slot("the last entry in that request", {"the last entry in its own log": "match_is_current_len"}),
     ),
     clause(
-        "After a rejection, a leader goes back by {}.",
+        "After a rejection, a leader goes back {}.",
         "back-off",
         slot("a whole term", {"one entry": "back_by_one_entry"}),
     ),
     clause(
-        "If a leader has gone back far enough, another rejection {}.",
+        "Once a leader has gone back far enough, another rejection {}.",
         "back-off",
         slot("changes nothing", {"decreases nextIndex again": "rejection_counted_twice"}),
     ),
     clause(
-        "A rejection names the term of {} conflicting entry.",
+        "A rejection includes the term of {} conflicting entry.",
         "entries-match back-off",
         slot("the follower's", {"the leader's": "conflict_term_of_leader"}),
     ),
     clause(
-        "Of the entries before a conflict, a follower keeps {}.",
+        "When there's a conflict, a follower keeps {}.",
         "replace-entries",
-        slot("all", {"only those up to its commit index": "conflict_deletes_uncommitted"}),
+        slot("every entry before it", {"only the entries up to its commit index": "conflict_deletes_uncommitted"}),
     ),
 )  # fmt: skip
 
@@ -112,7 +112,7 @@ _TIMERS = (
     clause(
         "A vote request resets a server's election timer {}.",
         "grant-vote",
-        slot("if it grants the vote", {"even if it refuses the vote": "timer_reset_by_anyone"}),
+        slot("if the server votes yes", {"even if the server votes no": "timer_reset_by_anyone"}),
     ),
     clause(
         "A request from the leader resets a follower's election timer {}.",
@@ -133,12 +133,12 @@ _TIMERS = (
         slot("a majority", {"at least one follower": "one_follower_is_enough"}),
     ),
     clause(
-        "A leader that steps down because of CheckQuorum {} its vote.",
+        "When CheckQuorum makes a leader step down, it {} its vote.",
         "check-quorum",
         slot("keeps", {"forgets": "deposed_forgets_vote"}),
     ),
     clause(
-        "With CheckQuorum or leases, a server that hears from a leader {} vote requests.",
+        "With CheckQuorum or leases, a server that's hearing from a leader {} vote requests.",
         "protect-leader",
         slot("ignores", {"still answers": "vote_despite_leader"}),
     ),
@@ -148,7 +148,7 @@ _SNAPSHOTS = (
     clause(
         "A snapshot ends at the last {}.",
         "compact",
-        slot("applied entry", {"entry of the log": "compact_uncommitted"}),
+        slot("applied entry", {"entry in the log": "compact_uncommitted"}),
     ),
     clause(
         "A leader {} the term of the last entry in its snapshot.",
@@ -169,7 +169,7 @@ _SNAPSHOTS = (
         slot("replaces", {"is merged into": "snapshot_merged"}),
     ),
     clause(
-        "If a follower has committed all entries of a snapshot, it {} the snapshot.",
+        "If a follower has already committed everything in a snapshot, it {} the snapshot.",
         "snapshot-known",
         slot("ignores", {"still installs": "old_snapshot_installed"}),
     ),
@@ -177,7 +177,7 @@ _SNAPSHOTS = (
 
 _CLIENTS = (
     clause(
-        "If a client repeats a command, the servers execute it {}.",
+        "If a client retries a command, the servers execute it {}.",
         "execute-once",
         slot("only once", {"again": "no_sessions"}),
     ),
@@ -189,17 +189,17 @@ _CLIENTS = (
     clause(
         "After a temporary error, a server {} the command.",
         "retry-apply",
-        slot("repeats", {"skips": "apply_error_skips"}),
+        slot("retries", {"skips": "apply_error_skips"}),
     ),
     clause(
         "A leader answers a read {}.",
         "confirm-leader",
-        slot("after a majority has confirmed that it leads", {
+        slot("after a majority confirms that it's still the leader", {
             "from its own state, without asking the others": "read_unconfirmed",
         }),
     ),
     clause(
-        "A new leader answers reads {} it has committed an entry of its term.",
+        "A new leader answers reads {} it commits an entry from its own term.",
         "read-index",
         slot("only after", {"even before": "read_before_own_commit"}),
     ),
@@ -209,41 +209,41 @@ _CLIENTS = (
         slot("applied", {"committed": "read_before_apply"}),
     ),
     clause(
-        "With leases, a leader answers reads at once {}.",
+        "With leases, a leader answers reads right away {}.",
         "lease-read",
-        slot("until its lease ends", {"even after its lease has ended": "lease_never_ends"}),
+        slot("until its lease expires", {"even after its lease expires": "lease_never_ends"}),
     ),
 )  # fmt: skip
 
 _MEMBERS = (
     clause(
-        "If several servers join or leave, the members change {}. "
-        "In joint consensus, commits and elections need a majority of both lists of voters.",
+        "When several servers join or leave, the membership changes {}. In joint consensus, commits and "
+        "elections need a majority of both the old and the new voters.",
         "append-configuration",
         slot("through joint consensus", {"in one step": "direct_switch"}),
     ),
     clause(
-        "A leader starts a change {}.",
+        "A leader starts a membership change {}.",
         "one-change own-entry-first",
-        slot("after it has committed the last change and an entry of its term", {
+        slot("after committing the previous change and an entry from its own term", {
             "at any time": "several_changes_at_once",
-            "as soon as the last change is committed": "change_without_own_entry",
+            "as soon as the previous change is committed": "change_without_own_entry",
         }),
     ),
     clause(
         "A new server can vote {}.",
         "catch-up",
-        slot("after it has received the log", {"at once": "learner_votes_at_once"}),
+        slot("once it has caught up on the log", {"right away": "learner_votes_at_once"}),
     ),
     clause(
-        "A removed server starts no elections once its removal is {}.",
+        "A removed server stops starting elections once its removal is {}.",
         "leave-cluster",
         slot("committed", {"in its log": "removed_too_early"}),
     ),
     clause(
-        "A leader hands over its role {}.",
+        "A leader transfers leadership {}.",
         "timeout-now",
-        slot("when its successor has all entries", {"at once": "hand_over_too_early"}),
+        slot("once its successor has every entry", {"right away": "hand_over_too_early"}),
     ),
 )  # fmt: skip
 
@@ -253,5 +253,5 @@ SECTIONS = (
     ClauseSection("Timers", _TIMERS, is_folded=True),
     ClauseSection("Snapshots", _SNAPSHOTS, is_folded=True),
     ClauseSection("Clients and reads", _CLIENTS, is_folded=True),
-    ClauseSection("Members", _MEMBERS, is_folded=True),
+    ClauseSection("Membership", _MEMBERS, is_folded=True),
 )

@@ -38,8 +38,8 @@ COMPACTION = Chapter(
     (
         Rule(
             "compact",
-            "Each server may take a snapshot of its state machine and then delete the log entries that it "
-            "has applied. It must keep all other entries.",
+            "Each server may take a snapshot of its state machine and then delete the log entries it has "
+            "applied. It must keep all the others.",
             (compact, rules.compaction_index),
         ),
     ),
@@ -50,47 +50,45 @@ CLIENTS = Chapter(
     (
         Rule(
             "ask-leader",
-            "A client sends its requests to the leader. If the client does not know the leader, it sends "
-            "the request to any server.",
+            "A client sends its requests to the leader. If it doesn't know who the leader is, it tries any server.",
             (client.send_request, client.send_next_request),
         ),
         Rule(
             "name-leader",
-            "A server that is not the leader rejects commands. If it knows the leader, it names "
-            "the leader in its response.",
+            "A server that isn't the leader rejects commands. If it knows who the leader is, it tells the client.",
             (accept_command,),
         ),
         Rule(
             "follow-hint",
-            "A client whose request is rejected sends the request to the leader that the response "
-            "names. If the response names no leader, or a server that the client has already "
-            "tried, the client waits and then tries the next server.",
+            "When a request is rejected, the client retries with the leader named in the response. If no "
+            "leader is named, or the client has already tried that one, it waits and then tries the next "
+            "server.",
             (client.receive_response, client.follow_hint),
         ),
         Rule(
             "ask-again",
-            "If a client receives no response in time, it sends the command again, with the same "
-            "serial number. It tries all servers in turn.",
+            "If a client doesn't get a response in time, it retries the command with the same serial number. "
+            "It tries each server in turn.",
             (client.time_out,),
         ),
         Rule(
             "execute-once",
-            "If the log contains a command twice, the servers execute it only once. For this purpose, "
-            "each server stores the last serial number and the last result of each client.",
+            "If a command is in the log twice, the servers only execute it once. To detect duplicates, each "
+            "server stores every client's latest serial number and result.",
             (rules.execute, Replica.execute),
             seen_in=_repeats,
             section="§8, dissertation §6.3",
         ),
         Rule(
             "answer-committed",
-            "The leader responds to a client only after the command is committed and executed.",
+            "The leader doesn't respond to a client until the command is committed and executed.",
             (rules.may_answer, apply_committed),
             seen_in=_answers,
             section="§8",
         ),
         Rule(
             "be-answered",
-            "The client accepts the first response to a request and ignores further responses.",
+            "The client accepts the first response to a request and ignores any later ones.",
             (client.receive_response,),
         ),
     ),

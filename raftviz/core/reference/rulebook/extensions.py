@@ -29,31 +29,31 @@ ELECTIONS = Chapter(
     (
         Rule(
             "ask-pre-votes",
-            "Before a server starts an election, it asks the other servers whether they would vote for "
-            "it. It starts the election only if a majority answers yes.",
+            "Before starting an election, a server asks the others whether they would vote for it. It only "
+            "starts the election if a majority says yes.",
             (pre_vote.ask_pre_votes, pre_vote.count_pre_vote),
         ),
         Rule(
             "answer-pre-votes",
-            "If a server is asked whether it would vote for another server, it only answers yes or no. It "
-            "does not change its own term or vote.",
+            "When a server is asked whether it would vote for someone, it just answers yes or no. It doesn't "
+            "change its own term or vote.",
             (pre_vote.handle_pre_vote_request,),
         ),
         Rule(
             "protect-leader",
-            "A server that has recently received a message from a leader ignores vote requests and their "
-            "terms. So the requests of a removed or disconnected server cannot depose a working leader. Except "
-            "for pre-votes, this rule applies only with CheckQuorum or leases, or after the members have "
-            "changed. If no majority responds to the leader, the leader itself ignores only removed servers "
-            "whose logs are no newer. No server ignores a candidate that has an entry of a later term. Without "
-            "CheckQuorum, followers can protect a leader that commits nothing.",
+            "A server that has recently heard from a leader ignores vote requests and the terms in them. That "
+            "keeps a removed or disconnected server from disrupting a working leader. For pre-votes, this "
+            "rule always applies. For real votes, it only applies with CheckQuorum or leases, or after a "
+            "membership change. A leader that isn't hearing from a majority only ignores removed servers "
+            "whose logs are no newer than its own. No server ignores a candidate that has an entry from a "
+            "later term. Without CheckQuorum, followers can end up protecting a leader that can't commit "
+            "anything.",
             (rules.hears_from_leader,),
             section="§6, dissertation §4.2.3",
         ),
         Rule(
             "check-quorum",
-            "If a leader does not receive responses from a majority during an election timeout, it "
-            "becomes a follower.",
+            "If a leader doesn't hear from a majority for a whole election timeout, it becomes a follower.",
             (
                 rules.keeps_leading,
                 rules.vote_after_lost_quorum,
@@ -68,14 +68,14 @@ TRANSFER = Chapter(
     (
         Rule(
             "transfer-leadership",
-            "To hand the leadership to another server, the leader first sends this server all missing "
-            "entries. Until the transfer ends, the leader does not process new commands.",
+            "To transfer leadership, the leader first sends the chosen server any entries it's missing. The "
+            "leader doesn't process new commands until the transfer is over.",
             (leadership_transfer.transfer_leadership, leadership_transfer.hold_command),
         ),
         Rule(
             "timeout-now",
-            "When a leader hands over the leadership, it tells the chosen server to start an election at "
-            "once. The leader does this only after this server has received all entries.",
+            "To finish a leadership transfer, the leader tells the chosen server to start an election right "
+            "away. It only does this once that server has every entry.",
             (
                 rules.may_take_over,
                 leadership_transfer.ask_successor,
@@ -84,53 +84,53 @@ TRANSFER = Chapter(
         ),
         Rule(
             "end-transfer",
-            "If a transfer of the leadership takes longer than an election timeout, the leader keeps its "
-            "role and accepts commands again.",
+            "If a leadership transfer takes longer than an election timeout, the leader keeps its role and "
+            "starts accepting commands again.",
             (check_quorum.end_transfer,),
         ),
     ),
 )
 
 MEMBERS = Chapter(
-    "Changing the members",
+    "Membership changes",
     (
         Rule(
             "append-configuration",
-            "The leader stores the new list of members in an entry of the log. Each server uses the new list as "
-            "soon as this entry is in its log, even before the entry is committed.",
+            "The leader stores the new list of members in a log entry. Each server uses the new list as soon "
+            "as that entry is in its log, even before it's committed.",
             (membership.change_members, rules.next_configuration),
         ),
         Rule(
             "one-change",
-            "A leader can change the members only after the previous change is committed.",
+            "A leader can't start a membership change until the previous one is committed.",
             (rules.may_change_members,),
             section="dissertation §4.1",
         ),
         Rule(
             "own-entry-first",
-            "Before a new leader changes the members, it must commit an entry of its own term.",
+            "A new leader must commit an entry from its own term before it changes the membership.",
             (rules.may_change_members,),
             seen_in=_lacks_own_entry,
             section="dissertation errata",
         ),
         Rule(
             "catch-up",
-            "A new server first receives the log as a learner, which has no vote. It becomes a voting "
-            "member when its log is almost the same as the leader's log. If the leader changes before this, "
-            "the new leader continues the change.",
+            "A new server starts as a learner, which receives the log but can't vote. It becomes a voter when "
+            "the leader sees it has almost caught up and changes the membership. If a new leader takes over "
+            "before then, it continues the change.",
             (rules.has_caught_up, membership.next_round, membership.continue_change),
         ),
         Rule(
             "permanent-learners",
-            "A server can stay a learner. It receives the log, but it starts no elections and counts for no "
-            "majority. A voting member becomes a learner after the removal of its vote is committed.",
+            "A server can stay a learner. It receives the log, but it doesn't start elections or count toward "
+            "a majority. A voter becomes a learner once the change that removes its vote is committed.",
             (membership.change_learners,),
             section="dissertation §4.2.1",
         ),
         Rule(
             "leave-cluster",
-            "If a change removes the leader from the cluster, the leader keeps its role until this change "
-            "is committed. A server whose removal is committed starts no elections.",
+            "If a membership change removes the leader, it stays leader until that change is committed. Once "
+            "a server's removal is committed, it doesn't start elections.",
             (rules.may_start_election, membership.continue_change),
         ),
     ),
@@ -141,35 +141,32 @@ READS = Chapter(
     (
         Rule(
             "read-index",
-            "Before a leader answers a read request, it applies all entries that were committed when the "
-            "request arrived. A new leader must first commit an entry of its own term.",
+            "Before answering a read, the leader applies every entry that was committed when the read "
+            "arrived. A new leader must first commit an entry from its own term.",
             (rules.read_index, rules.read_is_ready, reads.accept_read),
         ),
         Rule(
             "confirm-leader",
-            "Before a leader answers a read request, it sends heartbeats. The responses of a majority "
-            "confirm that it is still the leader. Several read requests can share one round of "
-            "heartbeats.",
+            "Before answering a read, the leader sends heartbeats. Responses from a majority confirm that "
+            "it's still the leader. Several reads can share one round of heartbeats.",
             (rules.confirmed_round, reads.answer_reads),
         ),
         Rule(
             "follower-read",
-            "When a follower receives a read request, it asks the leader for the index of the last "
-            "committed entry (the read index). The follower answers after it has applied all entries up "
-            "to this index.",
+            "When a follower gets a read, it asks the leader for the index of the last committed entry (the "
+            "read index). It answers once it has applied everything up to that index.",
             (reads.forward_read, reads.note_read_index, reads.answer_own_reads),
         ),
         Rule(
             "lease-read",
-            "After a majority has responded to heartbeats, no other server can become the leader for a "
-            "short time. During this time (the lease), the leader answers read requests at once. This is "
-            "safe only if the clocks are accurate enough.",
+            "After a majority responds to heartbeats, no other server can become leader for a short time, "
+            "called the lease. Until it expires, the leader answers reads right away. This is only safe if "
+            "the clocks are accurate enough.",
             (rules.lease_is_valid, reads.accept_read),
         ),
         Rule(
             "local-read",
-            "If a server answers a read request from its own state without asking other servers, the "
-            "answer can be outdated.",
+            "If a server answers a read from its own state without asking the others, the answer can be stale.",
             (reads.accept_read,),
         ),
     ),
@@ -180,9 +177,9 @@ SESSIONS = Chapter(
     (
         Rule(
             "expire-sessions",
-            "The servers can limit the number of client sessions. Each client must then open a "
-            "session before it sends commands. If there are too many sessions, the servers delete the session that has "
-            "not been used for the longest time, and reject later commands of this session.",
+            "The servers can limit the number of client sessions. In that case, each client must open a "
+            "session before sending commands. When there are too many, the servers delete the least recently "
+            "used session and reject any later commands from it.",
             (rules.session_id, Replica.execute),
         ),
     ),

@@ -17,22 +17,20 @@ APPEND_ENTRIES = Chapter(
     (
         Rule(
             "refuse-old-leader",
-            "If the term of the request is lower than currentTerm, reject the request. The response contains the "
-            "current term.",
+            "If the request's term is lower than currentTerm, reject it. Include the current term in the response.",
             (rules.accepts_leader, handle_append_entries),
         ),
         Rule(
             "one-leader",
-            "If a leader receives a request from a server that claims to be the leader of the same term, "
-            "the leader rejects the request. This happens only if a server breaks the rules of Raft, "
-            "because a term has at most one leader.",
+            "A leader rejects requests from another server that claims to be leader in the same term. Each "
+            "term has at most one leader, so this only happens if a server breaks Raft's rules.",
             (handle_append_entries,),
         ),
         Rule(
             "entries-match",
-            "The request contains the index and the term of the entry before the new entries. If the "
-            "receiver's log does not contain this entry, reject the request. As an optional optimization "
-            "that is not in Figure 2, the response says at which index the leader should try again (§5.3).",
+            "The request includes the index and term of the entry just before the new ones. If that entry "
+            "isn't in your log, reject the request. The response can also tell the leader which index to "
+            "retry from, an optimization that isn't in Figure 2 (§5.3).",
             (
                 rules.entries_match,
                 rules.conflict_at,
@@ -42,26 +40,26 @@ APPEND_ENTRIES = Chapter(
         ),
         Rule(
             "replace-entries",
-            "If an existing entry conflicts with a new entry (same index, different term), delete "
-            "the existing entry and all entries after it. Without a conflict, delete nothing.",
+            "If an existing entry conflicts with a new one (same index, different term), delete the existing "
+            "entry and everything after it. If there's no conflict, don't delete anything.",
             (rules.first_conflict, rules.merge_entries, rules.kept_at_conflict),
         ),
         Rule(
             "keep-committed",
-            "Never delete an entry that you know to be committed. If all servers follow the other rules, "
-            "no accepted request conflicts with such an entry. The code checks this anyway.",
+            "Never delete an entry you know is committed. If every server follows the other rules, no request "
+            "you accept will conflict with one, but the code checks anyway.",
             (rules.keeps_committed,),
         ),
         Rule(
             "store-entries",
-            "Append the new entries that are not in the log yet. If the log already contains all "
-            "entries of the request, do not delete the entries after them.",
+            "Append any new entries that aren't in the log yet. If the log already has every entry in the "
+            "request, don't delete the entries after them.",
             (rules.merge_entries,),
         ),
         Rule(
             "follower-commits",
-            "Commit the entries that the leader has committed, but only as far as this request shows that "
-            "the logs match. Later entries may differ from the leader's log.",
+            "Commit the entries the leader has committed, but only as far as this request shows that the logs "
+            "match. Your later entries may differ from the leader's.",
             (rules.commit_index_from, handle_append_entries),
         ),
     ),
@@ -77,21 +75,21 @@ REQUEST_VOTE = Chapter(
         ),
         Rule(
             "vote-once",
-            "If this server has already voted for another candidate in this term, reject the "
-            "request. If it has already voted for this candidate, grant the vote again.",
+            "If you've already voted for a different candidate in this term, reject the request. If you've "
+            "already voted for this one, grant the vote again.",
             (rules.may_vote, rules.binding_vote, handle_request_vote),
         ),
         Rule(
             "up-to-date",
-            "If the candidate's log is less up-to-date than this server's log, reject the request. "
-            "The log whose last entry has the higher term is more up-to-date. If the terms are equal, "
-            "the longer log is more up-to-date.",
+            "If the candidate's log is less up-to-date than yours, reject the request. The log whose last "
+            "entry has the higher term is more up-to-date. If the terms are the same, the longer log is more "
+            "up-to-date.",
             (rules.log_is_up_to_date, rules.last_log, handle_request_vote),
         ),
         Rule(
             "grant-vote",
-            "If no other rule rejects the request, write the vote to disk, grant the vote and reset the "
-            "election timer. A rejected request does not reset the timer.",
+            "If no other rule rejects the request, write your vote to disk, grant it, and reset your election "
+            "timer. Rejecting a request doesn't reset the timer.",
             (handle_request_vote, rules.timer_after_vote_request),
         ),
     ),
@@ -102,43 +100,42 @@ INSTALL_SNAPSHOT = Chapter(
     (
         Rule(
             "send-chunks",
-            "If a follower needs entries that the leader has already replaced with a snapshot, the leader "
-            "sends the snapshot in parts. After each response, it sends the next part.",
+            "If a follower needs entries the leader has already replaced with a snapshot, the leader sends "
+            "the snapshot in parts. After each response, it sends the next part.",
             (chunk_of, handle_install_snapshot_response),
         ),
         Rule(
             "repeat-chunk",
-            "If a part of the snapshot is lost, the leader sends this part again when it sends its next "
-            "heartbeats.",
+            "If part of the snapshot is lost, the leader resends it with the next round of heartbeats.",
             (next_transfer, handle_install_snapshot_response),
             section="§5.5, §7",
         ),
         Rule(
             "store-chunk",
-            "The follower stores the parts of the snapshot in order and waits for the last part.",
+            "The follower stores the parts of the snapshot in order and waits for the last one.",
             (received_parts, handle_install_snapshot),
             section="Figure 13",
         ),
         Rule(
             "later-snapshot",
             "A leader sends a snapshot in parts. If a follower is already receiving a newer snapshot, it "
-            "ignores the parts of an older one.",
+            "ignores parts of an older one.",
             (received_parts, handle_install_snapshot),
             section="Figure 13",
         ),
         Rule(
             "install",
-            "When the last part of a newer snapshot has arrived, it replaces the follower's state machine and all "
-            "its log entries up to the index last_included_index. The follower keeps later entries only if "
-            "its own entry with this index has the same term as in the snapshot.",
+            "Once the last part of a newer snapshot arrives, the snapshot replaces the follower's state "
+            "machine and its log up through last_included_index. The follower only keeps later entries if its "
+            "own entry at that index has the same term as in the snapshot.",
             (install_snapshot, rules.retains_suffix, rules.installed_state),
             section="Figure 13",
         ),
         Rule(
             "snapshot-known",
-            "If a follower has already committed all entries that a snapshot replaces, it does not need the "
-            "snapshot. It only confirms that it has these entries. In the paper, it also deletes them from its "
-            "log.",
+            "If a follower has already committed every entry a snapshot replaces, it doesn't need the "
+            "snapshot. It just acknowledges that it has those entries. In the paper, it also deletes them "
+            "from its log.",
             (handle_install_snapshot, rules.needs_snapshot),
         ),
     ),

@@ -22,21 +22,21 @@ ALL_SERVERS = Chapter(
     (
         Rule(
             "apply",
-            "Apply each committed entry to the state machine, in the order of the log and exactly once.",
+            "Apply each committed entry to the state machine exactly once, in log order.",
             (apply_committed,),
             seen_in=changes(lambda was, now: was.last_applied < now.last_applied),
             section="§5.3",
         ),
         Rule(
             "retry-apply",
-            "If a server cannot apply an entry because of a temporary error, the server tries again before "
-            "it applies the next entry.",
+            "If a temporary error keeps a server from applying an entry, it retries that entry before "
+            "applying the next one.",
             (rules.applied_after_failure, apply_committed),
         ),
         Rule(
             "step-down",
-            "If a message contains a higher term than currentTerm, set currentTerm to the higher term "
-            "and become a follower. An equal or lower term does not make a leader step down.",
+            "If a message has a term higher than currentTerm, set currentTerm to that term and become a "
+            "follower. An equal or lower term doesn't make a leader step down.",
             (
                 step_down,
                 rules.adopts_term,
@@ -58,14 +58,14 @@ FOLLOWERS = Chapter(
     (
         Rule(
             "hear-leader",
-            "Reset the election timer after each message from the current leader. As long as these "
+            "Reset the election timer whenever a message arrives from the current leader. As long as those "
             "messages arrive in time, no follower starts an election.",
             (handle_append_entries,),
         ),
         Rule(
             "follow-leader",
-            "The sender of an AppendEntries request with the current term is the leader of this term. A "
-            "candidate that receives such a request becomes a follower.",
+            "Whoever sends an AppendEntries request in the current term is that term's leader. A candidate "
+            "that gets one becomes a follower.",
             (handle_append_entries, rules.log_with_new_leader, rules.follows_despite_mismatch),
         ),
     ),
@@ -76,9 +76,8 @@ CANDIDATES = Chapter(
     (
         Rule(
             "start-election",
-            "If the election timeout of a follower or candidate expires, the server starts an election. "
-            "It increases its term, votes for itself, resets its election timer and sends vote requests "
-            "to all other servers.",
+            "When a follower or candidate times out, it starts an election. It increments its term, votes for "
+            "itself, resets its election timer, and asks all the other servers for their votes.",
             (
                 start_election,
                 rules.election_term,
@@ -89,18 +88,18 @@ CANDIDATES = Chapter(
         ),
         Rule(
             "count-votes",
-            "Count the received votes, but at most one vote from each server.",
+            "Count the votes you receive, but no more than one per server.",
             (count_vote, rules.add_vote, rules.has_won),
         ),
         Rule(
             "win",
-            "If a majority of the servers has voted for this candidate, become the leader and send "
-            "heartbeats to all other servers at once.",
+            "Once a majority of the servers has voted for you, become leader and immediately send heartbeats "
+            "to all the others.",
             (rules.quorum, rules.wins_at_once, become_leader, rules.begins_with_no_op),
         ),
         Rule(
             "late-vote",
-            "Ignore votes that arrive after the end of the election.",
+            "Ignore votes that arrive after the election is over.",
             (count_vote,),
         ),
     ),
@@ -111,28 +110,28 @@ LEADERS = Chapter(
     (
         Rule(
             "heartbeat",
-            "Send heartbeats to all followers at regular intervals, so that no follower starts an "
-            "election. A leader has no election timeout.",
+            "Send regular heartbeats to all followers to keep them from starting an election. A leader "
+            "doesn't have an election timeout.",
             (send_heartbeats, rules.heartbeat_to, start_election),
         ),
         Rule(
             "take-command",
-            "Append each command from a client to the log as an entry of the current term, and send "
-            "the entry to the followers.",
+            "Append each client command to the log as an entry with the current term, then send that entry to "
+            "the followers.",
             (accept_command, rules.entry_term),
         ),
         Rule(
             "send-entries",
-            "Send each follower all log entries from the index nextIndex on. Also send the index and the term of "
-            "the entry before them.",
+            "Send each follower all the log entries starting at its nextIndex. Include the index and term of "
+            "the entry just before them.",
             (append_entries_request, rules.prev_log_term, next_requests, rules.last_to_send),
             seen_in=lambda record: any(entries_of(flight.message) for flight in record.flights),
             section="§5.3",
         ),
         Rule(
             "count-copies",
-            "If a follower accepts the entries, increase matchIndex and nextIndex for this follower. "
-            "A response confirms only the entries of its own request.",
+            "If a follower accepts the entries, increase its matchIndex and nextIndex. A response only "
+            "acknowledges the entries in the request it answers.",
             (
                 rules.match_index_after_success,
                 rules.next_index_after_success,
@@ -141,9 +140,9 @@ LEADERS = Chapter(
         ),
         Rule(
             "back-off",
-            "If a follower rejects the entries because its log does not match, decrease nextIndex for "
-            "this follower and try again. As an optional optimization that is not in Figure 2, skip all "
-            "entries of a term at once (§5.3).",
+            "If a follower rejects the entries because its log doesn't match, decrease its nextIndex and "
+            "retry. You can also skip a whole term's entries at once, an optimization that isn't in Figure 2 "
+            "(§5.3).",
             (
                 rules.back_off,
                 rules.skips_terms,
@@ -153,25 +152,25 @@ LEADERS = Chapter(
         ),
         Rule(
             "commit",
-            "If a majority of the servers stores an entry of the leader's current term on disk, commit "
-            "this entry and all entries before it.",
+            "Once a majority of the servers has an entry from your current term on disk, commit that entry "
+            "and everything before it.",
             (rules.leader_commit_index, rules.replicated_index, advance_commit_index),
         ),
         Rule(
             "own-term-only",
-            "If a majority stores an entry of an earlier term, this is not enough to commit the entry. A "
-            "later leader could still replace the entry. But as soon as a majority stores an entry of the "
-            "leader's current term, commit that entry and all entries before it.",
+            "Being stored on a majority isn't enough to commit an entry from an earlier term, because a later "
+            "leader could still replace it. Wait until a majority has stored an entry from your current term, "
+            "then commit that entry and everything before it.",
             (rules.leader_commit_index,),
         ),
         Rule(
             "late-answer",
-            "A server that is no longer the leader ignores responses to its AppendEntries requests.",
+            "A server that's no longer the leader ignores responses to its AppendEntries requests.",
             (handle_append_entries_response,),
         ),
         Rule(
             "batch",
-            "A leader may collect several commands for a short time and send them together.",
+            "A leader may collect commands for a short time and send them together as a batch.",
             (accept_command, send_batch),
         ),
     ),

@@ -31,66 +31,64 @@ PERSISTENT = Chapter(
     (
         Rule(
             "current-term",
-            "currentTerm: the highest term that the server knows. It starts at 0 and never "
-            "decreases.",
+            "currentTerm: the highest term the server has seen. It starts at 0 and never decreases.",
             (Persistent, Server),
             seen_in=changes(lambda was, now: was.current_term != now.current_term),
             section="§5.1",
         ),
         Rule(
             "voted-for",
-            "votedFor: the candidate that the server voted for in its current term, if any. At the start "
-            "of each term, votedFor is empty.",
+            "votedFor: the candidate the server voted for in its current term, if any. It's empty at the "
+            "start of each term.",
             (rules.vote_in_term, Persistent),
             seen_in=changes(lambda was, now: was.voted_for != now.voted_for),
             section="§5.2",
         ),
         Rule(
             "log",
-            "log[]: the log entries. The first entry has index 1. Each entry contains a command and the "
-            "term in which a leader appended the entry.",
+            "log[]: the log entries, starting at index 1. Each entry holds a command and the term in which a "
+            "leader appended it.",
             (Entry, Log),
             seen_in=changes(lambda was, now: was.log is not now.log),
             section="§5.3",
         ),
         Rule(
             "snapshot",
-            "snapshot: a copy of the state machine. It replaces all log entries up to the index "
-            "last_included_index.",
+            "snapshot: a copy of the state machine. It replaces all log entries up through last_included_index.",
             (Snapshot,),
             seen_in=changes(lambda was, now: was.snapshot is not now.snapshot),
             section="§7",
         ),
         Rule(
             "persist-first",
-            "A server writes each change of its term, vote and log to disk before it sends a message that "
-            "depends on the change. Until this write has finished, a candidate does not count its own "
-            "vote, and a leader does not count its own copy of an entry. If everything is already "
-            "on disk, the server responds at once.",
+            "A server writes any change to its term, vote, or log to disk before sending a message that "
+            "depends on it. Until that write finishes, a candidate doesn't count its own vote, and a leader "
+            "doesn't count its own copy of an entry. If everything is already on disk, the server responds "
+            "right away.",
             (rules.must_persist, must_wait, note_durable, rules.first_write),
             section="Figure 2",
         ),
         Rule(
             "parallel-write",
-            "A leader writes a new entry to its disk before it sends the entry. With parallel writes, it does "
-            "both at the same time. It can then commit the entry before its own write ends, if a majority has "
-            "the entry on disk.",
+            "A leader writes a new entry to disk before sending it. With parallel writes, it does both at the "
+            "same time. It can then commit the entry before its own write finishes, as long as a majority has "
+            "it on disk.",
             (split_new_entries, note_durable),
             section="dissertation §10.2.1",
         ),
         Rule(
             "restart",
-            "After a crash, a server restarts as a follower with the term, the vote and the log from its "
-            "disk. When it learns which entries are committed, it applies them again, except those in its "
-            "snapshot. If the data on the disk is damaged, the server does not start.",
+            "After a crash, a server restarts as a follower with the term, vote, and log from its disk. As it "
+            "learns which entries are committed, it applies them again, except for those in its snapshot. If "
+            "the data on its disk is corrupted, the server doesn't start.",
             (server_after_restart, rules.recovered),
             section="§5.5, Figure 2",
         ),
         Rule(
             "stable-storage",
-            "Raft assumes that a disk keeps all written data. If a disk is wiped or replaced by a backup, the "
-            "leader sends the lost entries again. But until then, the server can vote twice or help to elect a "
-            "leader that lacks committed entries.",
+            "Raft assumes a disk keeps everything written to it. If a disk is wiped or restored from a "
+            "backup, the leader resends the lost entries. But until then, the server can vote twice or help "
+            "elect a leader that's missing committed entries.",
             (forget_match_index,),
             section="dissertation §3.8",
         ),
@@ -102,16 +100,16 @@ VOLATILE = Chapter(
     (
         Rule(
             "commit-index",
-            "commitIndex: the index of the last entry that the server knows to be committed. It never "
-            "decreases while the server runs.",
+            "commitIndex: the index of the last entry the server knows is committed. It never decreases while "
+            "the server is running.",
             (Server,),
             seen_in=changes(lambda was, now: was.commit_index != now.commit_index),
             section="§5.3",
         ),
         Rule(
             "last-applied",
-            "lastApplied: the index of the last entry that the server has applied to its state machine. "
-            "It is never higher than commitIndex.",
+            "lastApplied: the index of the last entry the server has applied to its state machine. It's never "
+            "higher than commitIndex.",
             (Server,),
             seen_in=changes(lambda was, now: was.last_applied != now.last_applied),
             section="Figure 2",
@@ -124,16 +122,16 @@ OF_LEADERS = Chapter(
     (
         Rule(
             "next-index",
-            "nextIndex[]: for each follower, the index of the next log entry to send. It starts at the "
-            "index after the leader's last entry.",
+            "nextIndex[]: for each follower, the index of the next log entry to send. It starts just after "
+            "the leader's last entry.",
             (rules.next_index_at_start, become_leader, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.next_index)),
             section="§5.3",
         ),
         Rule(
             "match-index",
-            "matchIndex[]: for each server, the index of the last entry that the leader knows to be on the "
-            "disk of this server. It starts at 0.",
+            "matchIndex[]: for each server, the index of the last entry the leader knows is on that server's "
+            "disk. It starts at 0.",
             (rules.match_index_after_success, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.match_index)),
             section="Figure 2",

@@ -18,7 +18,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
-NOTHING_FOUND = "No entry contains this text. Try a shorter text."
+NOTHING_FOUND = "No matches. Try a shorter search."
 
 
 class GlossaryView(View):
@@ -89,7 +89,11 @@ class GlossaryView(View):
     def _rule(self, link: str) -> str:
         """Return Raft's rule as HTML, whichever bugs are enabled."""
         is_rule = link.startswith("rule:")
-        more = "Show its purpose and its code" if is_rule else "Show the bug that breaks this rule"
+        more = (
+            "See what it's for and read its code"
+            if is_rule
+            else "See the bug that breaks this rule"
+        )
         theme = self._theme
         return (
             f'<p style="color: {theme.muted}"><b>The rule in Raft</b></p>'

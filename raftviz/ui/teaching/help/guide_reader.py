@@ -23,7 +23,7 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.help.guide_page import GuidePage
 
-ANSWERS_WAIT = "Answer the open question first. This guide could reveal its answer."
+ANSWERS_WAIT = "Answer the current question first. This guide could give away the answer."
 
 _ABOUT_RAFT = QUESTIONS_GUIDE, SUMMARY_GUIDE
 """These guides have runs to watch, and can reveal the answer to an open question."""
