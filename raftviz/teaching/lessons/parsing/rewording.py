@@ -30,6 +30,7 @@ MISPLACED = (
     "put “was:” right below the question, answer, caption or comment you reworded, and keep only the original "
     "wording"
 )
+INSIDE_ANSWER = "move “was:” below the last line of its answer"
 EMPTY = "after “was:”, write the answer's original wording"
 QUOTED = "after “was:”, give the original wording of each quoted text in the line above, including the quotes"
 
@@ -63,6 +64,8 @@ def _rewordings(directive: Directive) -> Iterator[_Rewording]:
     starts = [at for at, line in enumerate(lines) if line]
     for above, at, end in zip([SENTENCE, *starts], starts, [*starts[1:], len(lines)], strict=False):
         if found := WAS.match(lines[at]):
+            if any(line.strip().startswith("`") for line in directive.lines[at + 1 : end]):
+                raise directive.error(INSIDE_ANSWER, at)
             words = lines[at][found.end() :].strip()
             if directive.name == "predict" and above != SENTENCE:
                 words = without_settings(_MARK.sub("", words))  # Authors paste the whole old line.

@@ -121,6 +121,11 @@ def test_a_wrong_was_is_refused_in_its_line(directive, message):
     assert (error.value.message, error.value.line) == (message, 11 + directive.count("\n"))
 
 
+def test_was_between_an_answer_and_its_explanation_is_refused():
+    with pytest.raises(ScriptError, match=rewording.INSIDE_ANSWER):
+        question(f"{FIRST}\nwas: Just one\n  `because: One isn't a majority.`")
+
+
 def test_two_answers_cannot_have_the_same_first_wording():
     with pytest.raises(ScriptError, match="line 12 also has the first wording “Two"):
         question(f"{FIRST}\nwas: Two.")
