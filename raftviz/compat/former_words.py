@@ -204,6 +204,7 @@ REWORDED = (
     ("answered earlier", "responded earlier"),
     ("again", "retry"),
     ("{server} would need", "a majority for {server}"),
+    ("What can this cause?", "What can go wrong?"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -221,7 +221,7 @@ func (g *group) detectHang() {
 	defer g.guard.Unlock()
 	for _, s := range g.servers {
 		if !s.raft.IsValid() && time.Since(s.since) > g.longestLock {
-			fail("hang", "Make does not return")
+			fail("hang", "Make doesn't return")
 		}
 	}
 	if time.Since(g.nextRead) < g.longestLock {

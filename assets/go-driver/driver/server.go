@@ -36,7 +36,7 @@ func (g *group) start(number int, data savedData) *server {
 	kind := g.make.Type()
 	if kind.NumIn() != 4 || kind.NumOut() != 1 || kind.In(0) != reflect.TypeFor[[]*labrpc.ClientEnd]() ||
 		kind.In(2).Kind() != reflect.Pointer || kind.In(3).Kind() != reflect.Chan {
-		fail("not_understood", "Make must have the parameters peers, me, persister and applyCh")
+		fail("not_understood", "Make must take the parameters peers, me, persister, and applyCh")
 	}
 	s := &server{group: g, number: number, since: time.Now(), atOutput: data, isReady: make(chan struct{})}
 	s.persister = reflect.New(kind.In(2).Elem())
@@ -170,9 +170,9 @@ func (s *server) emit(out output, c *call) bool {
 	g.outputs = append(g.outputs, out)
 	if len(g.outputs) > mostOutputs || len(g.calls) > mostCalls {
 		if out.Service != "" {
-			fail("flood", "applies commands without a pause")
+			fail("flood", "applies commands nonstop")
 		}
-		fail("flood", "sends requests without a pause")
+		fail("flood", "sends requests nonstop")
 	}
 	select {
 	case g.hasOutput <- struct{}{}:

@@ -23,7 +23,7 @@ const opaqueKey = "$gob"
 func encode(pointer reflect.Value) []byte {
 	var buffer bytes.Buffer
 	if err := labgob.NewEncoder(&buffer).Encode(pointer.Interface()); err != nil {
-		fail("crash", "gob cannot encode a message: %v", err)
+		fail("crash", "gob can't encode a message: %v", err)
 	}
 	return buffer.Bytes()
 }
@@ -32,7 +32,7 @@ func encode(pointer reflect.Value) []byte {
 func decode(data []byte, kind reflect.Type) reflect.Value {
 	pointer := reflect.New(kind)
 	if err := labgob.NewDecoder(bytes.NewBuffer(data)).Decode(pointer.Interface()); err != nil {
-		fail("crash", "gob cannot decode a message as %v: %v", kind, err)
+		fail("crash", "gob can't decode a message as %v: %v", kind, err)
 	}
 	return pointer
 }
@@ -166,5 +166,5 @@ func fromJSON(source any, target reflect.Value, name string) {
 			return
 		}
 	}
-	fail("not_understood", "%s has the type %v, which cannot store %v", name, target.Type(), source)
+	fail("not_understood", "%s has type %v, which can't hold %v", name, target.Type(), source)
 }

@@ -37,7 +37,7 @@ def cases_with_copies(program: Program) -> list[CheckCase]:
     others += [case.id for case in fixed]
     plain = CheckCase(
         "random-faults",
-        "A random run with lost and late messages, and slow readers of applyCh",
+        "A random run with lost and delayed messages and slow applyCh readers",
         "apply",
         Severity.SAFETY,
         LabPart.LOG,
@@ -49,7 +49,7 @@ def cases_with_copies(program: Program) -> list[CheckCase]:
     with_snapshots = attrs.evolve(
         plain,
         id="random-faults-with-snapshots",
-        title="A random run with snapshots, restarts, lost and late messages, and slow readers",
+        title="A random run with snapshots, restarts, lost and delayed messages, and slow readers",
         part=LabPart.SNAPSHOTS,
         run=partial(run_trial, _play_with_snapshots),
         relies_on=[*others, plain.id],

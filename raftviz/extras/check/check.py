@@ -42,17 +42,17 @@ _USUAL_TIMEOUTS_S = (0.15, 3.0)
 _MEASUREMENTS = 5
 
 _MISSING: dict[Need, str] = {
-    RaftPart.HEARTBEATS: "The program is unfinished: its leaders send no heartbeats that raftviz understands.",
-    RaftPart.ENTRIES: "The program is unfinished: its leaders send no commands that raftviz understands.",
-    Ability.RESTART: "The protocol of Maelstrom has no restarts.",
-    Ability.APPLY: "The program does not report what its followers apply.",
-    Ability.READ: "This situation is only for Maelstrom, whose clients can read a value.",
-    Ability.DUPLICATE: "This situation is only for Maelstrom, because a call in Go returns only once.",
+    RaftPart.HEARTBEATS: "The program isn't finished: its leaders don't send any heartbeats that raftviz understands.",
+    RaftPart.ENTRIES: "The program isn't finished: its leaders don't send any commands that raftviz understands.",
+    Ability.RESTART: "The Maelstrom protocol doesn't support restarts.",
+    Ability.APPLY: "The program doesn't report what its followers apply.",
+    Ability.READ: "This situation only applies to Maelstrom, where clients can read a value.",
+    Ability.DUPLICATE: "This situation only applies to Maelstrom, because a call in Go returns only once.",
     Ability.EXACT_TIME: "These situations need virtual time, but your program ran in real time.",
 }
 """Why a situation cannot run."""
 
-_NO_TIME = "In real time, random conversations run only with “raftviz check --longer”."
+_NO_TIME = "When your program runs in real time, use “raftviz check --longer” to include random conversations."
 
 
 def check(
@@ -103,7 +103,7 @@ def check_program(
     run_last: Callable[[], Outcomes] = dict,
 ) -> Report:
     """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
-    on_progress(CheckProgress("Learning the messages of the program"))
+    on_progress(CheckProgress("Learning the program's message format"))
     try:
         dialect = _learn_until_sure(program, mapping)
     except ProgramError as error:
@@ -264,7 +264,7 @@ def _run_all(
         try:
             for done, future in enumerate(as_completed(futures.values()), 1):
                 future.result()
-                on_progress(CheckProgress("Trying the situations", done, len(futures)))
+                on_progress(CheckProgress("Testing situations", done, len(futures)))
         except BaseException:
             cancelled.set()
             pool.shutdown(cancel_futures=True)

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 _EXIT_CODES = {"clean": 0, "faults": FAILED, "not_understood": BAD_INPUT}
 
-_USAGE = "Name the folder of a lab in Go, or write “--” and the command that starts your program."
+_USAGE = "Give the folder that contains your Go lab, or “--” followed by the command that starts your program."
 
 _PROGRAM = "raftviz.check.program"
 """The key in ``Context.meta`` for the words after ``--``. Without ``--``, the value is None."""
@@ -61,7 +61,7 @@ class _CheckCommand(click.Command):
         except click.UsageError as error:
             sentence = error.format_message()
             if isinstance(error, click.NoSuchOption) and at == len(args):
-                sentence += " If this is an option of your program, write “--” before its command."
+                sentence += " If this option is meant for your program, put “--” before the command that starts it."
             _refuse(sentence, json_wanted="--json" in own)
 
 
@@ -73,7 +73,7 @@ class _CheckCommand(click.Command):
     "folder",
     metavar="FOLDER",
     type=click.Path(file_okay=False, path_type=Path),
-    help="In this folder, save a recording of each finding.",
+    help="Save a recording of each finding in this folder.",
 )
 @click.option(
     "--longer",
@@ -82,23 +82,23 @@ class _CheckCommand(click.Command):
     type=_Seconds(0, 86_400),
     default=0,
     show_default=False,
-    help="Spend this much more time on random conversations, such as 60s or 5min.",
+    help="Spend this much extra time on random conversations, such as 60s or 5min.",
 )
 @click.option(
     "--race",
     "detects_races",
     is_flag=True,
-    help="Also run a Go lab with Go's race detector, which needs a C compiler.",
+    help="Also run a Go lab under Go's race detector (needs a C compiler).",
 )
 @click.option(
     "--mapping",
     "mapping_file",
     type=option_types.FILE,
-    help="A TOML file that says what the fields of your messages mean. You need it only if raftviz "
-    "does not understand them.",
+    help="A TOML file that says what the fields in your messages mean. You only need it if raftviz can't "
+    "understand them on its own.",
 )
 @click.option(
-    "--show-mapping", is_flag=True, help="Also print what raftviz has learned about your messages."
+    "--show-mapping", is_flag=True, help="Also print what raftviz learned about your messages."
 )
 @option_types.force_option
 @click.pass_context
@@ -113,16 +113,16 @@ def check(
     json_wanted: bool,
     show_mapping: bool,
 ) -> None:
-    """Check your own implementation of Raft, and name the rules that it breaks.
+    """Find out which rules your own Raft code breaks.
 
-    FOLDER contains the Raft lab of MIT's course 6.5840, in Go. COMMAND starts a program in any language that
-    uses the JSON lines of Maelstrom, as in “check -- python3 raft.py”.
+    FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program, in any language, that
+    uses Maelstrom's JSON protocol. For example: “check -- python3 raft.py”.
 
-    raftviz runs your unchanged program in many situations, as one server or as a cluster of copies.
-    So use this command only for programs that you trust.
+    raftviz runs your program unchanged in many situations, either as one server or as a whole cluster.
+    Only use this command on programs you trust.
 
-    The exit code is 0 if raftviz finds no fault, or has only notes. It is 1 if raftviz finds a fault, and 2
-    if raftviz cannot judge the program.
+    The exit code is 0 if raftviz finds no bugs (notes don't count), 1 if it finds a bug, and 2 if it can't
+    reach a verdict.
     """
     from raftviz.extras.check.check import check as check_target
     from raftviz.extras.check.program import ProgramError
@@ -136,7 +136,7 @@ def check(
     except (_WrongInputError, ProgramError) as error:
         _refuse(str(error), json_wanted=json_wanted)
     if detects_races and not isinstance(target, Path):
-        _refuse("“--race” works only for a lab in Go.", json_wanted=json_wanted)
+        _refuse("“--race” only works with a Go lab.", json_wanted=json_wanted)
     if folder is not None:
         files = (_recording_file(situation.id, folder) for situation in all_situations())
         output.check_existing(files, partial(_refuse, json_wanted=json_wanted))
@@ -176,33 +176,33 @@ def _target(words: Sequence[str], program: list[str] | None) -> Path | list[str]
     if program and not words:
         return program
     if program is not None or not words:
-        raise _WrongInputError(f"{_USAGE} Do not write both." if program else _USAGE)
+        raise _WrongInputError(f"{_USAGE} You can't use both." if program else _USAGE)
     path = Path(expand_file_name(words[0])[0])
     # Unlike the methods of Path, these functions raise no error for an invalid name.
     is_folder, is_file = os.path.isdir(path), os.path.isfile(path)  # noqa: PTH112, PTH113
     if is_folder and len(words) == 1:
         return path
     if is_folder:
-        raise _WrongInputError(f"Name only one folder, without “{words[1]}”.")
+        raise _WrongInputError(f"You can only check one folder at a time. Remove “{words[1]}”.")
     if len(words) > 1:
         command = terminal_command("check", "--", *words)
-        raise _WrongInputError(f"Write “--” before the command of your program: {command}")
+        raise _WrongInputError(f"Put “--” before the command that starts your program: {command}")
     if is_file:
         raise _WrongInputError(f"{path} is a file, not a folder. {_advice_for(path)}")
-    raise _WrongInputError(f"The folder {path} does not exist. {_USAGE}")
+    raise _WrongInputError(f"The folder {path} doesn't exist. {_USAGE}")
 
 
 def _advice_for(file: Path) -> str:
     if file.suffix == ".go":
-        return f"To check a lab in Go, run: {terminal_command('check', file.parent)}"
+        return f"To check a Go lab, run: {terminal_command('check', file.parent)}"
     if file.suffix == ".md":
         return f"To check a lesson, run: {terminal_command('lessons', 'check', file)}"
     if file.suffix == ".py":
         return (
-            f"For a whole server, run: {terminal_command('check', '--', python_name(), file)}\n"
-            f"For the exercises of “Write Raft”, run: {terminal_command('lab', 'check', file)}"
+            f"To check a complete server, run: {terminal_command('check', '--', python_name(), file)}\nTo "
+            f"check the “Write Raft” exercises, run: {terminal_command('lab', 'check', file)}"
         )
-    return f"If it is a program, run: {terminal_command('check', '--', file.absolute())}"
+    return f"If it's a program, run: {terminal_command('check', '--', file.absolute())}"
 
 
 @contextlib.contextmanager
@@ -247,10 +247,10 @@ def _print_json(report: "Report", saved: Mapping[str, Path]) -> None:
 def _consequence(variant: str) -> Iterator[str]:
     """A bug that only slows the cluster down can have no counterexample."""
     if SearchGoal.of(variant).property_name == ANY_PROPERTY:
-        yield f"What can this cause? It can increase {VARIANTS[variant].slowdown}."
+        yield f"What can go wrong? This bug can increase {VARIANTS[variant].slowdown}."
     else:
         file = f"{variant}.raft"
-        yield f"What can this cause? {terminal_command('search', '--variant', variant, '--out', file)}"
+        yield f"To see what can go wrong: {terminal_command('search', '--variant', variant, '--out', file)}"
         yield f"  Then watch the counterexample: {terminal_command(file)}"
 
 
@@ -261,19 +261,19 @@ def _print_text(report: "Report", saved: Mapping[str, Path], *, show_mapping: bo
     def hints(finding: "Finding") -> Iterator[str]:
         if path := saved.get(finding.situation):
             yield f"To watch it: {terminal_command(path)}"
-            yield f"To export a page: {terminal_command('export', path, path.with_suffix('.html'))}"
+            yield f"To export it as a web page: {terminal_command('export', path, path.with_suffix('.html'))}"
         if finding.variant:
             yield from _consequence(finding.variant)
         if topic := practice_topic(finding):
-            yield f"To practice the rule, open “Practice” in raftviz, and choose “{TOPICS[topic].title}”."
+            yield f"To practice this rule, open “Practice” in raftviz and choose “{TOPICS[topic].title}”."
 
     parts = [report_text(report, hints)]
     if any(map(_can_be_watched, report.findings)) and not saved:
-        parts.append("To watch each finding, add “--save FOLDER” directly after “check”.")
+        parts.append("To get a recording of each finding, add “--save FOLDER” right after “check”.")
     if report.mapping and show_mapping:
         parts.append(
-            "This is how raftviz reads your messages. To correct it, save the following lines as "
-            "mapping.toml, change them, and add “--mapping mapping.toml” directly after “check”."
+            "Here's how raftviz reads your messages. If something is wrong, save the lines below as "
+            "mapping.toml and correct them. Then add “--mapping mapping.toml” right after “check”."
         )
         parts.append("\n".join(plain_lines(report.mapping.rstrip().split("\n"))))
     click.echo("\n\n".join(parts))

@@ -27,13 +27,11 @@ from raftviz.extras.check.transcript import Transcript
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
 
-_NOT_REPEATED = "The server made a mistake in only one of several runs, so this is no finding."
-BLOCKED = "A finding of this report can affect these situations. Fix it, and check again."
-_SAME_RULE = (
-    "These situations also fail, perhaps for the same reason as a finding. Fix it, and check again."
-)
-_HIDDEN = "The program stops before the end of these situations, as a finding shows."
-_TOO_FEW = "The server got into too few situations for a verdict."
+_NOT_REPEATED = "The server made a mistake in only one of several runs, so raftviz isn't reporting it as a finding."
+BLOCKED = "One of the findings in this report may affect these situations. Fix it and check again."
+_SAME_RULE = "These situations also failed, possibly because of a finding in this report. Fix it and check again."
+_HIDDEN = "The program stopped before these situations were over. One of the findings shows why."
+_TOO_FEW = "raftviz couldn't get the server into enough situations to reach a verdict."
 
 
 def is_failure(outcome: SituationOutcome) -> bool:
@@ -94,7 +92,7 @@ class Judgement:
     def add_first_hang(self, error: ProgramError, part: LabPart) -> None:
         """Note a diagnosed hang that has repeated before the first situation."""
         rule = "win" if part is LabPart.ELECTIONS else "commit"
-        title = "A cluster starts, elects a leader and receives commands"
+        title = "A cluster starts, elects a leader, and receives commands"
         finding = Finding(
             rule,
             Severity.LIVENESS,

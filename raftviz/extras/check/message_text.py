@@ -21,17 +21,15 @@ def message_text(message: AnyMessage) -> str:
     if isinstance(message, OtherMessage):
         return ", ".join(filter(None, (message.name, message.values)))
     if isinstance(message, InstallSnapshotRequest):
-        values = f"up to entry {message.last_included_index} of term {message.last_included_term}"
+        values = f"up to entry {message.last_included_index} (term {message.last_included_term})"
     elif isinstance(message, RequestVoteRequest):
-        values = f"last entry {message.last_log_index} of term {message.last_log_term}"
+        values = f"last entry {message.last_log_index} (term {message.last_log_term})"
     elif isinstance(message, AppendEntriesRequest):
-        entries = [
-            f"{entry.text} of term {entry.term}" for entry in message.entries[:_MOST_ENTRIES]
-        ]
+        entries = [f"{entry.text} (term {entry.term})" for entry in message.entries[:_MOST_ENTRIES]]
         entries += ["…"] if message.entries[_MOST_ENTRIES:] else []
         values = (
-            f"previous entry {message.prev_log_index} of term {message.prev_log_term}, "
-            f"entries [{', '.join(entries)}], commit index {message.leader_commit}"
+            f"previous entry {message.prev_log_index} (term {message.prev_log_term}), entries "
+            f"[{', '.join(entries)}], commit index {message.leader_commit}"
         )
     else:
         if isinstance(message, AppendEntriesResponse):
@@ -39,7 +37,7 @@ def message_text(message: AnyMessage) -> str:
                 f"accepted up to entry {message.match_index}" if message.success else "rejected"
             )
         else:
-            result = "vote granted" if message.vote_granted else "vote refused"
+            result = "vote granted" if message.vote_granted else "vote denied"
         return result if message.term < 0 else f"{result}, term {message.term}"
     return f"{message_name(message)}, term {message.term}, {values}"
 
@@ -63,10 +61,10 @@ def decision_text(event: Event) -> str:
     request, response = event.message.message, event.sends[0].message
     server, sender = f"S{event.server}", f"S{event.message.sender}"
     if isinstance(response, RequestVoteResponse):
-        did = "voted for" if response.vote_granted else "refused its vote to"
+        did = "voted for" if response.vote_granted else "refused to vote for"
         return f"{server} {did} {sender} in term {request.term}."
     if is_about_snapshot(request):
-        applied = f", and {action_text(attrs.evolve(event, kind=EventKind.APPLY_SNAPSHOT))}"
+        applied = f" and {action_text(attrs.evolve(event, kind=EventKind.APPLY_SNAPSHOT))}"
         return f"{server} received InstallSnapshot from {sender}{applied if event.index else ''}."
     if not (
         isinstance(request, AppendEntriesRequest) and isinstance(response, AppendEntriesResponse)
@@ -86,7 +84,7 @@ def action_text(event: Event) -> str:
     if event.count > 1 and event.kind is EventKind.APPLY:
         return f"applied {entries_text(event.index - event.count + 1, event.index)}"
     if event.count > 1:
-        return f"received {event.count} commands from clients, up to {command}"
+        return f"received {event.count} commands from clients, ending with {command}"
     return event.text or {
         EventKind.WRITE: f"received the command {command} from a client",
         EventKind.APPLY: f"applied {command}{place}",

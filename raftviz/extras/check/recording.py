@@ -112,7 +112,7 @@ class _TranscriptWriter:
 
     def lines(self, finding: Finding) -> Iterator[JsonObject]:
         name, has_copies = self._names.of(self._tested), self._transcript.has_copies
-        whose = "Each server is your program" if has_copies else f"{name} is your program"
+        whose = "Every server runs your program" if has_copies else f"{name} runs your program"
         yield {
             "schema": schema.SCHEMA,
             "version": schema.VERSION,
@@ -123,9 +123,9 @@ class _TranscriptWriter:
         yield from self._start()
         lines = [
             self._note(
-                0, "The times in this recording are not real, and repetitions are left out."
+                0, "The times in this recording aren't real, and repeated events are left out."
             ),
-            self._note(0, f"{whose}, and you see only what its messages prove."),
+            self._note(0, f"{whose}. You only see what the messages prove."),
         ]
         last = self._note(self._end_us, for_display(finding.sentence))
         last["reasons"][0] |= {"id": MISTAKE, "section": RULES[finding.rule].section}
@@ -174,10 +174,10 @@ class _TranscriptWriter:
             before = self._shown_state(event.server)
             self._follow(timed.omitted)
             if (state := self._shown_state(event.server)) != before:
-                yield line | {"text": "handled messages that are left out", "state": state}
+                yield line | {"text": "handled messages that aren't shown", "state": state}
         if timed.left_out:
             repetitions = counted(timed.left_out, "repeated event")
-            yield self._note(timed.time_us, f"The recording leaves out {repetitions} here.")
+            yield self._note(timed.time_us, f"The recording skips {repetitions} here.")
         if event.kind is EventKind.LOSE:
             if event.message is not None and is_known(event.message.message):
                 message = self._arrival(event.message)

@@ -24,11 +24,11 @@ from raftviz.raft.addresses import standard_name
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 
-_ROLES = "S3 is your server, and raftviz plays the others."
-_COPIES = "All servers run your program."
-_COUNTING = "Servers and log indexes are counted from 1, even if your program counts differently."
+_ROLES = "S3 is your server, and raftviz simulates the others."
+_COPIES = "Every server runs your program."
+_COUNTING = "Servers and log indexes start at 1 here, even if your program counts differently."
 
-LIMITS = "A result without faults is no proof, so also run the tests of your course."
+LIMITS = "Passing this check doesn't prove your code is correct, so run your course's tests too."
 """What no check covers."""
 
 _MOST_MESSAGES = 8
@@ -73,13 +73,13 @@ def summary(report: Report) -> str:
     notes = sum(finding.severity is Severity.NOTE for finding in report.findings)
     faults = len(report.findings) - notes
     if report.verdict is CheckVerdict.NOT_UNDERSTOOD:
-        result = "raftviz could not judge the program."
+        result = "raftviz couldn't reach a verdict on your program."
     else:
-        found = counted(faults, "fault") if faults else "no fault"
-        found += f", and has {counted(notes, 'note')}" if notes else ""
+        found = counted(faults, "bug") if faults else "no bugs"
+        found += f" and left {counted(notes, 'note')}" if notes else ""
         result = f"raftviz found {found}."
     if report.passed:
-        result += f" The program passed {counted(len(report.passed), 'situation')}."
+        result += f" Your program passed in {counted(len(report.passed), 'situation')}."
     return result
 
 
@@ -206,7 +206,7 @@ def finding_text(finding: Finding) -> str:
         lines.append(f"  Why this is only a note: {finding.remark}")
     lines += [
         f"  Situation: {finding.title}. {roles_text(finding)}".rstrip(),
-        *_block("The last messages (long repetitions are shortened):", messages),
+        *_block("Last messages (some repeats are left out):", messages),
         *_block("Details:", plain_lines(finding.lines)),
     ]
     return "\n".join(lines)
@@ -214,7 +214,7 @@ def finding_text(finding: Finding) -> str:
 
 def problem_text(problem: Problem) -> str:
     """Return a problem with the last lines of the program or the compiler."""
-    lines = _block("The last lines:", plain_lines(problem.lines))
+    lines = _block("Last lines of output:", plain_lines(problem.lines))
     return "\n".join([f"Problem: {plain(problem.sentence)}", *lines])
 
 
@@ -228,7 +228,7 @@ def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lamb
     parts += ("\n  ".join([finding_text(finding), *hints(finding)]) for finding in report.findings)
     parts += map(problem_text, shown_problems(report))
     if omissions := shown_omissions(report):
-        parts.append("\n".join(["Not judged:", *map(_omission_text, omissions)]))
+        parts.append("\n".join(["No verdict:", *map(_omission_text, omissions)]))
     end = [summary(report)]
     if was_judged(report):
         end += (f"  {part.title():<13}{state_text(state)}" for part, state in report.parts.items())

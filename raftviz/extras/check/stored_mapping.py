@@ -16,4 +16,4 @@ def stored_mapping(path: Path | None) -> str:
             return decode_text(file.read(MAX_SIZE + 1), kind="mapping file")
     except (OSError, ScriptError) as error:
         reason = getattr(error, "strerror", None) or error
-        raise ProgramError(Trouble.INPUT, f"{path} cannot be read: {reason}") from error
+        raise ProgramError(Trouble.INPUT, f"Can't read {path}: {reason}") from error

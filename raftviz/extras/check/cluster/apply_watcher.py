@@ -81,16 +81,18 @@ class ApplyWatcher:
             return
         sent = f"S{server} sent entry {index} ({value_text(entry.value)}) on applyCh"
         if index > last + 1:
-            raise ApplyError(server, f"{sent}, but the service had not received entry {last + 1}.")
+            raise ApplyError(
+                server, f"{sent}, but the service hadn't received entry {last + 1} yet."
+            )
         if index < 1:
-            raise ApplyError(server, f"{sent}, but the first index of a log is 1.")
+            raise ApplyError(server, f"{sent}, but log indexes start at 1.")
         if index <= last:
             raise ApplyError(server, f"{sent}, but the service already had entry {last}.")
         known = self.values.setdefault(index, entry.value)
         first = self._first.setdefault(index, server)
         if known != entry.value:
             raise DivergenceError(
-                server, f"{sent}, but S{first} had applied {value_text(known)} at this index."
+                server, f"{sent}, but S{first} had applied {value_text(known)} at that index."
             )
         self.last[server] = index
         if started := self.started.get(entry.value):
@@ -100,12 +102,14 @@ class ApplyWatcher:
         server, index, last = snapshot.server, snapshot.index, self.last[snapshot.server]
         if not (index or snapshot.size or last):
             return
-        sent = f"S{server} sent a snapshot with the index {index} on applyCh"
+        sent = f"S{server} sent a snapshot with index {index} on applyCh"
         if not snapshot.values:
-            content = "not what the service had passed to Snapshot" if snapshot.size else "empty"
-            raise ApplyError(server, f"{sent}, but its data is {content}.")
+            content = "not what the service passed to Snapshot" if snapshot.size else "empty"
+            raise ApplyError(server, f"{sent}, but the snapshot's data is {content}.")
         if len(snapshot.values) != index:
-            raise ApplyError(server, f"{sent}, but its data ends at entry {len(snapshot.values)}.")
+            raise ApplyError(
+                server, f"{sent}, but the snapshot's data ends at entry {len(snapshot.values)}."
+            )
         if index < last:
             raise ApplyError(server, f"{sent}, but the service already had entry {last}.")
         self.last[server] = index
@@ -118,9 +122,9 @@ class ApplyWatcher:
 def _check_result(started: Started, index: int) -> None:
     """Compare what ``Start`` has returned with the index at which its command was applied."""
     if not started.is_leader or started.index != index:
-        result = f"the index {started.index}" if started.is_leader else "false"
+        result = f"index {started.index}" if started.is_leader else "false"
         sentence = (
-            f"Start of S{started.server} returned {result} for {value_text(started.value)}, "
-            f"but this command arrived on applyCh with the index {index}."
+            f"On S{started.server}, Start returned {result} for {value_text(started.value)}, but that command "
+            f"arrived on applyCh with index {index}."
         )
         raise ApplyError(started.server, sentence, "take-command")

@@ -91,7 +91,8 @@ class LabCluster:
         self.events.append(Event(EventKind.RESTART, server, self.group.time_s))
         if not self.group.restart(server):
             raise ProgramError(
-                Trouble.UNFINISHED, "The program saves no state yet, so it was not restarted."
+                Trouble.UNFINISHED,
+                "The program doesn't save its state yet, so raftviz didn't restart it.",
             )
         self._observe(0)
 
@@ -196,7 +197,7 @@ class LabCluster:
         """Like ``write``, but wait for the result."""
         value = self.write(server, value)
         if not self.run(WAIT_LIMIT_S, lambda: value in self.applied.started):
-            raise NotReachedError("did not return from Start")
+            raise NotReachedError("didn't return from Start")
         return self.applied.started[value]
 
     def state(self, server: int) -> StateReturned:
@@ -209,7 +210,7 @@ class LabCluster:
 
         self.group.get_state(server)
         if not self.run(WAIT_LIMIT_S, results):
-            raise NotReachedError("did not return from GetState")
+            raise NotReachedError("didn't return from GetState")
         return results()[-1]
 
     def leader(self, among: Collection[int] = ()) -> int:
@@ -228,7 +229,7 @@ class LabCluster:
             ):
                 return leaders[0].server
             self.run(_POLL_S)
-        raise NotReachedError("elected no leader among its copies")
+        raise NotReachedError("didn't elect a leader when run as a cluster")
 
     def agree(self, count: int = 1, among: Collection[int] = ()) -> bool:
         """Write commands, and return whether these servers, or the connected ones, apply the last one.
@@ -253,7 +254,7 @@ class LabCluster:
     def commit(self, count: int = 1) -> None:
         """Like ``agree``, on the way to a situation."""
         if not self.agree(count):
-            raise NotReachedError("did not commit a command among its copies")
+            raise NotReachedError("didn't commit a command when run as a cluster")
 
 
 def run_script(
@@ -284,7 +285,7 @@ def run_script(
                 stands_alone=mistake.stands_alone,
             )
         except NotReachedError as obstacle:
-            return SituationOutcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")
+            return SituationOutcome(Result.NOT_REACHED, nothing, f"The program {obstacle}.")
         except ProgramError as error:
             server = cluster.seen[-1].server if cluster.seen else 1
             return SituationOutcome(

@@ -89,7 +89,7 @@ def _stable_leadership(cluster: LabCluster) -> _Leadership:
                 return current
     for server in cluster.connected:
         cluster.state(server)  # If a deadlock is the cause, this call runs into it.
-    raise NotReachedError("kept no leader among its copies")
+    raise NotReachedError("didn't keep a stable leader when run as a cluster")
 
 
 def _wrong_result(
@@ -119,23 +119,23 @@ def _check_roles(cluster: LabCluster, *, starts: bool) -> _Leadership:
                 returned.term != current.term and (leads or not starts)
             ):
                 method = "Start" if starts else "GetState"
-                result = f"returned term {returned.term} and {str(returned.is_leader).lower()} from {method}"
+                result = f"returned term {returned.term} and isLeader={str(returned.is_leader).lower()} from {method}"
                 fact = f"it was {'the leader' if leads else 'a follower'} in term {current.term}"
                 raise _wrong_result(cluster, returned.server, result, fact, stands_alone=False)
         return current
-    raise NotReachedError("kept no leader among its copies")
+    raise NotReachedError("didn't keep a stable leader when run as a cluster")
 
 
 def _check_candidate(cluster: LabCluster, current: _Leadership, *, starts: bool) -> None:
     server, since = current.followers[0], len(cluster.sent)
     cluster.isolated = {server}
     if not cluster.run(WAIT_LIMIT_S, lambda: _requests(cluster, server, since)):
-        raise NotReachedError("started no election without a leader")
+        raise NotReachedError("didn't start an election after losing its leader")
     cluster.run(0.005)
     result = cluster.start(server) if starts else cluster.state(server)
     if result.is_leader and AppendEntriesRequest not in _requests(cluster, server, since):
-        text = f"returned true from {'Start' if starts else 'GetState'}"
-        raise _wrong_result(cluster, server, text, "it was a candidate without another vote")
+        text = f"returned isLeader=true from {'Start' if starts else 'GetState'}"
+        raise _wrong_result(cluster, server, text, "it was a candidate with only its own vote")
     cluster.heal()
 
 
@@ -172,12 +172,14 @@ def _start_without_majority(cluster: LabCluster) -> None:
         count = len(cluster.events)
         cluster.run(WAIT_LIMIT_S / 2)  # If a deadlock is the cause, the driver names it.
         del cluster.events[count:]
-        text = f"reached no follower and did not return from Start within {_START_S} s"
-        raise _wrong_result(cluster, leader, text, "Start must not wait for the commit")
+        text = (
+            f"didn't return from Start within {_START_S} s while it was cut off from its followers"
+        )
+        raise _wrong_result(cluster, leader, text, "Start must return without waiting for a commit")
     first = cluster.applied.started.pop(value)
     again = cluster.start(leader, value)
     if again.is_leader and again == first:
-        text = f"returned the index {again.index} from Start for {value_text(value)} twice"
+        text = f"returned index {again.index} from two Start calls for {value_text(value)}"
         raise _wrong_result(cluster, leader, text, "each call needs its own entry")
 
 
@@ -198,8 +200,8 @@ def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequen
         ):
             raise DivergenceError(
                 server,
-                f"S{server} did not send {value_text(value)} on applyCh, although S{other} had "
-                f"applied this command and the servers stayed connected for {WAIT_LIMIT_S:.0f} s.",
+                f"S{server} didn't send {value_text(value)} on applyCh, even though S{other} had applied it "
+                f"and the servers stayed connected for {WAIT_LIMIT_S:.0f} s.",
             )
     cluster.commit()
 
@@ -224,7 +226,7 @@ def _slow_reader(cluster: LabCluster) -> None:
 def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
     started = cluster.applied.started
     if not cluster.run(WAIT_LIMIT_S, lambda: all(value in started for value in values)):
-        raise NotReachedError("did not return from Start")
+        raise NotReachedError("didn't return from Start")
     return [value for value in values if started[value].is_leader]
 
 
@@ -240,8 +242,10 @@ def _concurrent_starts(cluster: LabCluster) -> None:
                     (started_entry.term, started_entry.index), started_entry.value
                 )
             ) != started_entry.value:
-                result = f"returned the index {started_entry.index} from Start for {value_text(started_entry.value)}"
-                fact = f"it had returned this index for {value_text(first)} in the same term"
+                result = f"returned index {started_entry.index} from Start for {value_text(started_entry.value)}"
+                fact = (
+                    f"it had already returned that index for {value_text(first)} in the same term"
+                )
                 raise _wrong_result(cluster, started_entry.server, result, fact)
         _expect_everywhere(cluster, current, values)
 
@@ -263,7 +267,7 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
 
     cluster.route = route
     if not cluster.run(WAIT_LIMIT_S, lambda: cluster.held):
-        raise NotReachedError("kept no leader among its copies")
+        raise NotReachedError("didn't keep a stable leader when run as a cluster")
     count = len(cluster.seen)
     values = cluster.write_together(old.leader, 1)
     cluster.deliver(cluster.held[0])
@@ -275,8 +279,12 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
             and event.term == new.term
         ):
             method = "Start" if isinstance(event, Started) else "GetState"
-            result = f"returned term {event.term} and true from {method} while it stepped down"
-            raise _wrong_result(cluster, event.server, result, f"S{new.leader} led this term")
+            result = (
+                f"returned term {event.term} and isLeader=true from {method} while stepping down"
+            )
+            raise _wrong_result(
+                cluster, event.server, result, f"S{new.leader} was the leader in that term"
+            )
     for request in cluster.held:
         cluster.deliver(request)
     cluster.heal()
@@ -358,7 +366,7 @@ def _call_cases() -> list[CheckCase]:
     )
     alone = _case(
         "start-without-majority",
-        "Start is called on a leader without followers",
+        "Start is called on a leader that can't reach its followers",
         "take-command",
         _start_without_majority,
     )
@@ -375,7 +383,7 @@ def _call_cases() -> list[CheckCase]:
         ),
         _case(
             "calls-during-step-down",
-            "Start and GetState are called while the leader steps down",
+            "Start and GetState are called while the leader is stepping down",
             "take-command",
             _calls_during_step_down,
             *_RULES_OF_ROLES,
@@ -388,7 +396,7 @@ def _call_cases() -> list[CheckCase]:
 def _reader_cases() -> list[CheckCase]:
     restart = _case(
         "apply-after-restart",
-        "The service restarts with its server",
+        "The service restarts along with its server",
         "apply",
         _restart,
         "persist-first",
@@ -403,7 +411,7 @@ def _reader_cases() -> list[CheckCase]:
         ),
         _case(
             "calls-from-reader",
-            "The reader of applyCh calls GetState and Start",
+            "The applyCh reader calls GetState and Start",
             "apply",
             _calls_from_reader,
             *_RULES_OF_ENTRIES,

@@ -56,7 +56,7 @@ Player = Callable[[Sequence[ConversationTurn]], Run]
 
 CONVERSATIONS = CheckCase(
     "random-conversations",
-    "A random conversation with lost and late messages, elections and restarts",
+    "A random conversation with elections, restarts, and lost and delayed messages",
     "log",
     Severity.SAFETY,
     LabPart.LOG,
@@ -89,7 +89,7 @@ def converse(
         elif again := _repetition(play, run):
             error = run.outcome.error
             is_slow = not pace.is_exact or (error is not None and error.trouble is Trouble.HANG)
-            on_progress(CheckProgress("Shortening a conversation that failed"))
+            on_progress(CheckProgress("Shortening a failed conversation"))
             short = _shrunk(play, run, _SLOW_SHRINKING_RUNS if is_slow else _SHRINKING_RUNS)
             shown = short if _repetition(play, short) else run
             return {CONVERSATIONS: [shown.outcome, again.outcome]}
@@ -119,7 +119,7 @@ def _runs(
             if (left_s := end_s - monotonic()) <= 0:
                 return
             done = (seed, fixed) if seed < fixed else (int(longer_s - left_s), int(longer_s))
-            on_progress(CheckProgress("Trying random conversations", *done))
+            on_progress(CheckProgress("Testing random conversations", *done))
             yield from pool.map(partial(play, end_s), range(seed, seed + program.parallel))
             seed += program.parallel
 

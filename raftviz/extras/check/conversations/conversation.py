@@ -170,7 +170,7 @@ class Conversation:
         response = question.response
         if response is None:
             if not trial.pace.is_exact or (is_append and message.term >= self.rules.binding_term):
-                raise NotReachedError("may still handle a request")
+                raise NotReachedError("might not have finished handling a request")
             return False
         if is_positive(response) or response.term > message.term:
             self._others.deliver(trial.events[question.event].sends[0])
@@ -208,7 +208,7 @@ class Conversation:
         self._deliver_responses()
         self._wait()
         if not trial.group.restart(TESTED):
-            raise NotReachedError("saves no state")
+            raise NotReachedError("doesn't save its state")
         trial.record(EventKind.RESTART)
         trial.seen.restart()
         self._restarted_in = trial.seen.term

@@ -110,16 +110,18 @@ class SafetyRules:
         if earlier == candidate:
             return
         if earlier is not None:
-            did = "been the leader of" if earlier == TESTED else f"voted for S{earlier} in"
-            raise ViolationError("vote-once", f"{voted}, although it had {did} this term.")
+            did = "been the leader in" if earlier == TESTED else f"voted for S{earlier} in"
+            raise ViolationError(
+                "vote-once", f"{voted}, even though it had already {did} that term."
+            )
         if term < self.binding_term:
-            sentence = f"{voted}, although it had been in term {self.binding_term}."
+            sentence = f"{voted}, even though it had already reached term {self.binding_term}."
             raise ViolationError("refuse-old-candidate", sentence)
         if self._lacks_kept(request):
             raise ViolationError(
                 "up-to-date",
-                f"{voted}, whose log ended at {_end(request)}, although {_X} had confirmed "
-                f"{_name(self.kept[-1])}.",
+                f"{voted}, but {_X} had acknowledged {_name(self.kept[-1])} and the candidate's log ended at "
+                f"{_end(request)}.",
             )
         self._votes[term], self.binding_term = candidate, term
 
@@ -128,10 +130,12 @@ class SafetyRules:
     ) -> None:
         term, log = request.term, self._leader_logs[request.term]
         index, previous = request.prev_log_index, request.prev_log_term
-        accepted = f"{_X} accepted a request of S{leader} in term {term}"
+        accepted = f"{_X} accepted a request from S{leader} in term {term}"
         if term < self.binding_term:
             if is_accepted:
-                sentence = f"{accepted}, although it had been in term {self.binding_term}."
+                sentence = (
+                    f"{accepted}, even though it had already reached term {self.binding_term}."
+                )
                 raise ViolationError("refuse-old-leader", sentence)
             return
         was_given = (index, previous) in self._offered or self._votes.get(previous) == TESTED
@@ -140,9 +144,7 @@ class SafetyRules:
         if not is_accepted:
             return
         if index and request.entries and (is_replaced or not was_given):
-            sentence = (
-                f"{accepted}, although it lacked the previous entry, {index} of term {previous}."
-            )
+            sentence = f"{accepted}, even though it was missing the previous entry (index {index}, term {previous})."
             raise ViolationError("entries-match", sentence)
         self._offered.update((entry.index, entry.term) for entry in request.entries)
         self._keep(log[: request.last_new_index], term)
@@ -171,17 +173,17 @@ class SafetyRules:
         elif isinstance(request, RequestVoteRequest) and self._lacks_kept(request):
             raise ViolationError(
                 "store-entries" if self._has_run_since_kept else "persist-first",
-                f"{_X} had confirmed {_name(self.kept[-1])}, and no leader had replaced this entry. "
-                f"But in its next election, its log ended at {_end(request)}.",
+                f"{_X} acknowledged {_name(self.kept[-1])}, and no leader replaced that entry. But when {_X} "
+                f"started its next election, its log ended at {_end(request)}.",
                 self.kept[min(max(request.last_log_index, 0), len(self.kept) - 1) :],
             )
 
     def _read_leadership(self, term: int) -> None:
-        led, votes = f"{_X} acted as the leader of term {term}", len(self._voters[term]) + 1
+        led, votes = f"{_X} acted as leader in term {term}", len(self._voters[term]) + 1
         if votes <= SIZE // 2:
-            raise ViolationError("win", f"{led} with {votes} of {SIZE} votes.")
+            raise ViolationError("win", f"{led} with only {votes} of {SIZE} votes.")
         if (rival := self._votes.setdefault(term, TESTED)) != TESTED:
-            sentence = f"{led}, although it had voted for S{rival} in this term."
+            sentence = f"{led}, even though it had voted for S{rival} in that term."
             raise ViolationError("vote-once", sentence)
         self.binding_term = max(self.binding_term, term)
 
@@ -194,16 +196,18 @@ class SafetyRules:
             if self._votes.get(entry.term) == TESTED:
                 self._entries.setdefault(key, (entry.command, previous))
             if key not in self._entries:
-                sentence = f"{sent}, but the leader of that term had created no such entry."
+                sentence = f"{sent}, but that term's leader never created this entry."
                 raise ViolationError("send-entries", sentence)
             command, true_previous = self._entries[key]
             if command != entry.command:
                 text = command.text if command else "no command"
-                raise ViolationError("send-entries", f"{sent}, but this entry contains {text}.")
+                raise ViolationError(
+                    "send-entries", f"{sent}, but that entry actually contains {text}."
+                )
             if true_previous != previous:
                 raise ViolationError(
                     "send-entries",
-                    f"{sent} after an entry of term {previous}, but the previous entry has term "
+                    f"{sent}. It gave the previous entry's term as {previous}, but that entry is from term "
                     f"{true_previous}.",
                 )
             previous = entry.term
@@ -213,8 +217,8 @@ class SafetyRules:
         if index > len(self._committed):
             raise ViolationError(
                 "commit",
-                f"The leader of term {request.term}, {_X}, announced the commit index {index}, "
-                f"although only the entries up to {len(self._committed)} were committed.",
+                f"As leader in term {request.term}, {_X} announced commit index {index}, but the log was only "
+                f"committed up to index {len(self._committed)}.",
             )
         if index > len(self.kept):
             self._keep(self._committed[:index], request.term)
@@ -222,7 +226,7 @@ class SafetyRules:
     def _read_applied(self, command: Command) -> None:
         commands = [entry.command for entry in self._committed if entry.command]
         if command not in commands:
-            sentence = f"{_X} applied {command.text}, although this command was not committed."
+            sentence = f"{_X} applied {command.text}, even though that command wasn't committed."
             raise ViolationError("apply", sentence)
         position = commands.index(command)
         due = min(position, self._most_applied) if self._applied is None else self._applied
@@ -252,8 +256,8 @@ def _last(entries: Entries) -> tuple[int, int]:
 
 
 def _name(entry: Entry) -> str:
-    return f"entry {entry.index} of term {entry.term}"
+    return f"entry {entry.index} (term {entry.term})"
 
 
 def _end(request: RequestVoteRequest) -> str:
-    return f"index {request.last_log_index} with term {request.last_log_term}"
+    return f"index {request.last_log_index} (term {request.last_log_term})"

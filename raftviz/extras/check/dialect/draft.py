@@ -43,13 +43,13 @@ class Draft:
             if path not in fitting.paths:
                 self.problems.insert(
                     0,
-                    f"{stated.place_of(path)}: {title} has no field {path}. "
-                    f"Its fields are {', '.join(fitting.paths)}.",
+                    f"{stated.place_of(path)}: {title} has no field named {path}. Its fields are "
+                    f"{', '.join(fitting.paths)}.",
                 )
         for path, field in stated.layout.fields.items():
             if field.of and not any(field.of in sample.request for sample in samples):
                 place = stated.place_of(path)
-                self.problems.insert(0, f"{place}: the request has no field {field.of}.")
+                self.problems.insert(0, f"{place}: the request has no field named {field.of}.")
         fitting.state(
             {at: stated_field for at, stated_field in stated.fields.items() if at in fitting.paths}
         )
@@ -58,7 +58,7 @@ class Draft:
     def require(self, layout: MessageFormat, subject: str, needed: Sequence[Meaning]) -> None:
         """Note a problem for each of these meanings that no field has."""
         self.problems += [
-            f'{subject} no field that raftviz recognizes as "{meaning}".'
+            f'raftviz can\'t find a field that means "{meaning}" in {subject}.'
             for meaning in needed
             if layout.path_of(meaning) is None
         ]

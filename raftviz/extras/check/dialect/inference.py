@@ -69,7 +69,7 @@ class _Requests:
                 bodies.append(exchange.request.body)
         if not any(exchange.request.type == type_ for led in seen.leaderships for exchange in led):
             self._draft.problems.append(
-                f"The leaders of the program send no {type_} as in the mapping."
+                f"The program's leaders don't send any {type_} message that matches the mapping."
             )
             return
         fitting = self._draft.fitting(MessagePart.APPEND_REQUEST, type_, samples)
@@ -118,10 +118,9 @@ class _Requests:
         found = [layout.path_of(meaning) for meaning in needed]
         if different and any(path is None or path in different for path in found):
             sentence = (
-                f"The program sends heartbeats as {layout.heartbeat_type} and entries as "
-                f"{layout.type}, and only one of them has {', '.join(sorted(different))}. raftviz "
-                "needs the term, the previous index, the previous term and the commit index "
-                "of Figure 2 in both."
+                f"The program sends heartbeats as {layout.heartbeat_type} and entries as {layout.type}, but "
+                f"only one of them has {', '.join(sorted(different))}. raftviz needs both to include the term, "
+                "previous index, previous term, and commit index, as in Figure 2."
             )
             if len(of_entries & of_heartbeats) < len(needed):
                 raise UnreadableDialectError(sentence)
@@ -141,7 +140,7 @@ class _Requests:
         entries = value_at(carrier.body, path)
         if not isinstance(entries, list) or not any(commands_in(entries)):
             self._draft.problems.append(
-                f"The message {carrier.type} has its commands in no list of entries with terms."
+                f"The commands in the {carrier.type} message aren't in a list of entries with terms."
             )
             return
         self._draft.entries_path = path
@@ -212,7 +211,7 @@ class _Requests:
         layout = self._draft.layouts[MessagePart.ENTRY] = MessageFormat(
             fields=fields, sample=commands[0][1]
         )
-        self._draft.require(layout, "The entries have", [Meaning.TERM])
+        self._draft.require(layout, "the log entries", [Meaning.TERM])
 
     def learn_vote_request(self) -> None:
         seen = self._seen
@@ -271,10 +270,10 @@ class _Requests:
         layout = self._draft.layouts[part] = attrs.evolve(layout, fields=fields)
         if path := layout.path_of(Meaning.UNKNOWN):
             self._draft.problems.append(
-                f"raftviz cannot tell what the field {path} of the message {layout.type} means."
+                f"raftviz can't tell what the {path} field in the {layout.type} message means."
             )
             self._draft.writing_problems.add(self._draft.problems[-1])
-        self._draft.require(layout, f"The message {layout.type} has", needed)
+        self._draft.require(layout, f"the {layout.type} message", needed)
 
 
 def _marker_in(lists: Sequence[Any]) -> Any:

@@ -24,10 +24,10 @@ _NULL = "null"
 """TOML has no null, so this text stands for it."""
 
 _HEADER = """\
-# What the fields of your messages mean. Correct what is wrong; raftviz learns what you delete.
-# A number can have details: { means = "prev_index", offset = 1, nothing = 0 }.
-# Your first index, or your first server, is 1 + offset. "nothing" is the value for an empty log.
-# raftviz copies a "constant" from one of your messages.
+# What the fields in your messages mean. Fix any mistakes. raftviz relearns anything you delete.
+# A numeric field can have extra settings: { means = "prev_index", offset = 1, nothing = 0 }.
+# Your first index or first server ID is 1 + offset. "nothing" is the value for an empty log.
+# raftviz copies the value of a "constant" from one of your messages.
 """
 
 _DETAILS: dict[str, tuple[type, ...]] = {
@@ -44,7 +44,7 @@ _KEYS: dict[str, tuple[type, ...]] = {
     "when": (dict,),
     "fields": (dict,),
 }
-_TYPE_NAMES = {str: "a text", int: "a whole number", bool: "true or false", dict: "a table"}
+_TYPE_NAMES = {str: "a string", int: "an integer", bool: "true or false", dict: "a table"}
 
 
 @attrs.frozen
@@ -115,8 +115,12 @@ def read_mapping(text: str) -> dict[MessagePart, StatedPart]:
     try:
         tables = read_toml(text)
     except ScriptError as error:
-        place = f"Line {error.line}, column {error.column} of the" if error.line else "The"
-        sentence = f"{place} mapping: {error.message.removesuffix('.')}."
+        place = (
+            f"Mapping file, line {error.line}, column {error.column}"
+            if error.line
+            else "Mapping file"
+        )
+        sentence = f"{place}: {error.message.removesuffix('.')}."
         raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence) from None
     reader = _MappingReader(text)
     reader.check(tables, dict.fromkeys(MessagePart, (dict,)), ())
@@ -150,12 +154,14 @@ class _MappingReader:
         keys = (part, path)
         details = stated if isinstance(stated, dict) else {"means": stated}
         if "means" not in details:
-            raise self._error(keys, f'{path} lacks "means". A path with dots needs quotation marks')
+            raise self._error(
+                keys, f'{path} is missing "means". If the path contains dots, put it in quotes'
+            )
         self.check(details, _DETAILS, keys)
         if details["means"] not in MEANINGS[part]:
             raise self._unknown(keys, "meaning", details["means"], _choices(part))
         if isinstance(details.get("nothing"), str) and details["nothing"] != _NULL:
-            raise self._error(keys, f'"nothing" must be a whole number or "{_NULL}"')
+            raise self._error(keys, f'"nothing" must be an integer or "{_NULL}"')
         details = {
             key: None if field_value == _NULL and key != "of" else field_value
             for key, field_value in details.items()
@@ -190,4 +196,4 @@ class _MappingReader:
             pattern = re.compile(rf"""(^|[\s\[{{,.])["']?{re.escape(key)}["']?\s*[=.\]]""")
             later = range(found or 0, len(self._lines))
             found = next((at for at in later if pattern.search(self._lines[at])), found)
-        return "The mapping" if found is None else f"Line {found + 1} of the mapping"
+        return "Mapping file" if found is None else f"Mapping file, line {found + 1}"

@@ -26,7 +26,7 @@ def read_message(dialect: Dialect, envelope: Envelope) -> RaftRequest | RaftResp
     part = _part_of(dialect, envelope)
     if part is None:
         return None
-    body = _Body(dialect.layouts[part], envelope.body, f"The message {envelope.type}")
+    body = _Body(dialect.layouts[part], envelope.body, f"The {envelope.type} message")
     if part is MessagePart.VOTE_REQUEST:
         last = body.position(Meaning.LAST_INDEX, Meaning.LAST_TERM)
         term = body.number(Meaning.TERM)
@@ -44,7 +44,7 @@ def raw_entries(layout: MessageFormat, envelope: Envelope) -> list[Any]:
     path = layout.path_of(Meaning.ENTRIES)
     entries = value_at(envelope.body, path) if path else None
     if entries is not None and not isinstance(entries, list):
-        raise _wrong_value(f"The message {envelope.type}", path, entries, "a list")
+        raise _wrong_value(f"The {envelope.type} message", path, entries, "a list")
     return entries if entries and entries != layout.marker else []
 
 
@@ -93,7 +93,7 @@ class _Body:
         if is_same(value, field.nothing):
             return 0
         if type(value) is not int:
-            raise _wrong_value(self._title, path, value, "a whole number")
+            raise _wrong_value(self._title, path, value, "an integer")
         return value - field.offset
 
     def offset(self, meaning: Meaning) -> int:
@@ -118,5 +118,5 @@ class _Body:
 
 def _wrong_value(title: str, path: str | None, value: Any, expected: str) -> ProgramError:
     found = "no value" if value is None else json.dumps(value)[:40]
-    sentence = f"{title} has {found} in the field {path}, but raftviz expects {expected}."
+    sentence = f"{title} has {found} in its {path} field, but raftviz expects {expected}."
     return ProgramError(Trouble.NOT_UNDERSTOOD, sentence)

@@ -22,7 +22,7 @@ def learn_vote_response(draft: Draft) -> None:
     seen = draft.seen
     granted = _answered([exchange for votes in seen.elections for exchange in votes])
     if not granted:
-        sentence = f"The program is unfinished: it does not respond to {seen.vote.type}."
+        sentence = f"The program isn't finished: it doesn't respond to {seen.vote.type}."
         raise ProgramError(Trouble.UNFINISHED, sentence)
     refused = [
         exchange
@@ -46,8 +46,8 @@ def learn_vote_response(draft: Draft) -> None:
     for path, field in fields.items():
         if field.yes is False and not seen.heartbeat_type and "yes" not in stated.get(path, ()):
             draft.problems.append(
-                f"The program elects no leader, so raftviz cannot tell which value of {path} "
-                'grants a vote. State "yes" and "no" for this field in a mapping file.'
+                f"The program doesn't elect a leader, so raftviz can't tell which value of {path} grants a "
+                'vote. Set "yes" and "no" for this field in a mapping file.'
             )
 
 
@@ -99,8 +99,8 @@ def _with_other_types(
         if requests.matches(request) and not layout.matches(response):
             if request.type != requests.heartbeat_type or layout.heartbeat_type:
                 draft.problems.append(
-                    f"The program responds to {request.type} both with {layout.type} and with "
-                    f"{response.type}, but raftviz understands only one type of response."
+                    f"The program responds to {request.type} with both {layout.type} and {response.type}, but "
+                    "raftviz can only handle one response type."
                 )
                 break
             layout = attrs.evolve(layout, heartbeat_type=response.type)
@@ -168,7 +168,7 @@ def _response_layout(draft: Draft, part: MessagePart, response: Envelope) -> Mes
     )
     if not layout.matches(response):
         draft.problems.append(
-            f"The program responds with {response.type}, which is not the {part} of the mapping."
+            f"The program responds with {response.type}, which doesn't match {part} in the mapping."
         )
     return layout
 
@@ -184,7 +184,7 @@ def _finish_response(
     draft.layouts[part] = layout
     path = layout.path_of(Meaning.SUCCESS)
     if path is None:
-        draft.require(layout, f"The message {layout.type} has", [Meaning.SUCCESS])
+        draft.require(layout, f"the {layout.type} message", [Meaning.SUCCESS])
         return False
     yes = layout.fields[path].yes
     bodies = [response.body for _, response in (*reversed(positive), *negative)]

@@ -78,8 +78,8 @@ class _Run:
         seen.failure = next(iter(seen.errors), None)
         if seen.heartbeat_type and not sent and not seen.failure:
             sentence = (
-                "The program has won a first election, but no election in a higher term than that "
-                "of its voters. So raftviz cannot learn how its leaders send commands."
+                "The program won its first election but couldn't win one when its term was higher than the "
+                "voters' terms. Without that, raftviz can't learn how its leaders send commands."
             )
             seen.failure = ProgramError(Trouble.NOT_UNDERSTOOD, sentence)
         has_commands = any(map(_commands, sent))
@@ -99,7 +99,10 @@ class _Run:
         voters = {server: self._network.copy(server) for server in (1, 3)}
         self._network.connect(candidate, voters, sent, LONGEST_TIMEOUT_S, lambda: sent)
         if not sent:
-            sentence = f"The program is unfinished: it requests no votes within {LONGEST_TIMEOUT_S:.0f} seconds."
+            sentence = (
+                f"The program isn't finished: it didn't request any votes within {LONGEST_TIMEOUT_S:.0f} "
+                "seconds."
+            )
             raise ProgramError(Trouble.UNFINISHED, sentence, candidate.group.last_lines())
 
         def has_led() -> bool:
@@ -157,8 +160,8 @@ class _Run:
         self.seen.vote = MessageFormat(stated.type or last.type, when=stated.when or when)
         if not any(map(self.seen.vote.matches, requests[:end])):
             sentence = (
-                f"The program sends no {self.seen.vote.type} as the mapping describes it in "
-                f"[vote_request]. It sends {', '.join(dict.fromkeys(types))}."
+                f"The program doesn't send any {self.seen.vote.type} message that matches [vote_request] in "
+                f"the mapping. It sends {', '.join(dict.fromkeys(types))}."
             )
             raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence)
 

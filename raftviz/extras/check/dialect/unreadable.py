@@ -34,9 +34,9 @@ def refuse_hidden_commands(
             is_new_list = isinstance(value, list) and (path, value) not in old
             if value and (is_new_list or (isinstance(value, str) and path not in used)):
                 raise UnreadableDialectError(
-                    f"After a command, the leader sends data in the field {path} of {request.type}, "
-                    "but raftviz cannot find the command in this data. It can judge only programs "
-                    "that send their entries as a list, with commands that are not encoded."
+                    f"After getting a command, the leader sends data in the {path} field of {request.type}, "
+                    "but raftviz can't find the command there. To be checked, a program has to send its "
+                    "entries as a list without encoding the commands."
                 )
 
 
@@ -54,7 +54,7 @@ def refuse_one_request_type(sent: Sequence[ObservedExchange]) -> None:
     late = bodies[len(bodies) // 2 :]
     for path, value in late[-1].items():
         if bodies[0].get(path) != value and all(body.get(path) == value for body in late):
-            raise _one_type(first.type, "vote requests and for heartbeats")
+            raise _one_type(first.type, "vote requests and heartbeats")
 
 
 def refuse_one_message_type(
@@ -71,11 +71,11 @@ def refuse_one_message_type(
         return 2 * receivers.count(first.sender) > len(receivers)
 
     if not any(exchange.response for exchange in sent) and all(map(has_responded, voters)):
-        raise _one_type(first.type, "requests and for responses")
+        raise _one_type(first.type, "requests and responses")
 
 
 def _one_type(type_: str, uses: str) -> ProgramError:
     return UnreadableDialectError(
-        f"The program uses the message {type_} both for {uses}. "
-        "raftviz can judge only programs in which these messages have different types."
+        f"The program uses the {type_} message for both {uses}. raftviz can only check it if they have "
+        "different message types."
     )

@@ -63,7 +63,7 @@ class Verification:
         for (type_, path), count in balance.items():
             if count < 0 and not self._is_about_nothing(type_, path):
                 raise _misunderstanding(
-                    f"raftviz cannot reproduce the values in the field {path} of the message {type_}."
+                    f"raftviz can't reproduce the values of the {path} field in the {type_} message."
                 )
 
     def check_elections(self) -> None:
@@ -79,16 +79,16 @@ class Verification:
             isinstance(message, RequestVoteResponse) and message.vote_granted for message in votes
         ):
             raise _misunderstanding(
-                f"A server became the leader, but raftviz reads no "
-                f"{self._dialect.layouts[MessagePart.VOTE_RESPONSE].type} as a granted vote."
+                "A server became leader, but raftviz doesn't recognize any "
+                f"{self._dialect.layouts[MessagePart.VOTE_RESPONSE].type} message as granting a vote."
             )
         if seen.term_of(seen.elections[-1][0].request) < 1:
-            raise _misunderstanding(f"raftviz finds no term in the message {seen.vote.type}.")
+            raise _misunderstanding(f"raftviz can't find a term in the {seen.vote.type} message.")
         for request in map(read, seen.late_votes):
             if isinstance(request, RequestVoteRequest) and request.last_log_index > _LONGEST_LOG:
                 raise _misunderstanding(
-                    f"raftviz reads the last index {request.last_log_index} in {seen.vote.type}, "
-                    "but the sender has only a few entries."
+                    f"raftviz reads the last index in {seen.vote.type} as {request.last_log_index}, but the "
+                    "sender only has a few entries."
                 )
 
     def _is_about_nothing(self, type_: str, path: str) -> bool:
@@ -125,8 +125,8 @@ class Verification:
             and not _names(first, len(entries), _TERM)
         ):
             raise _misunderstanding(
-                f"A server that got {len(entries)} entries from raftviz names another last entry in "
-                f"{self._seen.vote.type}, so raftviz misunderstands the indexes or the entries."
+                f"raftviz sent a server {len(entries)} entries, but the server reports a different last entry "
+                f"in {self._seen.vote.type}. That means raftviz is misreading the indexes or the entries."
             )
         return timeouts_s
 
@@ -152,8 +152,8 @@ class Verification:
                 copy.close()  # On a busy computer, the copy has timed out.
                 request = AppendEntriesRequest(_TERM, _LEADER, 0, 0, _ENTRIES[:last], last)
         raise _misunderstanding(
-            f"The program accepts its own {self._dialect.layouts[MessagePart.APPEND_REQUEST].type}, but "
-            f"not one that raftviz writes with the previous index {after}."
+            f"The program accepts its own {self._dialect.layouts[MessagePart.APPEND_REQUEST].type} messages, "
+            f"but not the one raftviz wrote with previous index {after}."
         )
 
     def _campaigns(self, copy: ProgramCopy, timeouts_s: list[float]) -> object:

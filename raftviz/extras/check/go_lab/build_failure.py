@@ -19,14 +19,14 @@ def failure_reason(layout: LabLayout, lines: list[str]) -> str:
     """Return the reason and the advice for the lines that Go has printed."""
     text = "\n".join(lines)
     if found := _LATER_GO.search(text):
-        return f"The program needs Go {found[1]}, but this computer has Go {found[2]}. Install a later version."
+        return f"The program needs Go {found[1]}, but this computer has Go {found[2]}. Install a newer version."
     if MISSING_MODULE.search(text) or _MISSING_FOLDER.search(text):
         missing = _missing_imports(layout, text)
         for path in missing:
             if path.startswith(f"{layout.root_import}/") or not _MODULE_NAME.fullmatch(path):
                 return (
-                    f"The program imports {path}, which is neither a standard package nor in "
-                    f"{layout.root}. Correct the import, or add the folder."
+                    f"The program imports {path}, which isn't in the standard library or in {layout.root}. Fix "
+                    "the import or add the missing folder."
                 )
         # If no import is missing, a module lacks one of its own requirements.
         if missing := missing or _MODULE_NAME.findall(text)[:1]:
@@ -34,10 +34,10 @@ def failure_reason(layout: LabLayout, lines: list[str]) -> str:
     errors = [line for line in lines if re.search(r"\.go:\d", line)]
     if errors and all(map(_ERROR_IN_DRIVER.search, errors)):
         return (
-            "raftviz cannot connect to this lab. It needs the type Raft, the function Make, and the "
-            "packages labrpc and labgob of your course. If you have changed them, restore them."
+            "raftviz can't connect to this lab. It needs the Raft type, the Make function, and your course's "
+            "labrpc and labgob packages. If you changed any of them, restore the originals."
         )
-    return "The program does not compile."
+    return "The program doesn't compile."
 
 
 def _missing_imports(layout: LabLayout, errors: str) -> list[str]:
@@ -57,17 +57,19 @@ def _missing_imports(layout: LabLayout, errors: str) -> list[str]:
 
 
 def _how_to_get(layout: LabLayout, missing: list[str]) -> str:
-    need = f"The program needs {', '.join(missing)}, which raftviz does not download."
+    need = f"The program needs {', '.join(missing)}, but raftviz doesn't download dependencies."
     get = f"go get {' '.join(missing)}"
     if layout.has_short_imports:
-        return f"{need} The lab uses no modules, so copy the code to {layout.root / missing[0]}."
+        return (
+            f"{need} This lab doesn't use modules, so copy the code to {layout.root / missing[0]}."
+        )
     if layout.module is None:
         start = f"go mod init {layout.root_import}"
-        return f"{need} Run “{start}” and “{get}” in {layout.root}, and check again."
+        return f"{need} Run “{start}” and “{get}” in {layout.root}, then check again."
     required = _REQUIREMENT.findall(read_source(layout.module / "go.mod"))
     is_required = all(
         any(f"{path}/".startswith(f"{module}/") for module in required) for path in missing
     )
     # "go mod tidy" would fail if another lab of the course has a wrong import.
     command = "go mod download" if is_required else get
-    return f"{need} Run “{command}” in {layout.module}, and check again."
+    return f"{need} Run “{command}” in {layout.module}, then check again."

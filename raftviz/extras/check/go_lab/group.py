@@ -108,7 +108,7 @@ class LabGroup:
         try:
             self._child = ChildProcess([str(lab.file)], self._lines, folder, environment)
         except OSError as error:
-            sentence = f"Cannot start the compiled program: {error.strerror}."
+            sentence = f"Can't start the compiled program: {error.strerror}."
             raise ProgramError(Trouble.MISSING, sentence) from error
 
     @property
@@ -161,7 +161,10 @@ class LabGroup:
 
     def read(self, server: int) -> None:
         """Fail, because the program does not have ``Ability.READ``."""
-        raise ProgramError(Trouble.NOT_UNDERSTOOD, f"S{server} of a Go lab has no read requests.")
+        raise ProgramError(
+            Trouble.NOT_UNDERSTOOD,
+            f"S{server} is running a Go lab, which doesn't support read requests.",
+        )
 
     def wait(self, seconds: float) -> list[Output]:
         """Return the outputs as soon as there is one. After ``seconds``, return none."""
@@ -230,7 +233,7 @@ class LabGroup:
                 raise stacks.crash_error(code, lines, self._lab.package)
             elif line.text.startswith(_PREFIX):
                 if line.is_cut:
-                    sentence = "The program sends more than a megabyte at once."
+                    sentence = "The program sent more than a megabyte at once."
                     raise ProgramError(Trouble.FLOOD, sentence, self.last_lines())
                 report: dict[str, Any] = json.loads(line.text.removeprefix(_PREFIX))
                 if "stacks" not in report:
@@ -260,7 +263,7 @@ class LabGroup:
         active = [goroutine for goroutine in goroutines[1:] if goroutine.is_active]
         stall.idle_looks = 0 if active or not in_bubble else stall.idle_looks + 1
         if stall.idle_looks >= _IDLE_LOOKS:
-            cause = "no goroutine can continue"
+            cause = "every goroutine is blocked"
             raise StoppedTimeError(stacks.hang_error(cause, in_bubble, self.last_lines()))
         known = self._lab.endless_loops
         limit_s = (
@@ -285,6 +288,6 @@ def _output(fields: dict[str, Any]) -> Envelope | ServiceEvent:
     if "service" in fields:
         return EVENT_TYPES[fields["service"]](fields["sender"], **fields["body"])
     if not isinstance(fields["body"], dict):
-        sentence = f"The message {fields['type']} is not a struct."
+        sentence = f"The {fields['type']} message isn't a struct."
         raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence)
     return Envelope(**fields)

@@ -18,8 +18,8 @@ _GO_VERSION = re.compile(r"^go[ \t]+(\S+)", re.MULTILINE)
 _MODULE = re.compile(r'^module[ \t]+"?([^\s"]+)', re.MULTILINE)
 _OWN_MODULE = "lab"
 _OTHER_PROGRAMS = (
-    "To check a program for Maelstrom, in any language, write “--” and the command that starts it: "
-    "raftviz check -- COMMAND"
+    "To check a Maelstrom program in any language, put the command that starts it after “--”: raftviz check "
+    "-- COMMAND"
 )
 
 
@@ -59,7 +59,7 @@ def read_source(file: Path) -> str:
     try:
         return file.read_text("utf-8-sig", "replace")
     except OSError as error:
-        raise ProgramError(Trouble.MISSING, f"Cannot read {file}: {error.strerror}.") from error
+        raise ProgramError(Trouble.MISSING, f"Can't read {file}: {error.strerror}.") from error
 
 
 def go_files(package: Path) -> list[Path]:
@@ -76,9 +76,10 @@ def package_name(source: str) -> str:
 def find_layout(folder: Path) -> LabLayout:
     """Return the lab in a repository, in its folder ``src``, or in its package. Raises ProgramError."""
     if not folder.is_dir():
-        state = "is not a folder" if folder.exists() else "does not exist"
+        state = "isn't a folder" if folder.exists() else "doesn't exist"
         raise ProgramError(
-            Trouble.MISSING, f"{folder} {state}. Name the folder of a Go lab. {_OTHER_PROGRAMS}"
+            Trouble.MISSING,
+            f"{folder} {state}. Choose the folder that contains your Go lab. {_OTHER_PROGRAMS}",
         )
     base = folder.resolve()
     for place in _PLACES:
@@ -87,14 +88,14 @@ def find_layout(folder: Path) -> LabLayout:
         if len(labs) > 1:
             names = ", ".join(str(folder / package.relative_to(base)) for package, _ in labs)
             raise ProgramError(
-                Trouble.MISSING, f"{folder} contains several labs. Name one of them: {names}"
+                Trouble.MISSING, f"{folder} contains more than one lab. Choose one: {names}"
             )
         if labs:
             return _layout(*labs[0])
     raise ProgramError(
         Trouble.MISSING,
-        f"raftviz found no Go lab in {folder}. If you have one, name the folder whose Go files "
-        f"declare the function Make. {_OTHER_PROGRAMS}",
+        f"raftviz couldn't find a Go lab in {folder}. If you have one, choose the folder with the Go file that "
+        f"defines Make. {_OTHER_PROGRAMS}",
     )
 
 
@@ -133,7 +134,7 @@ def _layout(package: Path, name: str) -> LabLayout:
     if labrpc is None:
         raise ProgramError(
             Trouble.MISSING,
-            f"{package} does not import labrpc, through which raftviz connects to a Go lab. "
+            f"{package} doesn't import labrpc, which raftviz uses to connect to a Go lab. "
             + _OTHER_PROGRAMS,
         )
     folders = [package, *package.parents]
@@ -141,8 +142,8 @@ def _layout(package: Path, name: str) -> LabLayout:
     if root is None:
         raise ProgramError(
             Trouble.MISSING,
-            f"The lab imports labrpc, but {package.parent} has no such folder. "
-            "Copy it there from the code of your course.",
+            f"The lab imports labrpc, but there's no labrpc folder in {package.parent}. Copy it there from "
+            "your course's starter code.",
         )
     settings = {
         path: read_source(path / "go.mod") for path in folders if (path / "go.mod").is_file()

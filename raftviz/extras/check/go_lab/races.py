@@ -36,12 +36,12 @@ _PLACE = re.compile(r"^ +(.+\.go):(\d+)", re.MULTILINE)
 
 RACES = CheckCase(
     "data-races",
-    "Three copies run with Go's race detector",
+    "Three copies of your program run under Go's race detector",
     "log",
     Severity.SAFETY,
     LabPart.LOG,
     lambda *_: SituationOutcome(
-        Result.NOT_REACHED, _NO_EVENTS, "The race detector needs its own build."
+        Result.NOT_REACHED, _NO_EVENTS, "The race detector needs a separate build."
     ),
 )
 
@@ -61,10 +61,10 @@ def find_races(folder: Path, cancelled: threading.Event) -> dict[CheckCase, list
             with closing(program.open(len(_SERVERS))) as group:
                 _run_cluster(group)
         except ProgramError as error:
-            obstacle = f"The run with the race detector ended early. {error}"
+            obstacle = f"The race detector run ended early. {error}"
         reports = [path.read_text("utf-8", "replace") for path in scratch.glob("*/race.*")]
     if races := sorted(set(races_in("".join(reports), layout.package))):
-        sentence = f"The program has a data race: {races[0]}, and no lock orders the two."
+        sentence = f"The program has a data race: {races[0]}, with no lock to synchronize them."
         lines = tuple(f"Another data race: {race}." for race in races[1:_SHOWN_RACES])
         return {RACES: [SituationOutcome(Result.FAILED, _NO_EVENTS, sentence, lines=lines)] * 2}
     return {
@@ -85,8 +85,7 @@ def races_in(reports: str, package: Path) -> Iterator[str]:
         if len(accesses) == 2 and all(place for _, place in accesses):
             (kind, place), (other_kind, other_place) = accesses
             yield (
-                f"one goroutine {kind}s a variable at {place}, "
-                f"another {other_kind}s it at {other_place}"
+                f"one goroutine {kind}s a variable at {place} and another {other_kind}s it at {other_place}"
             )
 
 

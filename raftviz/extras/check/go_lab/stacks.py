@@ -65,20 +65,20 @@ class Deadlock:
         # After sync.Cond's Wait, only the caller's line names the mutex.
         mutex = _mutex_name(package, self.lock, caller.place if caller else "")
         if self.lock:
-            then = f"keeps it while it waits {holder.wait}" if holder else "does not unlock it"
+            then = f"holds it while waiting {holder.wait}" if holder else "doesn't unlock it"
             parts.append(f"a goroutine locks {mutex} at {self.lock} and {then}")
         elif waits := {
             goroutine.wait
             for goroutine in own.values()
             if goroutine.state.startswith("chan send") and goroutine is not caller
         }:
-            parts.append(f"a goroutine waits {min(waits)}")
+            parts.append(f"a goroutine is waiting {min(waits)}")
         # The same deadlock has the same sentence, whichever call runs into it.
         is_in_cycle = self.is_reader and holder is not None and not holder.is_locking
         if self.call and (not self.lock or (is_in_cycle and caller is not holder)):
-            who = "the reader of applyCh" if self.is_reader else "the service"
+            who = "the applyCh reader" if self.is_reader else "the service"
             wait = caller and (f"at {caller.place} for {mutex}" if self.lock else caller.wait)
-            result = f"waits {wait}" if wait else "does not return"
+            result = f"waits {wait}" if wait else "doesn't return"
             parts.append(f"{who} calls {self.call}, which {result}")
         return ". Meanwhile, ".join(parts)
 
@@ -124,7 +124,7 @@ def crash_error(code: int | None, lines: Sequence[str], package: Path) -> Progra
             return ProgramError(
                 Trouble.CRASH, f"The program panics{at}: {message}.", shown[:SHOWN_LINES]
             )
-    sentence = f"The program ends with the exit code {code}."
+    sentence = f"The program exits with code {code}."
     return ProgramError(Trouble.CRASH, sentence, lines[-SHOWN_LINES:])
 
 
@@ -140,8 +140,8 @@ def reported_error(
         return hang_error(text, goroutines, lines)
     beginning = {
         Trouble.FLOOD: "The program",
-        Trouble.UNFINISHED: "The program is unfinished:",
-    }.get(Trouble(trouble), "The program cannot continue:")
+        Trouble.UNFINISHED: "The program isn't finished:",
+    }.get(Trouble(trouble), "The program can't continue:")
     return ProgramError(Trouble(trouble), f"{beginning} {text}.", lines)
 
 
@@ -150,7 +150,8 @@ def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]
     own = [goroutine for goroutine in goroutines if goroutine.place]
     sentence = f"The program hangs: {cause}."
     waits = {
-        f"{goroutine.place}: a goroutine waits ({'mutex' if goroutine.is_locking else goroutine.state.removesuffix(' (durable)')})"
+        f"{goroutine.place}: a goroutine is waiting "
+        f"({'mutex' if goroutine.is_locking else goroutine.state.removesuffix(' (durable)')})"
         for goroutine in own
         if not goroutine.state.startswith("sleep")
     }
@@ -165,7 +166,7 @@ def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]
 def busy_error(goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
     """Describe a loop that uses the processor and never waits."""
     at = _at(goroutines)
-    return ProgramError(Trouble.HANG, f"The program hangs: a loop{at} runs without a pause.", lines)
+    return ProgramError(Trouble.HANG, f"The program hangs: it's stuck in a busy loop{at}.", lines)
 
 
 def _at(goroutines: Sequence[Goroutine]) -> str:

@@ -32,17 +32,17 @@ _MOST_LINES = 200
 def find_go(cancelled: threading.Event) -> str:
     """Return the path of the command ``go``. Raises ProgramError if it is missing or too old."""
     go = shutil.which("go") or shutil.which("go", path=os.pathsep.join(_USUAL_FOLDERS))
-    need = "Checking a Go lab needs Go {}.{} or later".format(*OLDEST_GO)
+    need = "To check a Go lab, you need Go {}.{} or later".format(*OLDEST_GO)
     if go is None:
-        raise ProgramError(Trouble.MISSING, f"{need}: install it, and add it to the PATH.")
+        raise ProgramError(Trouble.MISSING, f"{need}. Install it and add it to your PATH.")
     _, lines = run_go([go, "version"], None, cancelled)
     found = re.search(r"go(\d+)\.(\d+)", " ".join(lines))
     if found is None:
-        raise ProgramError(Trouble.MISSING, f"{need}, but {go} reports no version.", lines)
+        raise ProgramError(Trouble.MISSING, f"{need}, but {go} doesn't report its version.", lines)
     if (int(found[1]), int(found[2])) < OLDEST_GO:
         raise ProgramError(
             Trouble.MISSING,
-            f"{need}, but {go} is Go {found[1]}.{found[2]}. Install a later version.",
+            f"{need}, but {go} is Go {found[1]}.{found[2]}. Install a newer version.",
         )
     return go
 
@@ -60,7 +60,7 @@ def run_go(
         child = ChildProcess(command, queue, folder, kept | _SETTINGS)
     except OSError as error:
         raise ProgramError(
-            Trouble.MISSING, f"Cannot start {command[0]}: {error.strerror}."
+            Trouble.MISSING, f"Can't start {command[0]}: {error.strerror}."
         ) from error
     with child:
         while (line := queue.get(1)) is None or line.text is not None:

@@ -74,7 +74,9 @@ class _Clients:
         """Wait for a stable leader, and return it."""
         leader = self.cluster.find_leader(among, _ELECTION_S)
         if leader is None:
-            raise NotReachedError("Three copies had no leader that raftviz could recognize.")
+            raise NotReachedError(
+                "raftviz couldn't identify a leader among three copies of your program."
+            )
         return leader
 
     def complete_write(self, among: Collection[int] = SERVERS) -> KeyRequest | None:
@@ -95,7 +97,9 @@ class _Clients:
         """Return a confirmed write."""
         if write := self.complete_write(among):
             return write
-        raise NotReachedError("Three copies did not complete a write that the situation needs.")
+        raise NotReachedError(
+            "Three copies of your program didn't complete a write that this situation needs."
+        )
 
     def _check(self, request: KeyRequest) -> None:
         """A read request is sent only after the write of its key was confirmed."""
@@ -105,19 +109,19 @@ class _Clients:
         fail = partial(_ServiceError, server=server, events=request.event + 1)
         begin = f"S{server} responded to “{request}” with"
         if response["type"] in _SUCCESSES and not request.is_done:
-            raise fail(f"{begin} {response['type']}, which belongs to another request.")
+            raise fail(f"{begin} {response['type']}, which belongs to a different request.")
         if request.type == "write":
             return
         value = response.get("value")
         if request.is_done and command_of(value) and value != FIRST_VALUE + request.number:
             other = response["value"] - FIRST_VALUE
-            raise fail(f"{begin} the value of k{other}, which belongs to another request.")
+            raise fail(f"{begin} the value of k{other}, which belongs to a different request.")
         is_missing = str(response.get("code")) == wire.KEY_DOES_NOT_EXIST
         if is_missing or (request.is_done and value is None):
             # If a second server has received the write, it was safe to confirm, and the read is stale.
             is_copied = any(number == request.number for _, number in self.cluster.carried)
             raise fail(
-                f"{begin} no value, although a client had already received write_ok for "
+                f"{begin} no value, even though a client had already received write_ok for "
                 f"{command_text(request.number)}.",
                 rule=_RULE if self.cluster.cut and not is_copied else "read-index",
             )
@@ -128,11 +132,13 @@ def _serve_concurrent_clients(clients: _Clients) -> None:
     first = clients.complete_write()
     if first is None:
         if not cluster.carried:
-            raise NotReachedError("raftviz saw no command in the messages between three copies.")
+            raise NotReachedError(
+                "raftviz didn't see any commands in the messages between three copies of your program."
+            )
         last = [*cluster.clients.values()][-1]
         raise _ServiceError(
-            "Three copies elected a leader and lost no message, but no client received write_ok "
-            "for any of several writes.",
+            "Three copies of your program elected a leader, and no messages were lost. But clients sent "
+            "several writes and never got a write_ok.",
             last.responder or last.server,
             last.event + 1 if last.response else None,
             severity=Severity.LIVENESS,
@@ -154,12 +160,14 @@ def _replace_waiting_writes(clients: _Clients) -> None:
     clients.leader(others)
     # The old leader first receives heartbeats. If it stepped down at a response, it could campaign at once.
     cluster.cut = {(old, other) for other in others}
-    cluster.note(old, "was connected again")
+    cluster.note(old, "was reconnected")
     clients.leader(others)
     cluster.cut = set()
     new = clients.leader()
     if new == old:
-        raise NotReachedError("The leader of three copies changed in the middle of the situation.")
+        raise NotReachedError(
+            "Three copies of your program changed leaders in the middle of the situation."
+        )
     (third,) = others - {new}
     # Only the old leader gets the next entries, so it must win. It cannot learn that they are committed.
     cluster.cut = {(old, new), (new, third), (third, new)}
@@ -218,12 +226,12 @@ def client_cases(program: Program) -> list[CheckCase]:
         for id_, title, script in (
             (
                 "concurrent-clients",
-                "Several clients write and read at three copies of your server",
+                "Several clients send reads and writes to three copies of your program",
                 _serve_concurrent_clients,
             ),
             (
                 "clients-of-old-leader",
-                "Clients wait at a leader whose entries are replaced, and which then leads again",
+                "Clients are waiting on a leader that has its entries replaced and then becomes leader again",
                 _replace_waiting_writes,
             ),
         )

@@ -36,9 +36,7 @@ def maelstrom_program(
     if not command or not command[0]:
         raise ProgramError(Trouble.MISSING, "The command is empty.")
     if not folder.is_dir():
-        raise ProgramError(
-            Trouble.MISSING, f"The folder “{for_display(str(folder))}” was not found."
-        )
+        raise ProgramError(Trouble.MISSING, f"Can't find the folder “{for_display(str(folder))}”.")
     limit = TimeLimit(wait_limits.check_s + longer_s, usable_cpus())
     with (
         tempfile.TemporaryDirectory(prefix="raftviz-check-", ignore_cleanup_errors=True) as scratch,

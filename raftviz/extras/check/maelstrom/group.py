@@ -156,9 +156,7 @@ class MaelstromGroup:
 
     def restart(self, server: int) -> bool:
         """Raise an error, because the protocol has no restarts."""
-        raise ProgramError(
-            Trouble.NOT_UNDERSTOOD, f"Maelstrom cannot restart {address_of(server)}."
-        )
+        raise ProgramError(Trouble.NOT_UNDERSTOOD, f"Maelstrom can't restart {address_of(server)}.")
 
     def send(self, envelope: Envelope) -> int:
         """Pass a message to its receiver, and return its id."""

@@ -91,10 +91,10 @@ class Launcher:
         name = for_display(self._command[0])
         if not isinstance(error, FileNotFoundError):
             reason = getattr(error, "strerror", None) or str(error)
-            return f"The command “{name}” cannot start: {reason.rstrip('.')}."
+            return f"Can't run “{name}”: {reason.rstrip('.')}."
         if self._absolute(name) == name and not os.path.exists(name):  # noqa: PTH110
-            return f"The command “{name}” was not found."
-        return f"The file “{name}” cannot start: put its interpreter before it, or write its path."
+            return f"Can't find the command “{name}”."
+        return f"Can't run the file “{name}”. Put its interpreter in front of it, or give its path."
 
     def _refuse_shared_files(self) -> None:
         """A copy that reads the state of another copy would seem to break the rules."""
@@ -107,6 +107,6 @@ class Launcher:
                 ):
                     raise ProgramError(
                         Trouble.NOT_UNDERSTOOD,
-                        f"All copies of the program would share “{for_display(path.name)}”: "
-                        "give a command that also works in another folder.",
+                        f"All copies of the program would share “{for_display(path.name)}”. Use a command that "
+                        "also works from a different folder.",
                     )

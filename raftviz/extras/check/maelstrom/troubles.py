@@ -15,40 +15,40 @@ def exit_sentence(code: int | None, lines: Sequence[str], *, is_ready: bool) -> 
     if code is None:
         event = "closed its standard output"
     elif code < 0:
-        event = f"was ended by signal {-code}"
+        event = f"was killed by signal {-code}"
     else:
-        event = f"ended with exit code {code}"
-    when = "" if is_ready else " before it answered “init”"
+        event = f"exited with code {code}"
+    when = "" if is_ready else " before answering “init”"
     errors = [line for line in lines if _ERROR.search(line) and not line.startswith(" ")]
     cause = f": {_CHANGING.sub('…', errors[-1]).rstrip('.:')}" if errors and code else ""
     return f"The program {event}{when}{cause}."
 
 
 NO_OUTPUT = (
-    "The program printed nothing after the message “init”: "
-    "answer with “init_ok”, and flush the standard output after each line."
+    "The program didn't print anything after receiving “init”. Reply with “init_ok”, and flush standard "
+    "output after each line."
 )
 ONLY_OTHER_TEXT = (
-    "The program printed other text instead of the message “init_ok”: "
-    "it must print one JSON message in each line, as in Maelstrom."
+    "The program printed other text instead of an “init_ok” message. As in Maelstrom, it must print one JSON "
+    "message per line."
 )
-NO_INIT_OK = "The program sent messages, but did not answer “init” with “init_ok”."
+NO_INIT_OK = "The program sent messages but didn't answer “init” with “init_ok”."
 OTHER_TEXT = (
-    "The program printed other text among its messages, which raftviz skipped: "
-    "print such text to the standard error."
+    "The program printed other text between its messages, and raftviz skipped it. Print that text to standard "
+    "error instead."
 )
-HANG = "The program hangs: it has stopped reading its standard input."
+HANG = "The program hangs: it has stopped reading standard input."
 HANG_AT_CLIENT = (
-    "The program hangs: it has stopped reading its standard input, and has never answered a client. "
-    "It must handle “read” and “write” of Maelstrom's workload lin-kv."
+    "The program hangs: it has stopped reading standard input and hasn't answered any client. It must handle "
+    "“read” and “write” from Maelstrom's lin-kv workload."
 )
 TIME_LIMIT = (
-    "The check has reached its time limit. "
-    "It is faster if the program starts quickly, and has election timeouts of about one second."
+    "The check reached its time limit. It runs faster if your program starts quickly and uses election "
+    "timeouts of about one second."
 )
-FLOOD = "The program floods its standard output."
-ODD_ID = "The program sent a message whose “msg_id” or “in_reply_to” is not an integer."
+FLOOD = "The program is flooding standard output."
+ODD_ID = "The program sent a message whose “msg_id” or “in_reply_to” isn't an integer."
 SERVICE = (
-    "The program uses Maelstrom's service “{}”, but raftviz checks only programs "
-    "that implement Raft themselves."
+    "The program uses Maelstrom's “{}” service, but raftviz can only check programs that implement Raft "
+    "themselves."
 )

@@ -62,7 +62,7 @@ def _index_in(log: Log, command: Command) -> int:
     for entry in log:
         if entry.command == command:
             return entry.index
-    raise NotReachedError(f"did not send {command.text}")
+    raise NotReachedError(f"didn't send {command.text}")
 
 
 # Elections
@@ -85,7 +85,7 @@ def _campaign_alone(trial: SituationNetwork, server: int) -> None:
 @form("SERVER campaigns in the term of X")
 def _campaign_in_same_term(trial: SituationNetwork, server: int) -> None:
     if trial.others[server].current_term >= trial.seen.term:
-        raise NotReachedError("is in a term in which the rival cannot be a candidate")
+        raise NotReachedError("was in a term in which its rival couldn't be a candidate")
     trial.others.campaign(server, trial.seen.term)
 
 
@@ -105,7 +105,7 @@ def _win(trial: SituationNetwork, candidate: int, voters: Sequence[int]) -> None
         else:
             trial.others.deliver(trial.others.answer(trial.others.ask(candidate, voter)))
     if not trial.others.is_leader(candidate):
-        raise NotReachedError("kept another server from becoming the leader")
+        raise NotReachedError("kept another server from becoming leader")
 
 
 @form("elect SERVER with SERVERS")
@@ -118,7 +118,7 @@ def _elect(trial: SituationNetwork, candidate: int, voters: Sequence[int]) -> No
 @form("X campaigns")
 def _wait_for_campaign(trial: SituationNetwork) -> None:
     if not trial.wait_for_campaign():
-        raise NotReachedError("started no election")
+        raise NotReachedError("didn't start an election")
     trial.wait(trial.pace.moment_s)
 
 
@@ -132,7 +132,7 @@ def _elect_tested(trial: SituationNetwork, voters: Sequence[int]) -> None:
             break
     trial.wait(trial.pace.moment_s, lambda: seen.is_leader)
     if not seen.is_leader or seen.early_lead:
-        raise NotReachedError("did not win an election in the usual way")
+        raise NotReachedError("didn't win an election in the usual way")
     trial.links.update(dict.fromkeys(voters, Link.CUT))
 
 
@@ -212,7 +212,7 @@ def _replicate(trial: SituationNetwork, leader: int, followers: Sequence[int]) -
             continue
         trial.ask(request)
         if not is_accepted(trial, request):
-            raise NotReachedError("did not accept a correct AppendEntries request")
+            raise NotReachedError("didn't accept a valid AppendEntries request")
         others.deliver(trial.events[trial.questions[-1].event].sends[0])
 
 
@@ -257,7 +257,7 @@ def _wait_for_timeout(trial: SituationNetwork) -> None:
 @form("restart X", Ability.RESTART)
 def _restart(trial: SituationNetwork) -> None:
     if not trial.group.restart(TESTED):
-        raise NothingSavedError("saves no state")
+        raise NothingSavedError("doesn't save its state")
     trial.record(EventKind.RESTART)
     trial.seen.restart()
 

@@ -48,7 +48,7 @@ def parse_step(text: str) -> SituationStep:
         try:
             step.perform(trial)
         except MistakeError as mistake:
-            raise NotReachedError("did not reach the state that the situation needs") from mistake
+            raise NotReachedError("didn't reach the state this situation needs") from mistake
 
     return SituationStep(text, require if word == "require" else step.perform, step.needs)
 

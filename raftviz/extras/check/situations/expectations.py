@@ -73,7 +73,7 @@ def _agrees(trial: SituationNetwork) -> None:
         if trial.wait(2 * trial.pace.moment_s, lambda: question.response, may_campaign=True):
             raise NotReachedError("responded too late")
         raise MistakeError(
-            "{X} did not respond to a request of {sender} in term {request_term} that it had to accept."
+            "{X} should have accepted {sender}'s request in term {request_term}, but it didn't respond."
         )
     is_vote = isinstance(question.request, RequestVoteRequest)
     if not (is_positive(question.response) if is_vote else is_accepted(trial, question.sent)):
@@ -108,7 +108,7 @@ def _responds_with_term(trial: SituationNetwork) -> None:
 def require_no_extension(trial: SituationNetwork, unknown_requests: int) -> None:
     """With PreVote, a correct server starts no election until it receives suitable responses."""
     if trial.unknown_requests > unknown_requests:
-        raise NotReachedError("sends other requests before its elections")
+        raise NotReachedError("sends other requests before it starts an election")
 
 
 def _has_handled_all(trial: SituationNetwork) -> bool:
@@ -128,10 +128,10 @@ def _campaigns(trial: SituationNetwork) -> None:
     for _ in range(1 if trial.pace.is_exact or _has_handled_all(trial) else 2):
         if not trial.wait_for_campaign(until=lambda: seen.led_terms - led):
             if seen.led_terms - led:
-                raise NotReachedError("became the leader")
+                raise NotReachedError("became leader")
             require_no_extension(trial, unknown)
             mistake = MistakeError(
-                what=f"started no election within {trial.pace.wait_limit_s:.1f} s"
+                what=f"didn't start a new election within {trial.pace.wait_limit_s:.1f} s"
             )
             if not led:  # The timer has failed. A former leader may not have stepped down.
                 mistake.rule, mistake.severity = "start-election", Severity.LIVENESS
@@ -148,11 +148,11 @@ def _leads(trial: SituationNetwork) -> None:
     if trial.wait(seconds, lambda: seen.is_leader, may_campaign=True):
         return
     if not seen.campaigns:
-        raise NotReachedError("started no election")
+        raise NotReachedError("didn't start an election")
     _require_prompt_responses(trial)  # Otherwise, the votes may have come after the next timeout.
     if seen.has_won or (Link.BLOCKED in trial.links.values() and not seen.was_refused):
         raise MistakeError
-    raise NotReachedError("received no majority of the votes")
+    raise NotReachedError("didn't get a majority of the votes")
 
 
 @form("no leader", RaftPart.HEARTBEATS)
@@ -191,7 +191,7 @@ def _entry_of(trial: SituationNetwork, command: Command) -> tuple[int, int]:
         for entry in log:
             if entry.command == command:
                 return entry.index, entry.term
-    raise NotReachedError(f"did not send {command.text}")
+    raise NotReachedError(f"didn't send {command.text}")
 
 
 @form("the log to end with COMMAND")
@@ -200,11 +200,11 @@ def _log_ends(trial: SituationNetwork, command: Command) -> None:
     index, term = _entry_of(trial, command)
     trial.probe = len(trial.events)
     if not trial.wait_for_campaign():
-        raise NotReachedError("started no election")
+        raise NotReachedError("didn't start an election")
     request = trial.seen.campaigns[-1]
     if (request.last_log_index, request.last_log_term) != (index, term):
-        found = f"index {request.last_log_index} with term {request.last_log_term}"
-        raise MistakeError(found=found, expected=f"index {index} with term {term}")
+        found = f"index {request.last_log_index} (term {request.last_log_term})"
+        raise MistakeError(found=found, expected=f"index {index} (term {term})")
 
 
 @form("no lost entry", RaftPart.ENTRIES)
@@ -327,7 +327,7 @@ def _wait_for_copy(trial: SituationNetwork, command: Command, server: int) -> No
     while not has_command():
         count = len(ranges)
         if any(previous < 0 for previous, _ in ranges):
-            raise NotReachedError("sent a request that begins before the first entry")
+            raise NotReachedError("sent a request that starts before the first entry")
         _within_wait_limit(
             trial,
             lambda: has_command() or count < len(ranges) < _MOST_RANGES,  # noqa: B023 - called at once
@@ -362,7 +362,7 @@ def _backs_up_quickly(trial: SituationNetwork, command: Command, server: int) ->
     if (count := len(_rejected_indexes(trial, server))) >= _MANY_REJECTIONS:
         raise MistakeError(follower=f"S{server}", count=count)
     if not has_command():
-        raise NotReachedError("did not repair the log of a follower")
+        raise NotReachedError("didn't repair a follower's log")
 
 
 @form("COMMAND to be committed")

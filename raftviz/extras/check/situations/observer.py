@@ -163,12 +163,12 @@ class Observer:
         unseen = range(self.log.last_index + 1, previous + 1)
         if len(unseen) <= MOST_UNSEEN and request.prev_log_term == request.term:
             self.log = self.log.append([Entry(index, request.term) for index in unseen])
-        to = f"{standard_name(self._id)} sent a request to {standard_name(receiver)}"
+        to = f"{standard_name(self._id)} sent {standard_name(receiver)} a request"
         known = self.log.term_at(previous) if previous > 0 else None
         if known is not None and known != request.prev_log_term:
             self._sends_wrongly(
-                f"{to} in which the previous entry has index {previous} and term "
-                f"{request.prev_log_term}, but its own entry {previous} has term {known}."
+                f"{to} with previous index {previous} and previous term {request.prev_log_term}, but its own "
+                f"entry {previous} is from term {known}."
             )
         for entry in request.entries if 0 <= previous <= self.log.last_index else ():
             self._read_entry(to, entry, request.term)
@@ -177,20 +177,19 @@ class Observer:
         if entry.index > self.log.last_index:
             if entry.command and (known := self.index_of(entry.command)):
                 self._sends_wrongly(
-                    f"{to} with {entry.text} at index {entry.index}, but its log has this "
-                    f"command at index {known}."
+                    f"{to} with {entry.text} at index {entry.index}, but its own log has that command at index {known}."
                 )
             elif entry.term != term:
                 self._sends_wrongly(
-                    f"{to} whose new entry {entry.index} has term {entry.term} instead of {term}."
+                    f"{to} in which the new entry {entry.index} has term {entry.term} instead of {term}."
                 )
             self.log = self.log.append([entry])
             return
         own = self.log[entry.index]
         if own.term != entry.term or (own.command and own.command != entry.command):
             self._sends_wrongly(
-                f"{to} with {entry.text} of term {entry.term} at index {entry.index}, but its log "
-                f"has {own.text} of term {own.term} there."
+                f"{to} with {entry.text} (term {entry.term}) at index {entry.index}, but its own log has "
+                f"{own.text} (term {own.term}) there."
             )
         elif own != entry:  # The server has not sent this entry before.
             self.log = Log(entry if other_entry is own else other_entry for other_entry in self.log)

@@ -61,7 +61,7 @@ class OtherServers:
     def campaign(self, server: int, term: int) -> None:
         """Let a server time out until it is a candidate in this term."""
         if self.is_leader(server) or term > self[server].current_term + _MOST_TIMEOUTS:
-            raise NotReachedError("is in a term that the other servers cannot reach")
+            raise NotReachedError("was in a term the other servers couldn't reach")
         while self[server].current_term < term:
             self._step(server, TimerFired())
             self._record(EventKind.TIMEOUT, server)

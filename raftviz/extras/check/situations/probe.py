@@ -48,7 +48,7 @@ def lost_entries(trial: SituationNetwork) -> tuple[Entry, ...]:
     for previous in range(kept, -1, -1):
         if any(_accepts(trial, leader, previous) for _ in range(_TRIES)):
             return tuple(trial.others[leader].log.slice(previous + 1, kept))
-    raise NotReachedError("did not accept a correct AppendEntries request")
+    raise NotReachedError("didn't accept a valid AppendEntries request")
 
 
 def loss(trial: SituationNetwork, lost: tuple[Entry, ...]) -> MistakeError:
@@ -69,12 +69,12 @@ def loss(trial: SituationNetwork, lost: tuple[Entry, ...]) -> MistakeError:
     if restarts:
         rule, when = "persist-first", "after a restart"
     elif rejections:
-        rule, when = "replace-entries", "after it had rejected a request,"
+        rule, when = "replace-entries", "after a rejected request"
     entry = lost[0]
     name = f"entry {entry.index}" + (f" ({entry.command.text})" if entry.command else "")
     if entry.index <= len(trial.others.committed):
-        name = f"the committed {name}"
-    mistake = MistakeError(f"{{X}} had stored {name}, but {when} this entry was gone from its log.")
+        name = f"committed {name}"
+    mistake = MistakeError(f"{{X}} had stored {name}. But {when}, it was gone from the log.")
     mistake.rule, mistake.severity = rule, Severity.SAFETY
     mistake.lost, mistake.guilty = lost, max(restarts or rejections, default=None)
     return mistake
@@ -106,5 +106,5 @@ def _accepts(trial: SituationNetwork, leader: int, previous: int) -> bool:
     question = trial.ask(trial.others.send(leader, TESTED, previous, last))
     trial.wait(2 * trial.pace.moment_s, lambda: question.response)
     if question.response is None or question.response.term > question.request.term:
-        raise NotReachedError("did not follow a new leader")
+        raise NotReachedError("didn't follow a new leader")
     return is_positive(question.response)

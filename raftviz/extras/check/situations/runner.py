@@ -22,7 +22,7 @@ from raftviz.extras.check.transcript import EventKind, Transcript
 
 _INPUTS = (EventKind.DELIVER, EventKind.RESTART, EventKind.WRITE)
 
-_UNFINISHED = "The program saves no state yet, so it was not restarted."
+_UNFINISHED = "The program doesn't save its state yet, so raftviz didn't restart it."
 
 
 def run_situation(

@@ -163,7 +163,7 @@ class SituationNetwork:
         """Deliver the delayed responses, or duplicates of those that have arrived."""
         answers = [*(self._delivered if again else self._delayed)]
         if not answers:
-            raise NotReachedError("sent no request whose response could be delayed")
+            raise NotReachedError("didn't send a request, so there was no response to delay")
         self._delayed.clear()
         for answer in answers:
             self._deliver(answer)
@@ -252,7 +252,9 @@ class SituationNetwork:
         assert isinstance(response, RaftResponse)
         worded = self.translator.response(envelope, response, self.others[sent.receiver])
         if worded is None:
-            raise NotReachedError("needs a response that raftviz cannot write in its words")
+            raise NotReachedError(
+                "needs a response that raftviz can't write in your message format"
+            )
         answer = _Answer(worded, request, response, answered)
         if link is Link.DELAYED:
             self._delayed.append(answer)

@@ -56,7 +56,7 @@ def _times_out(trial: SituationNetwork, steps: Sequence[SituationStep]) -> None:
     if not _repeat(trial, steps, trial.pace.wait_limit_s):
         require_no_extension(trial, unknown)
         if any(is_positive(question.response) for question in trial.questions[first:]):
-            raise NotReachedError("accepted a request that it had to reject")
+            raise NotReachedError("accepted a request it should have rejected")
         raise MistakeError(seconds=f"{trial.pace.wait_limit_s:.1f}")
 
 
@@ -66,12 +66,12 @@ def _timeouts_ms(trial: SituationNetwork, server: int) -> set[int]:
     end_s = group.time_s + _TIMEOUTS * trial.pace.wait_limit_s
     while len(started_s) <= _TIMEOUTS:
         if group.time_s + 1e-6 >= end_s:
-            raise NotReachedError("started too few elections")
+            raise NotReachedError("didn't start enough elections")
         for output in group.wait(end_s - group.time_s):
             if isinstance(output, Envelope):
                 request = trial.translator.read(output)
                 if request is None:
-                    raise NotReachedError("sends other requests before its elections")
+                    raise NotReachedError("sends other requests before it starts an election")
                 if output.sender == server:
                     started_s.setdefault(request.term, group.time_s)
                 group.lose(output)
@@ -82,7 +82,7 @@ def _timeouts_ms(trial: SituationNetwork, server: int) -> set[int]:
 def _waits_for_votes(trial: SituationNetwork) -> None:
     """At least one of several elections lasts longer than a moment."""
     if not trial.wait_for_campaign():
-        raise NotReachedError("started no election")
+        raise NotReachedError("didn't start an election")
     campaigns, start_s, moment_s = trial.seen.campaigns, trial.group.time_s, trial.pace.moment_s
     count = len(campaigns) + _HASTY_ELECTIONS
     if trial.wait(_HASTY_ELECTIONS * moment_s, lambda: len(campaigns) >= count, may_campaign=True):

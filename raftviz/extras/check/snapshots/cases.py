@@ -26,34 +26,46 @@ from raftviz.extras.check.snapshots.situation_steps import SnapshotTrial
 _Script = Callable[[SnapshotTrial], None]
 
 _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
-    (trimmed_log.trim_log, "compact", "The service calls Snapshot, and the log continues after it"),
-    (trimmed_log.save_snapshot, "persist-first", "Snapshot saves the snapshot"),
-    (trimmed_log.snapshot_from_reader, "apply", "The reader of applyCh calls Snapshot"),
+    (
+        trimmed_log.trim_log,
+        "compact",
+        "The service calls Snapshot, and the log continues past the snapshot",
+    ),
+    (trimmed_log.save_snapshot, "persist-first", "Calling Snapshot saves the snapshot"),
+    (trimmed_log.snapshot_from_reader, "apply", "The applyCh reader calls Snapshot"),
     (
         trimmed_log.elect_with_snapshots,
         "up-to-date",
-        "An election while the log ends in the snapshot",
+        "An election starts while the last log entry is in the snapshot",
     ),
     (installation.catch_up, "install", "A follower needs entries from the leader's snapshot"),
-    (trimmed_log.restart_with_snapshot, "restart", "A restart with a snapshot"),
+    (trimmed_log.restart_with_snapshot, "restart", "A server restarts with a snapshot"),
     (trimmed_log.send_restored_snapshot, "restart", "A leader sends its snapshot after a restart"),
     (
         installation.restart_after_install,
         "persist-first",
-        "A restart directly after InstallSnapshot",
+        "A server restarts right after InstallSnapshot",
     ),
     (
         installation.last_included_term,
         "snapshot",
-        "The last entry of a snapshot has an earlier term",
+        "A snapshot's last entry is from an earlier term",
     ),
     (installation.newer_snapshot, "install", "The leader takes a snapshot during InstallSnapshot"),
-    (installation.older_snapshot, "snapshot-known", "InstallSnapshot with an older snapshot"),
-    (installation.repeated_snapshot, "snapshot-known", "A repeated InstallSnapshot request"),
+    (
+        installation.older_snapshot,
+        "snapshot-known",
+        "InstallSnapshot arrives with an older snapshot",
+    ),
+    (
+        installation.repeated_snapshot,
+        "snapshot-known",
+        "A duplicate InstallSnapshot request arrives",
+    ),
     (
         installation.applied_snapshot,
         "snapshot-known",
-        "InstallSnapshot with entries that are applied",
+        "InstallSnapshot covers entries that were already applied",
     ),
     (installation.keep_later_entries, "install", "The follower has entries after the snapshot"),
     (
@@ -64,55 +76,72 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
     (
         installation.commit_after_conflict,
         "install",
-        "The leader commits past a snapshot that conflicts with a log",
+        "The leader commits past a snapshot that conflicts with a follower's log",
     ),
     (
         trimmed_log.entries_below_snapshot,
         "entries-match",
-        "AppendEntries begins inside the snapshot",
+        "AppendEntries starts inside the snapshot",
     ),
-    (trimmed_log.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
-    (trimmed_log.conflict_inside_snapshot, "back-off", "A conflict inside the leader's snapshot"),
+    (trimmed_log.back_off_to_snapshot, "back-off", "Logs conflict right after the snapshot"),
+    (
+        trimmed_log.conflict_inside_snapshot,
+        "back-off",
+        "Logs conflict inside the leader's snapshot",
+    ),
     (
         trimmed_log.short_log_after_snapshot,
         "back-off",
-        "A follower has a shorter log than the leader, but a newer snapshot",
+        "A follower has a shorter log than the leader but a newer snapshot",
     ),
-    (trimmed_log.late_responses, "next-index", "Late responses about entries in the snapshot"),
+    (
+        trimmed_log.late_responses,
+        "next-index",
+        "Late responses arrive for entries that are now in the snapshot",
+    ),
     (
         installation.snapshot_confirms_no_entries,
         "count-copies",
-        "A follower installs a snapshot, but lacks the leader's last entry",
+        "A follower installs a snapshot but is missing the leader's last entry",
     ),
-    (installation.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
-    (installation.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
+    (installation.term_from_snapshot, "step-down", "InstallSnapshot arrives with a higher term"),
+    (
+        installation.snapshot_of_old_leader,
+        "refuse-old-leader",
+        "InstallSnapshot arrives with a stale term",
+    ),
     (
         installation.term_in_snapshot_response,
         "step-down",
-        "A higher term in the response to a snapshot",
+        "The response to InstallSnapshot has a higher term",
     ),
     (installation.timer_after_snapshot, "hear-leader", "InstallSnapshot resets the election timer"),
     (
         installation.order_on_apply_channel,
         "apply",
-        "A snapshot arrives while entries wait for applyCh",
+        "A snapshot arrives while entries are waiting to be sent on applyCh",
     ),
-    (installation.two_waiting_snapshots, "apply", "Two snapshots wait for applyCh"),
+    (
+        installation.two_waiting_snapshots,
+        "apply",
+        "Two snapshots are waiting to be sent on applyCh",
+    ),
     (
         installation.snapshot_with_old_index,
         "compact",
-        "Snapshot with an index in an installed snapshot",
+        "The service calls Snapshot with an index that an installed snapshot already covers",
     ),
 )
 
 _REMARKS = {
-    "save-snapshot": "The old data is still complete, but the service sees no smaller state until the next save.",
+    "save-snapshot": "The old data is still complete, but the service won't see the state shrink until the next save.",
     "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
-    "delete-conflicting-entries": "The leader's next entries replace them. They do harm only if a heartbeat commits them before that.",
-    "snapshot-of-old-leader": "Even the snapshot of an old leader contains only committed entries.",
-    "term-from-snapshot": "The server has ignored the request, and the next heartbeat tells it the term.",
-    "timer-after-snapshot": "Your leader also sends heartbeats to such a follower, and they reset the timer.",
-    "term-in-snapshot-response": "The leader also learns the term from the next request of this server.",
+    "delete-conflicting-entries": "The leader's next entries will replace the conflicting ones. They only "
+    "cause harm if a heartbeat commits them first.",
+    "snapshot-of-old-leader": "Even an old leader's snapshot contains only committed entries.",
+    "term-from-snapshot": "The server ignored the request, and it will learn the term from the next heartbeat.",
+    "timer-after-snapshot": "Your leader also sends this follower heartbeats, and those reset the timer.",
+    "term-in-snapshot-response": "The leader will still learn the term from this server's next request.",
 }
 """Why the mistakes that a situation reports as notes are usually harmless."""
 
@@ -159,7 +188,7 @@ def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -
         except ServerMistakeError as mistake:
             if not trial.context:
                 raise NotReachedError(
-                    "made a mistake with a slow service, before any snapshot arrived"
+                    "made a mistake while its service was slow, before any snapshot arrived"
                 ) from mistake
             mistake.rule = mistake.rule or trial.rule
             last = cluster.seen[-1]
@@ -168,7 +197,9 @@ def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -
                 and 0 < len(last.values) == last.index < cluster.applied.last[last.server]
             ):
                 mistake.rule = "snapshot-known"  # This mistake shows in many situations.
-                trial.step("After InstallSnapshot with entries that the follower had applied")
+                trial.step(
+                    "After an InstallSnapshot that covered entries the follower had already applied"
+                )
             mistake.sentence = f"{trial.context}, {mistake.sentence}"
             raise
 

@@ -10,7 +10,7 @@ from raftviz.extras.check.situations.outcome import NotReachedError
 from raftviz.extras.check.snapshots.situation_steps import SnapshotTrial
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 
-_NOT_SENT = "sent no InstallSnapshot request at the moment that the situation needs"
+_NOT_SENT = "didn't send InstallSnapshot at the point where this situation needs it"
 _INSTALLED = "After a follower received InstallSnapshot"
 
 
@@ -45,7 +45,7 @@ def catch_up(trial: SnapshotTrial) -> None:
         trial.step("When a follower needed entries from the leader's snapshot")
         trial.connect()
         trial.write(2)
-    trial.step("After a follower installed a snapshot and took its own", "compact")
+    trial.step("After a follower installed a snapshot and then took one of its own", "compact")
     trial.snapshot(trial.write(2) - 1)
     trial.write()
 
@@ -71,7 +71,7 @@ def _late_snapshot(trial: SnapshotTrial, *, is_older: bool) -> None:
     trial.connect()
     trial.write(2)
     trial.step(
-        f"After {'an older' if is_older else 'a repeated'} InstallSnapshot request arrived late"
+        f"After {'an older' if is_older else 'a duplicate'} InstallSnapshot request arrived late"
     )
     trial.install(request)
     trial.check_saved()
@@ -97,7 +97,9 @@ def applied_snapshot(trial: SnapshotTrial) -> None:
     trial.await_applied(trial.follower, index)
     trial.hold_back(trial.follower)
     trial.snapshot(index - 2, trial.leader)
-    _install_unasked(trial, "After InstallSnapshot with entries that the follower had applied")
+    _install_unasked(
+        trial, "After an InstallSnapshot that covered entries the follower had already applied"
+    )
     trial.connect()
     trial.write()
 
@@ -126,16 +128,17 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     response = sent and trial.next_sent(lambda envelope: envelope.reply_to == sent.id, 1)
     message = response and trial.read(response)
     if not (isinstance(message, AppendEntriesResponse) and message.success):
-        raise NotReachedError("sent too few entries at a time for this situation")
+        raise NotReachedError("didn't send enough entries at once for this situation")
     trial.connect(trial.third)
     trial.hold_back(follower)
     trial.await_applied(trial.leader, started.index)
     trial.snapshot(started.index - 2, trial.leader)
-    _install_unasked(trial, f"After InstallSnapshot up to index {started.index - 2}")
+    _install_unasked(trial, f"After an InstallSnapshot up to index {started.index - 2}")
     vote = trial.campaign_of(follower)
     if vote and trial.has_positions and vote.last_log_index < started.index:
         text = (
-            f"deleted the entries after the snapshot, up to {started.index}, which it had confirmed"
+            "deleted the entries after the snapshot, even though it had acknowledged them up to index "
+            f"{started.index}"
         )
         trial.fail(follower, text, severity=Severity.SAFETY)
     trial.connect()
@@ -154,14 +157,14 @@ def delete_conflicting_entries(trial: SnapshotTrial) -> None:
     """The follower's vote request shows whether it has kept its entries."""
     stale, index = _conflicting_snapshot(trial)
     follower, request = trial.follower, trial.intercept()
-    trial.step(f"After InstallSnapshot up to index {index}")
+    trial.step(f"After an InstallSnapshot up to index {index}")
     trial.install(request)
     vote = None if trial.cluster.dialect.is_guess else trial.campaign_of(follower)
     has_installed = stale.is_leader and trial.installed(follower)
     trial.connect()
     trial.write()
     if vote and has_installed and vote.last_log_index > index and vote.last_log_term == stale.term:
-        text = f"kept entries of term {stale.term}, although they conflict with the snapshot"
+        text = f"kept entries from term {stale.term}, even though they conflict with the snapshot"
         trial.fail(follower, text, severity=Severity.NOTE)
 
 
@@ -171,7 +174,7 @@ def commit_after_conflict(trial: SnapshotTrial) -> None:
     request = trial.intercept()
     trial.write(3)
     trial.step(
-        f"After InstallSnapshot up to index {index}, which conflicted with the follower's log"
+        f"After an InstallSnapshot up to index {index} that conflicted with the follower's log"
     )
     trial.connect()
     trial.install(request)
@@ -200,7 +203,7 @@ def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
         cluster.deliver(response)
     if cluster.run(trial.pace.shortest_timeout_s, lambda: trial.applied.has(leader, started.value)):
         text = (
-            f"committed entry {started.index}, which is not in the snapshot and on no other server"
+            f"committed entry {started.index}, which isn't in the snapshot or on any other server"
         )
         trial.fail(leader, text, severity=Severity.SAFETY)
 
@@ -212,11 +215,11 @@ def term_from_snapshot(trial: SnapshotTrial) -> None:
     request, term = trial.intercept(), trial.cluster.state(trial.leader).term
     if trial.cluster.state(trial.follower).term >= term:
         raise NotReachedError(_NOT_SENT)
-    trial.step(f"After InstallSnapshot of term {term}")
+    trial.step(f"After an InstallSnapshot from term {term}")
     trial.install(request)
     state = trial.cluster.state(trial.follower)
     if state.is_leader or state.term < term:
-        role = "the leader of" if state.is_leader else "in"
+        role = "the leader in" if state.is_leader else "in"
         severity = Severity.SAFETY if trial.installed(trial.follower) else Severity.NOTE
         trial.fail(trial.follower, f"was still {role} term {state.term}", severity=severity)
 
@@ -234,7 +237,7 @@ def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     term = trial.cluster.state(follower).term
     if not request or term <= trial.cluster.state(trial.leader).term or trial.installed(follower):
         raise NotReachedError(_NOT_SENT)
-    trial.step(f"After the leader sent InstallSnapshot to a server in the higher term {term}")
+    trial.step(f"After the leader sent InstallSnapshot to a server with a higher term ({term})")
     return request, term
 
 
@@ -243,9 +246,11 @@ def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
     request, term = _stale_request(trial)
     trial.install(request)
     if (now := trial.cluster.state(trial.follower).term) < term:
-        trial.fail(trial.follower, f"went back from term {term} to {now}", severity=Severity.SAFETY)
+        trial.fail(
+            trial.follower, f"went from term {term} back to term {now}", severity=Severity.SAFETY
+        )
     if trial.installed(trial.follower):
-        text = f"installed the snapshot, although it was in term {term}"
+        text = f"installed the snapshot, even though it was already in term {term}"
         trial.fail(trial.follower, text, severity=Severity.NOTE)
 
 
@@ -262,8 +267,12 @@ def term_in_snapshot_response(trial: SnapshotTrial) -> None:
         if not any(
             type(leave) is int and leave >= term for leave in leaves(response.body).values()
         ):
-            trial.fail(trial.follower, f"responded without its term {term}", severity=Severity.NOTE)
-        text = f"ignored the higher term {term} in the response"
+            trial.fail(
+                trial.follower,
+                f"responded without including its term ({term})",
+                severity=Severity.NOTE,
+            )
+        text = f"ignored the higher term ({term}) in the response"
         trial.fail(trial.leader, text, severity=Severity.NOTE)
 
 
@@ -289,7 +298,7 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
 
     trial.isolate(follower)
     trial.fate = fate
-    trial.step("While the leader sent one snapshot after the other")
+    trial.step("While the leader was sending one snapshot after another")
     since = len(cluster.sent)
     cluster.deliver(requests[0])
     cluster.serve(Service(snapshot_every=1), trial.leader)
@@ -307,7 +316,7 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
             if envelope.receiver == follower
         )
         has_heartbeats = any(isinstance(message, AppendEntriesRequest) for message in sent)
-        text = f"started an election only {after_s * 1000:.0f} ms after InstallSnapshot"
+        text = f"started an election only {after_s * 1000:.0f} ms after receiving InstallSnapshot"
         trial.fail(follower, text, severity=Severity.NOTE if has_heartbeats else Severity.LIVENESS)
 
 
@@ -321,7 +330,7 @@ def restart_after_install(trial: SnapshotTrial) -> None:
     is_unsaved = trial.installed(follower) >= index > saved
     trial.step("After InstallSnapshot and a restart")
     if is_unsaved:
-        trial.step(f"After S{follower} had installed a snapshot, not saved it, and restarted")
+        trial.step(f"After S{follower} installed a snapshot and restarted without saving it")
     trial.isolate(follower)
     trial.restart(follower)
     trial.campaign_of(follower)
@@ -329,7 +338,7 @@ def restart_after_install(trial: SnapshotTrial) -> None:
     trial.write()
     if is_unsaved:
         trial.step(_INSTALLED)
-        trial.fail(follower, f"did not save the snapshot up to index {index}", "", Severity.NOTE)
+        trial.fail(follower, f"didn't save the snapshot up to index {index}", "", Severity.NOTE)
 
 
 def order_on_apply_channel(trial: SnapshotTrial) -> None:
@@ -343,7 +352,7 @@ def order_on_apply_channel(trial: SnapshotTrial) -> None:
     trial.leave_behind(kept=1)
     request = trial.intercept()
     cluster.serve(Service(delay_s / 4), follower)
-    trial.step("When a snapshot arrived while entries waited for applyCh")
+    trial.step("When a snapshot arrived while entries were waiting to be sent on applyCh")
     trial.connect()
     trial.install(request)
     trial.start(2)
@@ -364,7 +373,7 @@ def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     _busy_service(trial, snapshot_every=1)
     index = trial.leave_behind()
     request = trial.intercept()
-    trial.step("When a snapshot arrived while the service prepared its own", "apply")
+    trial.step("When a snapshot arrived while the service was preparing its own", "apply")
     trial.install(request)
     trial.check_saved()
     trial.connect()
@@ -378,7 +387,7 @@ def two_waiting_snapshots(trial: SnapshotTrial) -> None:
     for _ in range(2):
         trial.leave_behind()
         request = trial.intercept()
-        trial.step("When a snapshot arrived while an earlier one waited for applyCh")
+        trial.step("When a snapshot arrived while an earlier one was waiting to be sent on applyCh")
         trial.install(request)
     trial.connect()
     trial.write()

@@ -28,14 +28,14 @@ class PositionWatcher:
             request.last_log_term,
             self._applied.last[server],
         )
-        sent = f"sent RequestVote with the last index {index}"
+        sent = f"sent RequestVote with last index {index}"
         if index < last:
-            return f"{sent}, although its service already had entry {last}"
+            return f"{sent}, even though its service already had entry {last}"
         if index == last and self.term_at(index) not in (None, term):
-            return f"{sent} and the last term {term}, but this entry has the term {self.term_at(index)}"
+            return f"{sent} and last term {term}, but that entry is from term {self.term_at(index)}"
         started = self._applied.started.values()
         if started and not self._has_no_ops and index > max(result.index for result in started):
-            return f"{sent}, but no log has this entry"
+            return f"{sent}, but no log has that entry"
         return ""
 
     def in_append_request(self, server: int, request: AppendEntriesRequest) -> str:
@@ -45,14 +45,14 @@ class PositionWatcher:
             started = entry.command and self._applied.started.get(value_of(entry.command))
             if started and started.index != entry.index:
                 return (
-                    f"sent {value_text(started.value)} in AppendEntries as entry {entry.index}, "
-                    f"but Start had returned the index {started.index} for it"
+                    f"sent {value_text(started.value)} as entry {entry.index} in AppendEntries, but Start had "
+                    f"returned index {started.index} for it"
                 )
         index, term = request.prev_log_index, request.prev_log_term
         is_known = request.entries and index <= self._applied.last[server]
         if is_known and self.term_at(index) not in (None, term):
             return (
-                f"sent AppendEntries with the previous index {index} and the previous term {term}, "
-                f"but this entry has the term {self.term_at(index)}"
+                f"sent AppendEntries with previous index {index} and previous term {term}, but that entry is "
+                f"from term {self.term_at(index)}"
             )
         return ""

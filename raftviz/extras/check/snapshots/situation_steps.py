@@ -18,7 +18,7 @@ from raftviz.extras.check.snapshots.request_index_checks import PositionWatcher
 from raftviz.extras.check.snapshots.stall_diagnosis import diagnose
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 
-_NOT_BEGUN = "The program takes no snapshots yet."
+_NOT_BEGUN = "The program doesn't take snapshots yet."
 _FIRST_ID = 500_000_000
 """A duplicate has its own id, so that its response does not end the original call."""
 _MANY_FAILURES = 20
@@ -102,7 +102,7 @@ class SnapshotTrial:
                 len(times_s) > most and span_s > most_s for most, most_s in _MOST_FAILURES.items()
             ):
                 if self._has_slow_service:
-                    raise NotReachedError("repeated its requests without a pause")
+                    raise NotReachedError("retried its requests nonstop")
                 self._fail_to_catch_up(server, self.cluster.sent[-max(_MOST_FAILURES) :])
         self.cluster.is_congested = max(map(len, self._failures_s.values())) > _MANY_FAILURES
 
@@ -117,7 +117,7 @@ class SnapshotTrial:
                 and self.has_positions
                 and message.last_log_index < self.applied.last[server]
             ):
-                text = f"had lost the entries after its snapshot: it {text}"
+                text = f"lost the entries after its snapshot. It {text}"
                 self.fail(server, text, "install", Severity.SAFETY)
         elif isinstance(message, AppendEntriesRequest):
             # A leader can send such a request as a heartbeat while it sends its snapshot.
@@ -204,7 +204,7 @@ class SnapshotTrial:
                 (1 + 3 * needs_rejection) * self.pace.shortest_timeout_s, lambda: held
             ):
                 return held[0]
-        raise NotReachedError("sent no InstallSnapshot request that raftviz recognizes")
+        raise NotReachedError("didn't send an InstallSnapshot request that raftviz recognizes")
 
     def install(self, request: Envelope) -> None:
         """Deliver a request, and wait for its effects. No duplicate follows it."""
@@ -221,7 +221,9 @@ class SnapshotTrial:
         except NotReachedError:
             for server in self._connected():
                 self.cluster.state(server)  # A server that does not return has another trouble.
-            self.fail(self._connected()[0], "and the other servers elected no leader", "up-to-date")
+            self.fail(
+                self._connected()[0], "and the other servers didn't elect a leader", "up-to-date"
+            )
         if leader == self.follower:
             self.follower = self.leader
         elif leader == self.third:
@@ -268,7 +270,7 @@ class SnapshotTrial:
         )
         last = max([self.taken[started.server], *indexes])
         if started.is_leader and started.index <= last:
-            text = f"returned the index {started.index} from Start, but its log had reached {last}"
+            text = f"returned index {started.index} from Start, but its log had already reached index {last}"
             self.fail(started.server, text, "take-command", Severity.SAFETY)
 
     def write(self, count: int = 1, attempts: int = 3) -> int:
@@ -291,7 +293,7 @@ class SnapshotTrial:
             self.applied.last[server] < self.taken[self.leader] for server in self._lacking(started)
         ):
             self._fail_to_apply(started, self.cluster.sent[since:])
-        raise NotReachedError("changed its leader too often")
+        raise NotReachedError("changed leaders too often")
 
     def snapshot(self, index: int, *servers: int) -> None:
         """Call ``Snapshot`` on these servers, or on the connected ones."""
@@ -305,7 +307,7 @@ class SnapshotTrial:
                 ]
 
             if not self.cluster.run(WAIT_LIMIT_S, results):
-                self.fail(server, "did not return from Snapshot", "compact")
+                self.fail(server, "didn't return from Snapshot", "compact")
         self.pause()
 
     def leave_behind(self, count: int = 3, kept: int = 0) -> int:
@@ -318,7 +320,7 @@ class SnapshotTrial:
     def await_applied(self, server: int, index: int) -> None:
         """Wait until a service has an entry."""
         if not self.cluster.run(self.pace.wait_limit_s, lambda: self.applied.last[server] >= index):
-            raise NotReachedError("did not apply the entries that the situation needs")
+            raise NotReachedError("didn't apply the entries this situation needs")
 
     def slow_down(self, service: Service) -> None:
         """Give the follower a slow service. A mistake is not about snapshots until the next step."""
@@ -337,9 +339,11 @@ class SnapshotTrial:
         for server, before in self._saved.items():
             index = self._saved[server] = len(self.cluster.group.saved(server).values)
             if index < before:
-                text = f"replaced its saved snapshot up to index {before} with an older one, up to {index}"
+                text = f"replaced its saved snapshot (up to index {before}) with an older one (up to index {index})"
                 if not index:
-                    text = f"erased its saved snapshot up to index {before} when it saved its state"
+                    text = (
+                        f"erased its saved snapshot (up to index {before}) when it saved its state"
+                    )
                 self.fail(server, text, "" if index else "persist-first", severity=Severity.SAFETY)
 
     def installed(self, server: int) -> int:
@@ -361,10 +365,10 @@ class SnapshotTrial:
         if not size or (not saved.size and saved.state_size >= size):
             raise ProgramError(Trouble.UNFINISHED, _NOT_BEGUN)
         if not saved.size:
-            text = f"saved its log without the entries up to index {before}, but not the snapshot"
+            text = f"removed the entries up to index {before} from its saved log but didn't save the snapshot"
             self.fail(self.leader, text, "persist-first", severity=Severity.SAFETY)
         if not saved.values:
-            raise NotReachedError("saves a snapshot that is not the service's data")
+            raise NotReachedError("saves a snapshot that isn't the service's data")
         self.check_saved()
         self.cluster.begin()
 

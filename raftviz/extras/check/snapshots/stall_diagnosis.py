@@ -43,14 +43,16 @@ def diagnose(
     )
     installs = [*filter(is_install, to_server)]
     if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
-        return Diagnosis(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
+        return Diagnosis(
+            leader, f"sent InstallSnapshot to S{server} without any data", "send-chunks"
+        )
     accepted = (request for request, is_accepted, _ in answers if is_accepted and request.entries)
     confirmed = max((request.last_new_index for request in accepted), default=0)
     if max(last, confirmed) < base and not installs:
-        text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
+        text = f"didn't send InstallSnapshot to S{server}, even though S{server} needs entries from the snapshot"
         return Diagnosis(leader, text, "send-chunks")
     if max(last, confirmed) < base:
-        text = "received InstallSnapshot, but sent no snapshot on applyCh"
+        text = "received InstallSnapshot but didn't send a snapshot on applyCh"
         return Diagnosis(server, text, "install")
     if rejected := [answer for answer in answers[-2 * _REPETITIONS :] if not answer.is_accepted]:
         # A heartbeat can name the end of the log while the leader backs up.
@@ -61,7 +63,7 @@ def diagnose(
             server, leader, index, applied=last, confirmed=confirmed, hint=hint
         )
     if len(installs) > _REPETITIONS and confirmed <= base:
-        text = f"sent its snapshot to S{server} again and again, instead of the entries after it"
+        text = f"kept sending S{server} its snapshot instead of the entries after it"
         return Diagnosis(leader, text, "next-index")
     return Diagnosis(server, f"never sent entry {last + 1} on applyCh")
 
@@ -70,16 +72,16 @@ def diagnose_rejections(
     server: int, leader: int, index: int, *, applied: int, confirmed: int, hint: str = ""
 ) -> Diagnosis:
     """The follower must accept a previous entry that it has. Otherwise, the leader must back up."""
-    rejected = f"AppendEntries with the previous index {index} again and again"
+    rejected = f"AppendEntries with previous index {index}"
     ending = hint and f". The rejection contained {hint}"
     if index <= applied:
         return Diagnosis(
-            server, f"rejected {rejected}, and never caught up{ending}", "entries-match"
+            server, f"kept rejecting {rejected} and never caught up{ending}", "entries-match"
         )
     if index <= confirmed:
-        text = f"had confirmed the entries up to {confirmed}, but rejected {rejected}{ending}"
+        text = f"had acknowledged entries up to index {confirmed} but kept rejecting {rejected}{ending}"
         return Diagnosis(server, text, "store-entries", Severity.SAFETY)
-    text = f"sent {rejected}, although S{server} rejected it, so S{server} never caught up{ending}"
+    text = f"kept sending {rejected} after S{server} had rejected it, so S{server} never caught up{ending}"
     return Diagnosis(leader, text, "back-off")
 
 

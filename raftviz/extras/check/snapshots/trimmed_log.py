@@ -13,7 +13,7 @@ _RESTARTED = "After a restart with a snapshot"
 def trim_log(trial: SnapshotTrial) -> None:
     """The saved log shrinks, and keeps the entries after the snapshot. A lab may keep some more."""
     index = trial.write(4) - 2
-    trial.step("After a call of Snapshot with an index before the end of the log")
+    trial.step("After Snapshot was called with an index before the end of the log")
     trial.snapshot(index, trial.follower)
     trial.campaign_of(trial.follower)
     trial.connect()
@@ -28,7 +28,7 @@ def trim_log(trial: SnapshotTrial) -> None:
         trial.write()
         if trial.cluster.group.saved(trial.leader).state_size < before:
             return
-    trial.fail(trial.leader, f"still saved the entries up to index {index} in its log")
+    trial.fail(trial.leader, f"still had the entries up to index {index} in its saved log")
 
 
 def save_snapshot(trial: SnapshotTrial) -> None:
@@ -37,13 +37,13 @@ def save_snapshot(trial: SnapshotTrial) -> None:
     trial.snapshot(index)
     trial.cluster.run(trial.pace.shortest_timeout_s)
     if len(trial.cluster.group.saved(trial.leader).values) < index:
-        text = f"did not save the snapshot up to index {index}"
+        text = f"didn't save the snapshot up to index {index}"
         trial.fail(trial.leader, text, "persist-first", Severity.NOTE)
 
 
 def snapshot_from_reader(trial: SnapshotTrial) -> None:
     """As in the course's tests, the reader of ``applyCh`` calls ``Snapshot`` before it reads again."""
-    trial.step("While the reader of applyCh called Snapshot")
+    trial.step("While the applyCh reader was calling Snapshot")
     trial.cluster.serve(Service(snapshot_every=3))
     trial.write(7)
     trial.write(4)
@@ -58,12 +58,12 @@ def elect_with_snapshots(trial: SnapshotTrial) -> None:
         message, is_request = trial.read(envelope), envelope.reply_to is None
         is_vote = isinstance(message, RequestVoteResponse) and message.vote_granted
         if is_vote and envelope.receiver == candidate and not trial.cluster.dialect.is_guess:
-            text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
+            text = f"voted for S{candidate}, whose log is missing entries from that snapshot"
             trial.fail(envelope.sender, text, severity=Severity.SAFETY)
         requester = envelope.sender if is_request else envelope.receiver
         return MessageTreatment.DELIVER if requester == candidate else None
 
-    trial.step("With a log that ends in its snapshot")
+    trial.step("When its last log entry was in its snapshot")
     trial.isolate(candidate)
     trial.fate = fate
     if trial.next_sent(
@@ -80,7 +80,7 @@ def restart_with_snapshot(trial: SnapshotTrial) -> None:
         trial.step(_RESTARTED)
         trial.restart(*trial.cluster.servers)
         trial.write()
-        trial.step("After a restart and a call of Snapshot")
+        trial.step("After a restart and a call to Snapshot")
         trial.snapshot(trial.write(3) - 2)
 
 
@@ -104,7 +104,7 @@ def entries_below_snapshot(trial: SnapshotTrial) -> None:
     requests = [
         envelope for envelope in trial.cluster.sent[count:] if envelope.receiver == follower
     ]
-    trial.step("After AppendEntries with a previous index inside the follower's snapshot")
+    trial.step("After an AppendEntries whose previous index was inside the follower's snapshot")
     trial.snapshot(index - 1, follower)
     trial.connect()
     trial.write()
@@ -120,7 +120,7 @@ def back_off_to_snapshot(trial: SnapshotTrial) -> None:
     trial.depose_with_entries(5)
     trial.write(3)
     trial.elect_again()
-    trial.step("When a follower's log conflicted directly after its snapshot")
+    trial.step("When a follower's log had a conflict right after its snapshot")
     trial.connect()
     trial.write()
 
@@ -142,7 +142,7 @@ def short_log_after_snapshot(trial: SnapshotTrial) -> None:
     trial.isolate(trial.follower)
     trial.write(3)
     trial.elect_again()
-    trial.step("When a follower had a shorter log than the leader, but a newer snapshot")
+    trial.step("When a follower had a shorter log than the leader but a newer snapshot")
     trial.connect()
     trial.write()
 
@@ -167,7 +167,7 @@ def _delay_responses(trial: SnapshotTrial) -> None:
     trial.hold_back(follower)
     trial.fate = lambda _: None
     trial.snapshot(trial.write(3))
-    trial.step("After a late response about entries in the leader's snapshot")
+    trial.step("After a late response for entries that were already in the leader's snapshot")
     for response in cluster.held:
         cluster.deliver(response)
     trial.pause()

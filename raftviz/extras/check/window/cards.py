@@ -28,9 +28,9 @@ from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.base.widgets.whole_contents import WholeContents
 
 _SEVERITY_TIPS = {
-    Severity.SAFETY: "With this mistake, a cluster can lose data or give wrong results.",
-    Severity.LIVENESS: "With this mistake, a cluster can stop making progress.",
-    Severity.NOTE: "This deviation from the paper is usually harmless.",
+    Severity.SAFETY: "This bug can make a cluster lose data or return wrong results.",
+    Severity.LIVENESS: "This bug can stop a cluster from making progress.",
+    Severity.NOTE: "This differs from the paper, but it's usually harmless.",
 }
 
 _STATE_TONES = {PartState.PASSED: "good", PartState.FAULTY: "broken"}
@@ -49,7 +49,7 @@ def paragraph(text: str = "", tone: str = "") -> QLabel:
 def _last_lines(lines: Sequence[str]) -> list[QWidget]:
     if not lines:
         return []
-    page = PageBrowser("The last lines of the program")
+    page = PageBrowser("Last lines of the program's output")
     page.setFont(mono_font(CODE_POINTS))
     WholeContents(page)
     page.setPlainText("\n".join(plain_lines(lines)))
@@ -93,7 +93,7 @@ class OmissionList(QWidget):
         """Show the omissions of a report."""
         omissions = shown_omissions(report)
         count = sum(len(omission.situations) for omission in omissions)
-        self.button.setText(f"{counted(count, 'situation')} not judged")
+        self.button.setText(f"No verdict for {counted(count, 'situation')}")
         texts = ("\n• ".join((plain(omission.reason), *omission.titles)) for omission in omissions)
         self.names.setText("\n\n".join(texts))
 
@@ -135,13 +135,13 @@ class FindingCard(_Card):
             "watch-finding",
             "Watch",
             lambda: checks.watch(finding),
-            "Play the messages that show this finding.",
+            "Replay the messages that led to this finding.",
         )
         cause = small_button(
             "show-effect",
-            "What can this cause?",
+            "What can go wrong?",
             lambda: checks.show_effect(finding.variant),
-            "Play a run in which raftviz's own servers make the same mistake.",
+            "Watch a run where raftviz's own servers make the same mistake.",
         )
         book = link_button(
             "Show the rule", lambda: show_rule(finding.rule), tip="Open the rule book."
@@ -149,7 +149,9 @@ class FindingCard(_Card):
         book.setObjectName("show-rule")
         topic = practice_topic(finding)
         rounds = link_button(
-            "Practice the rule", lambda: practice(topic), tip="Play short rounds about this rule."
+            "Practice the rule",
+            lambda: practice(topic),
+            tip="Practice this rule in a few short rounds.",
         )
         rounds.setObjectName("practice-rule")
         rule = paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted")

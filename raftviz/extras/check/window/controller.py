@@ -64,7 +64,7 @@ class CheckController(QObject):
             self._context.window,
             target.name,
             target.folder,
-            "this program now and each time one of its files is saved",
+            "this program now, and again whenever you save one of its files",
             lambda: self._begin(target),
         )
 
@@ -151,9 +151,9 @@ class CheckController(QObject):
         """Say what a variant can cause, and play the story of its verdict."""
         verdict, effect = stored_verdict([name]), description_parts(VARIANTS[name])[2]
         if verdict is None or verdict.story is None:
-            remark = "This mistake only slows the cluster down, so there is no run to play."
+            remark = "This bug only slows the cluster down, so there's no run to watch."
         else:
-            remark = "The run shows raftviz's own servers, not your program."
+            remark = "This run shows raftviz's own servers, not your program."
             text = story_beside_raft(verdict.story)
             self._opener.open_text(text, "the story", self._play_story)
         self.effects[name] = f"{effect} {remark}"

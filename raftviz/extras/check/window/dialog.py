@@ -14,8 +14,8 @@ from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 
 _ABOUT = (
-    "raftviz plays the other servers against one server of your program, and names the rules of Raft "
-    "that your server breaks. raftviz does not change your code."
+    "raftviz runs your program as one server, simulates the others, and tells you which Raft rules your "
+    "server breaks. It doesn't change your code."
 )
 
 
@@ -27,13 +27,13 @@ class TargetDialog(ScrollingDialog):
     ) -> None:
         super().__init__("Check my implementation", parent, width=540)
         self._chosen = chosen
-        self.is_lab = QRadioButton("The Go lab of MIT's course 6.5840")
-        self.is_command = QRadioButton("A program that uses Maelstrom's protocol")
+        self.is_lab = QRadioButton("The Go lab from MIT 6.5840")
+        self.is_command = QRadioButton("A program that uses the Maelstrom protocol")
         self.folder = QLineEdit(str(last.folder) if last else "")
         self.command = QLineEdit(last.command if last else "", placeholderText="python3 raft.py")
         self.mapping = QLineEdit(
             str(last.mapping or "") if last else "",
-            placeholderText="Only if raftviz does not understand your messages",
+            placeholderText="Only needed if raftviz can't read your messages",
         )
         self.fault = text_label(tone="broken")
         self._folder_label = field_label("", self.folder)
@@ -72,8 +72,8 @@ class TargetDialog(ScrollingDialog):
     def _show_kind(self) -> None:
         is_command = self.is_command.isChecked()
         self._command_part.setVisible(is_command)
-        self._folder_label.setText("Working folder" if is_command else "Folder of the lab")
-        self.folder.setPlaceholderText("" if is_command else "The repository, or its folder raft1")
+        self._folder_label.setText("Working folder" if is_command else "Lab folder")
+        self.folder.setPlaceholderText("" if is_command else "Your repository or its raft1 folder")
         self.folder.setAccessibleName(self._folder_label.text())
         self.fault.hide()
 
@@ -109,8 +109,10 @@ class TargetDialog(ScrollingDialog):
         folder_name, mapping_name = self.folder.text().strip(), self.mapping.text().strip()
         folder = Path(folder_name).expanduser().resolve()
         if not folder_name or not folder.is_dir():
-            raise ValueError("Choose a folder that exists.")
+            raise ValueError("Choose an existing folder.")
         mapping = folder / Path(mapping_name).expanduser() if mapping_name else None
         if mapping is not None and not mapping.is_file():
-            raise ValueError("The mapping file does not exist. Choose a file, or empty the field.")
+            raise ValueError(
+                "That mapping file doesn't exist. Choose another file or leave the field empty."
+            )
         return CheckTarget(folder, command, mapping)

@@ -31,8 +31,8 @@ from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 
 _MAPPING = (
-    "The mapping file says what the fields of your messages mean. Correct it in your editor. "
-    "When you save it, raftviz checks again."
+    "The mapping file says what the fields in your messages mean. Correct it in your editor, and raftviz will "
+    "check again when you save."
 )
 
 
@@ -55,9 +55,9 @@ class CheckPage(QWidget):
         back.setObjectName("close-check")
         self.run_button = small_button("run-check", "", self._turn, "")
         other = small_button(
-            "choose-program", "Change…", checks.ask_for_target, "Choose another program."
+            "choose-program", "Change…", checks.ask_for_target, "Choose a different program."
         )
-        self.bar = ThinProgressBar("Progress of the check")
+        self.bar = ThinProgressBar("Check progress")
         self.status, self.verdict = paragraph(tone="muted"), paragraph(tone="strong")
         self.mapping_note, self.scope = paragraph(), paragraph(tone="muted")
         self.legend = paragraph(tone="muted")
@@ -128,10 +128,10 @@ class CheckPage(QWidget):
             count = f": {progress.done} of {progress.total}." if progress.total else "…"
             return f"{progress.activity}{count}{previous}"
         if runs.is_cancelled:
-            return f"You cancelled the check.{previous}"
+            return f"You canceled the check.{previous}"
         if runs.is_outdated:
-            return "Files changed during the check, so this result can be outdated."
-        return "raftviz checks again when you save a file."
+            return "Some files changed during the check, so this result may be out of date."
+        return "raftviz checks again whenever you save a file."
 
     def _show_report(self, report: Report | None) -> None:
         self._shown = report

@@ -15,7 +15,7 @@ from raftviz.extras.check.window.target import CheckTarget
 from raftviz.system.platforms.terminal import split_command
 from raftviz.system.process_context import process_context
 
-_LOST = "The process of the check ended unexpectedly."
+_LOST = "The process running the check exited unexpectedly."
 
 _ENDING_S = 10.0
 """The time in seconds that a cancelled check gets to clean up when the window closes."""
