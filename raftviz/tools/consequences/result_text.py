@@ -170,7 +170,7 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
 def of_delay(delay: GoalDelay, start: World, untaught: Ideas = frozenset()) -> tuple[str, str]:
     """Return the lines about a delay. They name no time of the whiteboard, where times only order events."""
     soon_us = delay.reached_us - start.time_us
-    when = "without this delay"
+    when = "soon after you decide" if soon_us else "right away"
     if soon_us and not start.network.is_whiteboard:
         when = f"after another {_duration(soon_us)}"
     yours = (
