@@ -79,5 +79,4 @@ class Effects:
         now = moment.naming.names(sorted(self._leaders)) if self._leaders else "none"
         if moment.time_us <= self._since_us:
             return now
-        share, span = self.leader_share(moment.time_us), moment.time_us - self._since_us
-        return f"{now} now, {share * 100:.0f}% of the last {duration_words(span)}"
+        return f"{now} now, {self.leader_share(moment.time_us):.0%} of the time"

@@ -24,7 +24,7 @@ from raftviz.ui.base.widgets.buttons import OptionButton, option_button
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP
-from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.base.widgets.plain_text import literal, set_plain
 from raftviz.ui.base.widgets.whole_lines import WholeLinesArea
 from raftviz.ui.panels.cluster_settings import model
 from raftviz.ui.panels.cluster_settings.effects import Effects
@@ -127,7 +127,7 @@ class SettingsPopover(QFrame):
         self.send.setAccessibleName("Write")
         self.send.setToolTip("Send a write to the leader and start playing.")
         self.send.clicked.connect(self._send)
-        self.took, self.leader = ElidedLabel(), ElidedLabel()
+        self.took, self.leader = ElidedLabel(), text_label()
         self.took.setToolTip("How long each write took to get a response, newest first.")
         self.leader.setToolTip(
             "How much of the time a leader could reach a majority since your last change."
@@ -284,7 +284,7 @@ class SettingsPopover(QFrame):
             moment = self._controller.session.moment
             self._effects.follow(moment)
             self.took.show_text(self._effects.requests_text(moment))
-            self.leader.show_text(self._effects.leader_text(moment))
+            set_plain(self.leader, self._effects.leader_text(moment))
 
     # Position
 

@@ -39,7 +39,7 @@ SESSION_LINE = 1.45
 MENU_BUTTON, MISHAP_ARROW = 1.6, 1.25
 """The width of the button that opens all moves of a row."""
 
-_TWO_LINKS = 45.5
+_TWO_LINKS = 46.5
 """The width from which the line below the cards has a second link."""
 
 _WHOLE_KEY = 58
@@ -283,7 +283,7 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
         """The places of *Add a server* and, if the key leaves room for it, of *Change membership…*."""
         size, line = self.shape.small, self.footer
         first = line._replace(w=9 * size)
-        second = line._replace(x=first.x + first.w, w=12.5 * size)
+        second = line._replace(x=first.x + first.w, w=13.5 * size)
         fitting = (first,) if line.w < _TWO_LINKS * size else (first, second)
         return fitting[: self.room.most_links]
 

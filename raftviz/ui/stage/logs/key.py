@@ -32,7 +32,7 @@ _UNSAVED = replace(_HIDDEN, is_in_memory=True)
 _HIDDEN_THINGS, _HIDDEN_NETWORK = TextLook("", 12), TextLook("", 12, align=-1)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
-    _KNOWN: ("this server knows it's committed", "known to be committed"),
+    _KNOWN: ("this server knows it's committed", "known to be committed", "committed"),
     _OPEN: ("it doesn't know yet", "not known yet"),
     _HIDDEN: (HIDDEN.format("known commits"),),
     _UNSAVED: ("not on disk yet",),
@@ -154,7 +154,9 @@ def key_line(
         tails = [_worded(groups[at:], -1) for at in range(len(groups) + 1)]
         if sum(_key_widths(tails[0], size)) > room.w:
             kept = next(at for at, it in enumerate(tails) if sum(_key_widths(it, size)) <= below.w)
-            yield from _key_pieces(tails[kept], below, size)
+            longer = _worded(groups[kept:], 1)
+            key = longer if sum(_key_widths(longer, size)) <= below.w else tails[kept]
+            yield from _key_pieces(key, below, size)
             groups = groups[:kept]
     size, lines = _key_lines(groups, room, size, largest)
     for at, key in enumerate(lines):
@@ -174,19 +176,19 @@ def _key_lines(
     def fits(key: _KeyLine, size: int) -> bool:
         return sum(_key_widths(key, size)) <= room.w
 
-    wording = 0 if fits(_worded(groups, 0), size) else -1
+    wording = next((at for at in (0, 1) if fits(_worded(groups, at), size)), -1)
     for larger, count in product(range(largest, size - 1, -1), range(len(groups), 0, -1)):
         lines = [_worded(part, wording) for part in (groups[:count], groups[count:]) if part]
         if len(lines) * larger <= room.h and all(fits(key, larger) for key in lines):
             return larger, lines
-    for count, wording in product(range(len(groups), 0, -1), (0, -1)):
+    for count, wording in product(range(len(groups), 0, -1), (0, 1, -1)):
         if fits(key := _worded(groups[:count], wording), size):
             return size, [key]
     return size, []
 
 
 def _worded(groups: _KeyGroups, wording: int) -> _KeyLine:
-    return {look: texts[wording] for look, texts in chain(*groups)}
+    return {look: texts[min(wording, len(texts) - 1)] for look, texts in chain(*groups)}
 
 
 def _key_widths(key: _KeyLine, size: int) -> list[int]:

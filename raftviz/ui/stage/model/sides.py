@@ -34,7 +34,7 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
 
     def with_verdict(self, size: str) -> str:
         """Return a size with the conclusion. Only a number of servers can be its subject."""
-        return (" " if "server" in size else ", ").join(filter(None, (size, self.verdict)))
+        return (" " if "server" in size else ": ").join(filter(None, (size, self.verdict)))
 
     @property
     def named_words(self) -> tuple[str, ...]:
@@ -148,7 +148,7 @@ def _joint_words(count: QuorumCount, *, hides_conclusions: bool) -> tuple[str, s
     for age, group in zip(("old", "new"), count.groups, strict=True):
         words = f"{len(group.agreed)} of {len(group.voters)} {age}"
         if group.missing != 0 and not hides_conclusions:
-            return f"{words} voters", words
+            return f"{words} voters", counted(len(group.agreed), f"{age} voter")
         full.append(words)
     old, new = (len(group.agreed) for group in count.groups)
     return ", ".join(full), f"{old} old, {new} new"

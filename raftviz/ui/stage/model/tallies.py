@@ -77,7 +77,7 @@ class Tally(NamedTuple):
     @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
-        return f"{self.title} acknowledged by" if self.entry_index else self.title
+        return f"copies of {self.title}" if self.entry_index else self.title
 
     @property
     def verdict(self) -> str:
@@ -87,7 +87,7 @@ class Tally(NamedTuple):
         lacking = [row.label for row in self.rows if row.empty]
         if len(lacking) == 1:
             return f"no {lacking[0]} majority"
-        return "no majority in either" if lacking else "both majorities"
+        return "no majority" if lacking else "both majorities"
 
     @property
     def words(self) -> str:

@@ -93,7 +93,7 @@ def tally_forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
     label = max(text_width(text, font) for text in (rows[-1].label, "votes")) + 0.6 * font
     form = TallyForm(font, len(rows), slots, round(label), has_names=True)
     if len(rows) > 1:
-        widest = tally.heading, "no majority in either" if tally.verdict else ""
+        widest = tally.heading, "no new majority" if tally.verdict else ""
         form = form._replace(
             label_width=round(text_width(rows[-1].label, font) + 0.6 * font),
             heading_width=round(max(text_width(text, font) for text in widest) + font),

@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, line_height
 
-_CAPTIONS = (17.2, 1), (9.4, 2), (14.4, 1), (6.8, 2), (10.4, 1), (7.6, 1)
+_CAPTIONS = (17.2, 1), (10.4, 2), (14.4, 1), (7.6, 2), (10.4, 1), (7.6, 1)
 """The forms of a side's words, the best one first: the width in text sizes, and the number of lines."""
 
 _CROSSING_COST = 5
