@@ -208,6 +208,8 @@ REWORDED = (
     ("#{index}: {count} copy", "#{index} acknowledged by"),
     ("{server} would need", "a majority for {server}"),
     ("What can this cause?", "What can go wrong?"),
+    ("counts votes only when", "only counts votes when"),
+    ("asking whether it is still the leader", "checking that it's still the leader"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

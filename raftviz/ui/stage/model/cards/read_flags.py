@@ -163,8 +163,8 @@ def _application(state: StageState, server: Server, flag: ReadFlag) -> tuple[Rea
         is_no_op = any(it.content is None and it.term == term for it in log.slice(index, index))
         entry = f"no-op #{index}" if is_no_op else f"#{index}"
         if index > server.commit_index:
-            texts = f"commit {entry}, then apply it", f"commit {entry}", f"commit #{index}"
-            return (ReadCondition("waiting", texts),)
+            steps = f"commit {entry}, then apply it", f"commit {entry}", f"commit #{index}"
+            return (ReadCondition("waiting", steps),)
         if known_cluster(state.moment, server.id).rules.read_index is not RULES.read_index:
             return (
                 ReadCondition("skipped", (f"{_SKIPPED}waiting for the no-op", "no-op skipped")),
