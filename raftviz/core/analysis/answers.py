@@ -35,11 +35,11 @@ from raftviz.raft.server import Persistent, Server
 from raftviz.system.generators import result_of
 
 ASSUMPTIONS = (
-    "The answers assume the rules of Figure 2, fixed members, and disks that keep their data. In the future, "
-    "any server can crash or restart, and any message can be lost."
+    "These answers assume the rules in Figure 2, fixed membership, and disks that never lose data. From here "
+    "on, any server can crash or restart, and any message can be lost."
 )
 WHOLE_CLUSTER = (
-    "This assumes a cluster of just these {count} servers. If it has more, add their logs."
+    "This assumes these {count} servers are the whole cluster. If there are more, add their logs."
 )
 
 _HARMLESS_RULES = frozenset({
@@ -49,7 +49,7 @@ _HARMLESS_RULES = frozenset({
 })  # fmt: skip
 """The rules that affect no vote, log or disk, so that the answers hold with a bug in them."""
 
-_PRODUCED = Possibility(is_possible=True, reason="This run has led to them.")
+_PRODUCED = Possibility(is_possible=True, reason="This run produced them.")
 
 FateWord = Literal["safe", "open", "doomed", "unknown"]
 
@@ -101,16 +101,16 @@ class RestartChances:
             (self.alone, "{server} can win once it {verb}."),
             (
                 self.with_others,
-                "{server} can win once it {verb}, but only if more servers run again.",
+                "{server} can win once it {verb}, but only if other servers come back too.",
             ),
-            (self.never, "{server} cannot win the next <election>, even if it {verb}."),
+            (self.never, "{server} can't win the next <election>, even if it {verb}."),
         ):
             groups: dict[object, list[int]] = {}
             for server in servers:
                 groups.setdefault(self.verb(server) if are_joined else server, []).append(server)
             for first, *others in groups.values():
                 yield say(
-                    f"{template} The same holds for {{others}}." if others else template,
+                    f"{template} The same is true for {{others}}." if others else template,
                     server=STANDARD_NAMING.mention(first),
                     verb=self.verb(first),
                     others=STANDARD_NAMING.mentions(others),
@@ -176,12 +176,12 @@ class PositionAnswers:
     def assumptions(self) -> str:
         """What the answers take for granted."""
         if self.knows_only_elections:
-            return "The answers follow the rules that the servers have now, and the members in each candidate's log."
+            return "These answers use the servers' current rules and the membership in each candidate's log."
         if not self.position.assumed:
             return ASSUMPTIONS
         return (
-            f"The entries before index {self.position.assumed + 1} are assumed to be equal on all servers, "
-            f"and to be from term 1. {ASSUMPTIONS}"
+            f"Entries before index {self.position.assumed + 1} are assumed to be from term 1 and identical on "
+            f"every server. {ASSUMPTIONS}"
         )
 
     def as_json(self) -> dict[str, Any]:
@@ -271,11 +271,13 @@ def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers
     _check_servers(moment)
     position, around = position_at(moment, needs_fixed_members=False)
     if has_changed_rules:
-        limitation = "With a changed rule, raftviz knows only who can win."
+        limitation = "When a rule has been changed, raftviz can only tell who can win."
         origin = Possibility(None, limitation)
     else:
-        limitation = "If the members can change, raftviz does not know what can be lost."
-        origin = Possibility(None, "If the members can change, raftviz cannot check given logs.")
+        limitation = "When membership can change, raftviz can't tell what can be lost."
+        origin = Possibility(
+            None, "When membership can change, raftviz can't check logs it was given."
+        )
         if (yield from _has_possible_start(moment)):
             origin = _PRODUCED
     return PositionAnswers(position, origin, *elections_at(moment), (), around.skipped, limitation)
@@ -388,14 +390,14 @@ def _has_changed_rules(moment: Moment) -> bool:
 def _check_servers(moment: Moment) -> None:
     history = moment.history
     if history.needs_own_rules or moment.network.is_overruled:
-        raise NoPositionError("a server has followed you instead of the rules of Raft")
+        raise NoPositionError("a server followed your decision instead of Raft's rules")
     hosts = moment.state.hosts.values()
     if servers_with_lost_data(hosts) or any(host.disk.bad_bits for host in hosts):
         raise NoPositionError("a disk has lost data")
     if not all(
         moment.network.current_options(history.settings.options, host.id).campaign for host in hosts
     ):
-        raise NoPositionError("a server never starts an election")
+        raise NoPositionError("one of the servers never starts elections")
 
 
 def origin_at(moment: Moment) -> Generator[None, None, Possibility]:
@@ -408,7 +410,9 @@ def origin_at(moment: Moment) -> Generator[None, None, Possibility]:
         moment.history,
         not any(host.server.snapshot for host in moment.state.hosts.values()),
     )
-    found = Possibility(None, "A snapshot or the length of the logs hides their beginning.")
+    found = Possibility(
+        None, "The start of these logs is hidden, either by a snapshot or because they're too long."
+    )
     if is_whole and not around.skipped:
         found = yield from can_occur(position)
     is_refuted = found.is_possible is False and history.settings.start
@@ -420,7 +424,9 @@ def origin_at(moment: Moment) -> Generator[None, None, Possibility]:
     if not alone.is_possible:
         return alone
     if position.leaders or len({*position.terms.values()}) > 1:
-        ending = say("With other <leaders> and current <terms>, the logs alone can occur.")
+        ending = say(
+            "The logs themselves are possible, but with different <leaders> and current <terms>."
+        )
         return attrs.evolve(found, reason=paragraph(found.reason, ending))
     return alone
 
@@ -516,7 +522,7 @@ def _fates(
 ) -> Generator[None, None, tuple[EntryFate, ...]]:
     entries = sorted(filter(is_asked, entries_in(position.logs.values())), key=len)
     if _is_broken(position):
-        unknown = Possibility(None, "Raft guarantees nothing for such logs and leaders.")
+        unknown = Possibility(None, "Raft makes no guarantees for logs and leaders like these.")
         return tuple(
             EntryFate(entry, len(entry) + around.skipped, unknown, unknown) for entry in entries
         )

@@ -89,9 +89,9 @@ def position_at(
     state, hosts = moment.state, moment.state.hosts
     logs = [host.server.log for host in hosts.values()]
     if any(host.unknown for host in hosts.values()):
-        raise NoPositionError("the recording does not contain the whole state of each server")
+        raise NoPositionError("the recording doesn't include every server's full state")
     if needs_fixed_members and members_can_change(moment):
-        raise NoPositionError("the members of this cluster can change")
+        raise NoPositionError("this cluster's membership can change")
     is_long = any(log.snapshot_index or log.last_index > MOST_ENTRIES for log in logs)
     first = max(1, moment.committed.last_index) if is_long else 0
     if len(hosts) > MOST_SERVERS or any(log.last_index - first > MOST_ENTRIES for log in logs):

@@ -42,7 +42,7 @@ class _MovePlayer:
 
     def result(self, *, has_worked: bool) -> list[acts.Action]:
         if not has_worked:
-            raise DemonstrationError("the moves that raftviz has found do not work in this cluster")
+            raise DemonstrationError("the moves raftviz found don't work in this cluster")
         return self.moves
 
     def server(self, number: int) -> Server:

@@ -32,12 +32,12 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import enumerated, say
 
 IN_FLIGHT = Possibility(
-    None, "This can depend on messages, votes or disk writes that are still on their way."
+    None, "That may depend on messages, votes, or disk writes that are still pending."
 )
 
 _NEVER_WINS = (
-    "In each order of elections and copies, too many servers refuse a <candidate> {} this entry. "
-    "They have a higher last <term>, or the same last term and a longer log."
+    "No matter what happens next, too many servers refuse to vote for a <candidate> {} this entry. They have "
+    "a higher last <term>, or the same last term and a longer log."
 )
 
 _Wanted = Callable[[Terms], bool]
@@ -137,7 +137,7 @@ class FateFinder:
         """Find out whether an entry can vanish from all logs."""
         for guard in self._guarded:
             if has(guard, entry):
-                ending = " A log with that entry also has all entries before it."
+                ending = " Any log with that entry also has every entry before it."
                 return self._refusal(guard, "" if guard == entry else ending)
         reason = _NEVER_WINS.format("without")
         return (yield from self._can_win(lambda log: not has(log, entry), reason))
@@ -177,11 +177,12 @@ class FateFinder:
     def _refusal(self, guard: Terms, ending: str) -> Possibility:
         keepers = self._keepers(guard)
         template = (
-            "Each <candidate> needs a vote from {keepers}, which have {guard}. They refuse each log without "
-            "that entry, because each such log has a lower last <term>, or the same last term and fewer entries."
+            "Every <candidate> needs a vote from {keepers}, and each of them has {guard}. They won't vote for "
+            "a candidate without that entry. Its log would have a lower last <term>, or the same last term "
+            "and fewer entries."
         )
         if len(keepers) == len(self._possible):
-            template = "All servers have {guard}, so each future <leader> has it."
+            template = "Every server has {guard}, so every future <leader> will too."
         reason = say(
             template + ending,
             keepers=enumerated(map(STANDARD_NAMING.mention, keepers), "or"),

@@ -23,7 +23,7 @@ _CLAIMS = {
     "the commit indexes": pattern(r"commit|\bci\b"),
     "the applied entries": pattern(r"applied|executed"),
     "the votes": pattern(r"\bvote"),
-    "the stars": pattern(r"^\*$"),
+    "the asterisks": pattern(r"^\*$"),
     "the ignored variables": pattern(rf"\b{UNUSED_FIELD}\b"),
     "the ignored remarks": pattern(r"\b(?:lead(?!er\ election)|led\b|candidate|terms?\ ?[0-9])"),
 }
@@ -53,7 +53,7 @@ def limited_origin(
 ) -> Generator[None, None, Possibility]:
     """Return the answer for a whole text. ``origin`` is the answer for the position that was read from it."""
     if origin.is_possible and (unchecked := _unchecked(position)):
-        caveat = f"This holds apart from {unchecked}, which raftviz does not check."
+        caveat = f"raftviz didn't check {unchecked}."
         return attrs.evolve(origin, reason=paragraph(origin.reason, caveat), apart_from=unchecked)
     unsure = position.partly_read
     if origin.is_possible is not False or not unsure:
@@ -63,8 +63,7 @@ def limited_origin(
     if (yield from can_occur(sure, max_term)).is_possible is False:
         return origin
     condition = say(
-        "The ignored text can change the role or the <term> of {servers}. "
-        "If it changes neither, the logs cannot occur.",
+        "The ignored text might change the role or <term> of {servers}. If it doesn't, these logs are impossible.",
         servers=STANDARD_NAMING.mentions(sorted(unsure)),
     )
     return Possibility(None, paragraph(condition, origin.reason))

@@ -21,7 +21,7 @@ _name = STANDARD_NAMING.mention
 
 def entry_name(entry: Terms, skipped: int = 0) -> Text:
     """Return “entry 2 of term 3”. The logs lack their first ``skipped`` entries."""
-    return say("{index:entry}[ of <term> {term}]", index=len(entry) + skipped, term=entry[-1])
+    return say("{index:entry}[ from <term> {term}]", index=len(entry) + skipped, term=entry[-1])
 
 
 def _no(template: str, *tiles: Tile, lacks_votes: bool = False, **values: object) -> Possibility:
@@ -39,8 +39,8 @@ def broken_shapes(position: Position) -> Iterator[Possibility]:
         for index in range(1, len(log)):
             if log[index] < log[index - 1]:
                 yield _no(
-                    "In the log of {server}, <term> {low} follows term {high}, but no <leader> has entries of "
-                    "a later term than its own.",
+                    "In {server}'s log, <term> {low} comes after term {high}, but a <leader> never has "
+                    "entries from a later term than its own.",
                     (server, index), (server, index + 1),
                     server=_name(server), low=log[index], high=log[index - 1],
                 )  # fmt: skip
@@ -48,8 +48,8 @@ def broken_shapes(position: Position) -> Iterator[Possibility]:
         for term in sorted({*log} & {*other}):
             if log[: log.index(term)] != other[: other.index(term)]:
                 yield _no(
-                    "{first} and {second} differ before their first entries of <term> {term}, but both must "
-                    "match the log of this term's only <leader>.",
+                    "{first}'s and {second}'s logs differ before their first entries from <term> {term}. But "
+                    "that term had only one <leader>, and both must match its log up to there.",
                     (first, log.index(term) + 1), (second, other.index(term) + 1),
                     first=_name(first), second=_name(second), term=term,
                 )  # fmt: skip
@@ -68,14 +68,14 @@ def _wrong_terms(position: Position, limits: Mapping[int, int]) -> Iterator[Poss
     for server, limit in limits.items():
         if (last := freshness(logs[server])[0]) > limit:
             yield _no(
-                "{server} has an entry of <term> {last}, but it has reached only term {limit}.",
+                "{server} has an entry from <term> {last}, but it has only reached term {limit}.",
                 (server, len(logs[server])),
                 server=_name(server), last=last, limit=limit,
             )  # fmt: skip
     led = max([position.last_term, *map(position.term_of, position.leaders)])
     if not is_majority((server for server in logs if limits.get(server, led) >= led), logs):
         yield _no(
-            "<Term> {led} has a <leader>, but no <majority> has reached this term.",
+            "<Term> {led} has a <leader>, but fewer than a <majority> of the servers have reached that term.",
             lacks_votes=True,
             led=led,
         )
@@ -87,12 +87,13 @@ def wrong_leaders(position: Position) -> Iterator[Possibility]:
         term = position.term_of(leader)
         if any(position.term_of(rival) == term for rival in position.leaders - {leader}):
             yield _no(
-                "<Term> {term} has two <leaders>, but each server votes only once in it.", term=term
+                "<Term> {term} has two <leaders>, but each server only votes once per term.",
+                term=term,
             )
         for entry in entries_in(position.logs.values()):
             if entry[-1] == term and not has(position.logs[leader], entry):
                 yield _no(
-                    "{leader} lacks {entry}, but a <leader> keeps all entries that it has written.",
+                    "{leader} is missing {entry}, but a <leader> never deletes its own entries.",
                     *position.tiles_of(entry),
                     leader=_name(leader), entry=entry_name(entry),
                 )  # fmt: skip
@@ -113,8 +114,8 @@ def _missing_votes(position: Position) -> Iterator[Possibility]:
         ]
         if 2 * len(better) >= len(position.logs):
             yield _no(
-                "The <leader> of <term> {term} cannot have won: its log {ended}, so the {keepers} with "
-                "{better} had to refuse.",
+                "The <leader> of <term> {term} couldn't have won. Its log {ended}, so the {keepers} with "
+                "{better} would have voted no.",
                 *position.tiles_of(first, *better),
                 lacks_votes=True,
                 term=term,

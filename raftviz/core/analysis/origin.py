@@ -101,12 +101,12 @@ def _example(reigns: tuple[Reign, ...], position: Position) -> Possibility:
     reason = (
         say("For example, {leaders}.", leaders=leaders)
         if reigns
-        else "Each cluster begins like this."
+        else "Every cluster starts out like this."
     )
     highest = max(map(position.term_of, position.logs))
     if reigns and reigns[-1].term > highest:
         reason = paragraph(
-            reason, say("The servers are then beyond <term> {highest}.", highest=highest)
+            reason, say("By then, the servers are past <term> {highest}.", highest=highest)
         )
     return Possibility(is_possible=True, reason=reason, reigns=reigns)
 
@@ -114,8 +114,8 @@ def _example(reigns: tuple[Reign, ...], position: Position) -> Possibility:
 def _no_history(position: Position, term: int) -> Possibility:
     """Name the term at which the last of all histories has failed."""
     reason = say(
-        "The <leader> of <term> {term} cannot have won: in each history that explains the rest, too many "
-        "servers had logs that were more up-to-date than its own.",
+        "The <leader> of <term> {term} couldn't have won. In every history that explains the other entries, "
+        "too many servers had a more up-to-date log.",
         term=term,
     )
     firsts = [entry for entry in entries_in(position.logs.values()) if entry[-1] == term][:1]

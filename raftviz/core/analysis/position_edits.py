@@ -12,10 +12,10 @@ from raftviz.raft.addresses import standard_name
 class PositionPart(Enum):
     """What an edit changes, with its description."""
 
-    ENTRY = "Type the term of entry {index} of {server}, or nothing to remove the entry"
-    TERM = "Type the current term of {server}, or nothing to leave it open"
-    LEADER = "Make {server} a leader, or a follower again"
-    DOWN = "Let {server} be down, or run again"
+    ENTRY = "Type the term of {server}'s entry {index}, or leave it blank to remove the entry"
+    TERM = "Type {server}'s current term, or leave it blank to allow any term"
+    LEADER = "Switch {server} between leader and follower"
+    DOWN = "Switch {server} between down and running"
     REMOVED = "Remove {server}"
     ADDED = "Add a server"
 

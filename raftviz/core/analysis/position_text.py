@@ -40,31 +40,28 @@ from raftviz.system.word_lists import listed
 HIGHEST_START = 200
 
 COUNTING_ROW = (
-    "The first row is read as the log of S1. If it has the indexes, write “index:” before it."
+    "The first row is read as S1's log. If it lists the indexes, put “index:” in front of it."
 )
 BLANK_LINE = "Lines without entries are skipped. Write “-” for an empty log."
-EMPTY_COLUMN = "The empty cells before the logs are skipped. They are not read as missing entries."
-COUNTING_COLUMN = (
-    "The first number of each row is read as a term. If it names the server, write “S1:” instead."
-)
-NUMBERED_FOLLOWERS = "The number after “Follower” is read as part of the name. If it is a term, write “Follower:” before it."
-LEADING_TERM = "The first number of each log is read as an entry. If it is the current term, write “S1: 1 1 2 (term 3)”."
+EMPTY_COLUMN = "Empty cells before the logs are skipped, so they don't count as missing entries."
+COUNTING_COLUMN = "The first number in each row is read as a term. If it's the server's number, write “S1:” instead."
+NUMBERED_FOLLOWERS = "The number after “Follower” is read as part of the name. If it's a term, put “Follower:” in front of it."
+LEADING_TERM = "The first number in each log is read as an entry. If it's the current term, write “S1: 1 1 2 (term 3)”."
 UNUSUAL_FORM = (
-    "This text has an unusual form, so check the logs. A number after “term” is read as the current term, "
-    "and each other number in a log as an entry. The usual form is “S1: 1 1 2 (term 3)”."
+    "This format is unusual, so check that the logs look right. A number after “term” is read as the current "
+    "term, and every other number as an entry. The usual format is “S1: 1 1 2 (term 3)”."
 )
 ONE_LINE = (
-    "This line can be divided into logs in several ways. To be sure, write one log in each line."
+    "There's more than one way to split this line into logs. To be safe, write one log per line."
 )
-UNNAMED_SERVER = (
-    "A row such as “leader: -” is read as a server with an empty log. "
-    "If there is no such server, delete the row."
+UNNAMED_SERVER = "A row like “leader: -” is read as a server with an empty log. If there's no such server, delete the row."
+DASHED_PAIR = "Two numbers joined by a dash are read as the terms of two entries, not as a range."
+UNREAD_CRASH = (
+    "The ignored text might mean that a server is down. If so, write “down” after its log."
 )
-DASHED_PAIR = "Two numbers with a dash are read as the terms of two entries, and not as a range."
-UNREAD_CRASH = "The ignored text can mean that a server is down. If so, write “down” after its log."
 
-_INDEXES_OR_LOG = "this row can be indexes or a log. Write “index:” or “S1:” before it"
-_EMPTY_ROW = "this line can be an empty log. Begin each log with a name, such as “S1:”"
+_INDEXES_OR_LOG = "this row could be the indexes or a log. Put “index:” or “S1:” in front of it"
+_EMPTY_ROW = "this line could be an empty log. Start each log with a name, such as “S1:”"
 
 _LONGEST_TEXT = 20_000
 _LONGEST_LINE = 3_000
@@ -74,7 +71,7 @@ _MOST_LINES = 8 * MOST_SERVERS
 def read_position(text: str) -> Position:
     """Return the position in a text. Raises TypedLogError with the place of a mistake."""
     if _is_too_long(text):
-        raise TypedLogError(f"this text is too long for a position. {EXAMPLE}")
+        raise TypedLogError(f"this text is too long to be a set of logs. {EXAMPLE}")
     try:
         return _read_any_form(text)
     except TypedLogError as error:
@@ -108,7 +105,7 @@ def _read_known_form(text: str) -> Position:
     lines = split_lines(text)
     rows, notes = _joined(_read_rows(lines.pieces))
     if not rows:
-        raise TypedLogError(f"this text has no logs. {EXAMPLE}")
+        raise TypedLogError(f"there are no logs in this text. {EXAMPLE}")
     _check_size(rows)
     doubts = (
         *_doubts_about_separators(rows),
@@ -214,7 +211,9 @@ def _joined(rows: list[TypedRow]) -> tuple[list[TypedRow], dict[str, str]]:
             servers.append(row)
             heading = row if is_named and not row.has_log else None
         elif row.notes and sum(other.piece.line == row.piece.line for other in rows) > 1:
-            raise row.piece.error("this term lacks its log. Write “- term 3” for an empty log")
+            raise row.piece.error(
+                "this term has no log to go with it. For an empty log, write “- term 3”"
+            )
         else:
             everyone.add(row)
     return _without_role_labels(servers), everyone.notes
@@ -323,10 +322,10 @@ def _doubts_about_one_line(
 
 def _check_size(rows: list[TypedRow]) -> None:
     if len(rows) > MOST_SERVERS:
-        raise rows[MOST_SERVERS].piece.error(f"a position has at most {MOST_SERVERS} servers")
+        raise rows[MOST_SERVERS].piece.error(f"you can enter at most {MOST_SERVERS} servers")
     for row in rows:
         if len(row.entries) > MOST_ENTRIES:
-            raise row.error_at_entry(f"a log in a position has at most {MOST_ENTRIES} entries")
+            raise row.error_at_entry(f"each log can have at most {MOST_ENTRIES} entries")
 
 
 def _numbered(rows: list[TypedRow]) -> dict[int, TypedRow]:
@@ -344,14 +343,16 @@ def _numbered(rows: list[TypedRow]) -> dict[int, TypedRow]:
             or (rows[0].name and leader is not rows[0] and not leader.name)
         )
     ):
-        raise leader.error_at_entry("this can be a server or a term. Write “S1: 1 1 2 (leader)”")
+        raise leader.error_at_entry(
+            "this could be a server or a term. Write it like “S1: 1 1 2 (leader)”"
+        )
     if all(_fits_place(row, server) for server, row in enumerate(rows, 1)):
         return dict(enumerate(rows, 1))
     for row in named:
         if row.key[0] != named[0].key[0]:
-            raise row.piece.error(f"all logs need names of the same kind, or none. {EXAMPLE}")
+            raise row.piece.error(f"name all the logs the same way, or don't name any. {EXAMPLE}")
     if leader and leader is not rows[0] and not leader.has_log and named[0].name:
-        raise leader.piece.error(f"it is unclear which server is the leader. {EXAMPLE}")
+        raise leader.piece.error(f"it's not clear which server is the leader. {EXAMPLE}")
     if not named or named[0].key[0] not in ("server", "row"):
         return dict(enumerate(rows, 1))
     by_number = {int(row.key[1]): row for row in named}
@@ -361,7 +362,7 @@ def _numbered(rows: list[TypedRow]) -> dict[int, TypedRow]:
         by_number[free.pop(0)] = leader
     if free:
         raise by_number[max(by_number)].piece.error(
-            f"the log of S{free[0]} is missing. Write “S{free[0]}: -” if it is empty"
+            f"S{free[0]}'s log is missing. If it's empty, write “S{free[0]}: -”"
         )
     return {server: by_number[number] for server, number in enumerate(wanted, 1)}
 
@@ -381,10 +382,10 @@ def _first_index(rows: list[TypedRow], indexes: TextPiece | None, typed_lines: l
         return 1
     numbers = numbers_in(indexes.text)
     if not counts_up(numbers):
-        raise indexes.error("the indexes must count up, such as “index: 1 2 3”")
+        raise indexes.error("the indexes must count up, as in “index: 1 2 3”")
     if not 1 <= numbers[0] <= HIGHEST_START:
         raise indexes.error(
-            f"the first index must be from 1 to {HIGHEST_START}. In the Raft paper, logs begin at index 1"
+            f"the first index must be between 1 and {HIGHEST_START}. In the Raft paper, logs start at index 1"
         )
     columns = [indexes.column + number.start() for number in re.finditer(r"[0-9]+", indexes.text)]
     starts = [row.piece.column + row.entries[0].start() for row in rows if row.entries]
@@ -433,7 +434,7 @@ def _term_reader(rows: list[TypedRow], assumed: int) -> Callable[[re.Match[str]]
     if not is_clear:
         row = next(row for row in rows if row.entries)
         raise row.error_at_entry(
-            f"raftviz cannot tell which number is the term and which is the index. {EXAMPLE}"
+            f"raftviz can't tell which number is the term and which is the index. {EXAMPLE}"
         )
     return lambda entry: int(entry[term])
 
@@ -443,8 +444,8 @@ def _check_indexes(rows: list[TypedRow], assumed: int) -> None:
         for at, entry in enumerate(row.entries):
             if int(entry["index"]) != assumed + at + 1:
                 raise row.error_at_entry(
-                    f"expected the entry at index {assumed + at + 1}. If all logs begin later, "
-                    "write their indexes in a first row, such as “index: 21 22 23”",
+                    f"expected the entry at index {assumed + at + 1}. If all the logs start later, add a row "
+                    "of indexes at the top, such as “index: 21 22 23”",
                     at,
                 )
 
@@ -468,14 +469,15 @@ def _check_terms(row: TypedRow, log: Terms, logs: dict[int, Terms]) -> None:
         is_clear = any(len(other) > 1 and max(other) > 9 for other in logs.values())
         if digits.isdigit() and "0" not in digits and not is_clear:
             raise row.error_at_entry(
-                f"“{digits}” can be one term or several. Write “{' '.join(digits)}”, or “t{digits}” for one entry"
+                f"“{digits}” could be one term or several. Write “{' '.join(digits)}” for several entries, or "
+                f"“t{digits}” for one"
             )
     if "leader" in row.notes and not int(row.notes.get("term", 1)):
-        raise row.piece.error("the term of a leader is at least 1")
+        raise row.piece.error("a leader's term must be at least 1")
     for at, term in enumerate(log):
         if not 1 <= term <= HIGHEST_TERM:
             raise row.error_at_entry(
-                f"the term of an entry is a number from 1 to {HIGHEST_TERM}", at
+                f"an entry's term must be a number from 1 to {HIGHEST_TERM}", at
             )
 
 
@@ -487,8 +489,8 @@ def _check_commands(servers: dict[int, TypedRow], logs: dict[int, Terms], assume
             command = re.sub(r"\s", "", entry.groupdict().get("command") or "")
             if commands.setdefault((at, term), command) != command:
                 raise row.error_at_entry(
-                    f"entry {assumed + at + 1} of term {term} has another command in an earlier log. Such logs "
-                    "cannot occur, because the only leader of a term writes each index once",
+                    f"entry {assumed + at + 1} from term {term} has a different command in an earlier log. "
+                    "That's impossible: each term has at most one leader, and it writes each index only once",
                     at,
                 )
 

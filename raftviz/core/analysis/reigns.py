@@ -74,5 +74,5 @@ class Possibility:
 
 
 NOT_DECIDED = Possibility(
-    None, "The search has found neither an example nor a proof within its limit."
+    None, "The search reached its limit without finding an example or a proof."
 )

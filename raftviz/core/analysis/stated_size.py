@@ -14,13 +14,10 @@ from raftviz.raft.addresses import standard_name
 from raftviz.system.text_rules import without_control_characters
 
 MISSING_LOGS = (
-    "“{text}” suggests more servers than you gave logs for, and the answers depend on all servers. "
-    "Add the other logs, with “-” for an empty one. If no log is missing, delete this text."
+    "“{text}” suggests there are more servers than logs, and the answers depend on every server. Add the "
+    "other logs, using “-” for an empty one. If none are missing, delete that text."
 )
-EXTRA_LOGS = (
-    "“{text}” suggests fewer servers than you gave logs for. "
-    "Write one log for each server, or delete this text."
-)
+EXTRA_LOGS = "“{text}” suggests there are fewer servers than logs. Write one log per server, or delete that text."
 
 _NUMBER_WORDS = {
     word: number

@@ -147,7 +147,7 @@ def _paired_lines(lines: list[TextPiece], unread: list[TextPiece]) -> list[TextP
         if at in indexes:
             index, term = indexes[at], terms[at + side]
             if index.owner and term.owner and not index.owner.startswith(term.owner):
-                raise line.ambiguity(f"it is unclear to which server this belongs. {EXAMPLE}")
+                raise line.ambiguity(f"it's not clear which server this belongs to. {EXAMPLE}")
             parts.append(_LogBlock(index.owner or term.owner, index.values, term.values))
         elif at - side not in indexes:
             parts.append(line)
@@ -218,7 +218,7 @@ def _entries_below(
         and any("term" in cells and NAME.match(f"{cells.get('name')}:") for cells in rest)
     ):
         raise lines[len(entries)].ambiguity(
-            "each row of this table needs a server, and whole numbers for the index and the term"
+            "each row in this table needs a server, plus whole numbers for the index and term"
         )
     return entries
 
@@ -244,7 +244,7 @@ def _log_of(block: _LogBlock) -> str:
     found = len(numbers_in(numbers))
     if found > count or (found < count and not has_empty_cells):
         raise terms.ambiguity(
-            f"each index in line {block.indexes.line} needs one term. Write “-” for no entry"
+            f"each index on line {block.indexes.line} needs one term. Write “-” where there's no entry"
         )
     return terms.text.lstrip(' :="')
 
@@ -255,11 +255,11 @@ def _shared_indexes(blocks: list[_LogBlock]) -> TextPiece | None:
     for block in blocks:
         numbers = numbers_in(block.indexes.text)
         if numbers and not counts_up(numbers):
-            raise block.indexes.ambiguity("the indexes must count up, such as “index: 1 2 3”")
+            raise block.indexes.ambiguity("the indexes must count up, as in “index: 1 2 3”")
         if numbers and longest and numbers[0] != longest[0]:
             raise block.indexes.ambiguity(
-                f"this log begins at index {numbers[0]}, and an earlier one at index {longest[0]}. "
-                "Begin all logs at the same index"
+                f"this log starts at index {numbers[0]}, but an earlier one starts at {longest[0]}. Start them "
+                "all at the same index"
             )
         longest = max(longest, numbers, key=len)
     if not longest or longest[0] == 1:

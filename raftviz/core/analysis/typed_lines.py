@@ -316,7 +316,7 @@ def _read_header(found: TypedLines, lines: list[TextPiece]) -> None:
     elif is_name_and_log:
         bare = [row for row in rest if re.match(r"[| ]*[0-9]+(?![0-9:.)])", row.text)]
         if bare and len(labels) == 1:
-            raise bare[0].error(f"each server needs a name or a number of its own. {EXAMPLE}")
+            raise bare[0].error(f"each server needs its own name or number. {EXAMPLE}")
         found.pieces = rest
     elif (
         len(cells) > 2
@@ -448,12 +448,12 @@ def _split_line(line: TextPiece) -> Iterator[TextPiece]:
     cuts = sorted(signs + names, key=re.Match.start) if signs or names else groups
     if len({sign[0] for sign in signs if re.match(r"\W*[0-9]", text[sign.end() :])}) > 1:
         raise line.error(
-            f"the logs need the same separator between them. {EXAMPLE}", signs[-1].start()
+            f"use the same separator between all the logs. {EXAMPLE}", signs[-1].start()
         )
     if cuts is groups and re.fullmatch(r"\W*(?:\([0-9]+, ?[0-9]+\)\W*){2,}", text):
-        raise line.error(f"each pair can be a log or an entry. {EXAMPLE}")
+        raise line.error(f"each pair could be a log or an entry. {EXAMPLE}")
     if not cuts and len({*re.findall(r"""[0-9]["']?(\s+)(?=["']?[0-9])""", text)}) > 1:
-        raise line.error(f"this line can be one log or several. {EXAMPLE}")
+        raise line.error(f"this line could be one log or several. {EXAMPLE}")
     start = 0
     for end, after in [*(cut.span() for cut in cuts), (len(text), 0)]:
         piece = TextPiece(text[start:end], line.line, line.column + start)

@@ -75,6 +75,6 @@ def servers_named(names: str, position: Position) -> Iterator[int]:
         is_unclear = name.isdigit() and short_name(name) not in map(short_name, typed.values())
         if is_unclear or short_name(name) not in servers:
             raise ScriptError(
-                f"no server is called “{name}”. The logs belong to {listed(typed.values())}"
+                f"there's no server named “{name}”. The logs belong to {listed(typed.values())}"
             )
         yield servers[short_name(name)]

@@ -19,9 +19,9 @@ from raftviz.core.analysis.typed_text import (
     pattern,
 )
 
-MIXED_SEPARATORS = f"the entries of a log need the same separator between them. {EXAMPLE}"
+MIXED_SEPARATORS = f"use the same separator between all the entries in a log. {EXAMPLE}"
 _FIRST_NUMBER_APART = (
-    "the first number can be the current term or an entry. Write “S1: 1 1 2 (term 3)”"
+    "the first number could be the current term or an entry. Write it like “S1: 1 1 2 (term 3)”"
 )
 
 _NOTE = pattern(
@@ -126,7 +126,7 @@ class TypedRow:
         repeated = (other.notes.keys() & self.notes.keys()) - {"down", "leader"}
         has_conflict = any(self.notes[kind] != other.notes[kind] for kind in repeated)
         if has_conflict or "follower" in repeated or (self.has_log and other.has_log):
-            raise other.piece.error(f"it is unclear to which server this belongs. {EXAMPLE}")
+            raise other.piece.error(f"it's not clear which server this belongs to. {EXAMPLE}")
         self.notes |= other.notes
         self.lines |= other.lines
         if other.has_log:
@@ -162,11 +162,11 @@ class _RowReader:
         found = self._text[self._at :].split()[0][:20]
         if found.startswith(("..", "…")):
             raise self._error(
-                "raftviz cannot know how many entries the dots stand for. Remove them, and number the "
-                "columns in a first row, such as “index: 21 22 23”"
+                "raftviz can't tell how many entries the dots stand for. Remove them and add a row of indexes "
+                "at the top, such as “index: 21 22 23”"
             )
         raise self._error(
-            f"expected the term of an entry, but found “{found}”. If this is a remark, delete it. {EXAMPLE}"
+            f"expected an entry's term but found “{found}”. If that's a comment, delete it. {EXAMPLE}"
         )
 
     def _error(self, message: str) -> TypedLogError:
@@ -198,7 +198,7 @@ class _RowReader:
             names = [found for name in names_in(shared) if (found := NAME.match(f"{name}:"))]
             if not names:
                 raise self.row.piece.ambiguity(
-                    f"“{shared[0]}” is no range of servers. Write “S1-S3” or “S1, S2, S3”"
+                    f"“{shared[0]}” isn't a range of servers. Write “S1-S3” or “S1, S2, S3”"
                 )
             self.row.name, *self.row.other_names = names
             self._at = shared.end()
@@ -212,14 +212,16 @@ class _RowReader:
             return note is not None
         kind = note.lastgroup
         if kind in self.row.notes and kind not in ("down", "follower"):
-            raise self.row.piece.error(f"a server has only one “{kind}”. {EXAMPLE}", note.start())
+            raise self.row.piece.error(
+                f"“{kind}” can only appear once per server. {EXAMPLE}", note.start()
+            )
         if kind == "term" and self._can_be_entry(note):
             raise self.row.piece.error(
-                f"“{note[0]}” can be the current term or an entry. Write “S1: 1 1 2 (term 3)”",
+                f"“{note[0]}” could be the current term or an entry. Write it like “S1: 1 1 2 (term 3)”",
                 note.start(),
             )
         if note[kind].isdigit() and int(note[kind]) > HIGHEST_TERM:
-            raise self.row.piece.error(f"a term is at most {HIGHEST_TERM}", note.start())
+            raise self.row.piece.error(f"a term can't be higher than {HIGHEST_TERM}", note.start())
         self.row.notes[kind] = note[kind]
         return True
 

@@ -224,7 +224,7 @@ def table_below(header: TextPiece, lines: list[TextPiece]) -> TypedTable | None:
     elif ColumnKind.LOG not in kinds:
         if ColumnKind.TERM in kinds and kind_of_column(headings[0]) is ColumnKind.NAME:
             raise header.ambiguity(
-                "this table has no logs. Call their column “Log”, or number the columns of the entries"
+                "this table has no logs. Name their column “Log”, or number the columns that hold entries"
             )
         return None
     elif (
@@ -234,7 +234,7 @@ def table_below(header: TextPiece, lines: list[TextPiece]) -> TypedTable | None:
     ):
         return None
     if kinds.count(ColumnKind.NAME) > 1 or kinds.count(ColumnKind.TERM) > 1:
-        raise header.error(f"two columns of this table have the same meaning. {EXAMPLE}")
+        raise header.error(f"two columns in this table mean the same thing. {EXAMPLE}")
     servers = [
         (line, _fitted(cells, kinds, line, header))
         for line, cells in zip(lines, table, strict=True)
@@ -289,7 +289,7 @@ def _has_more_than_entries(
     counts_rows = len(firsts) == len(table) and counts_up(firsts) and firsts[0] < 2
     if kinds[0] is ColumnKind.TERM and ColumnKind.NAME not in kinds and counts_rows and is_full:
         raise header.ambiguity(
-            "the first column can have servers or terms. Begin each row with a name, such as “S1”"
+            "the first column could be servers or terms. Start each row with a name, such as “S1”"
         )
     if not has_facts:
         if not has_name_heading:
@@ -297,7 +297,7 @@ def _has_more_than_entries(
         return _is_numbered([cells[kinds.index(ColumnKind.NAME) :] or [""] for cells in table])
     if has_name_heading and not (is_full or _sign_in(header)):
         raise header.ambiguity(
-            "it is unclear which cells belong to these headings. Separate the cells with commas"
+            "it's not clear which cells go with these headings. Separate the cells with commas"
         )
     return is_full or has_name_heading
 
@@ -310,7 +310,7 @@ def _fitted(
     if kinds[last] is ColumnKind.LOG and sign and cells[last:]:
         return [*cells[:last], " | ".join(cells[last:])]
     if any(cells[len(kinds) :]) or {*kinds[len(cells) :]} - _LOG_KINDS:
-        raise line.ambiguity(f"this row does not fit the columns in line {header.line}. {EXAMPLE}")
+        raise line.ambiguity(f"this row doesn't match the columns on line {header.line}. {EXAMPLE}")
     return (cells + [""] * len(kinds))[: len(kinds)]
 
 
@@ -321,7 +321,7 @@ def transposed_table(header: TextPiece, lines: list[TextPiece]) -> TypedTable:
     for line, cells in zip(lines, table, strict=True):
         if len(cells) > len(names) or (len(cells) < len(names) and not _sign_in(header)):
             raise line.error(
-                f"this row needs a cell for each server in line {header.line}. Write “-” for no entry"
+                f"this row needs a cell for each server on line {header.line}. Write “-” where there's no entry"
             )
         cells.extend([""] * (len(names) - len(cells)))
     headings, *servers = ([*column] for column in zip(names, *table, strict=True))
@@ -332,5 +332,5 @@ def transposed_table(header: TextPiece, lines: list[TextPiece]) -> TypedTable:
         for heading, kind in zip(headings[1:], kinds[1:], strict=True)
     )
     if not is_known or ColumnKind.INDEX not in kinds:
-        raise header.error(f"the first column of this table must have the indexes. {EXAMPLE}")
+        raise header.error(f"the first column of this table must list the indexes. {EXAMPLE}")
     return TypedTable(lines[0], headings, kinds, [(header, cells) for cells in servers])

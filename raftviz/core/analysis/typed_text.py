@@ -8,7 +8,7 @@ import attrs
 from raftviz.system.input_errors import ScriptError
 
 EXAMPLE = (
-    "Write one log in each line, such as “S1: 1 1 2”, or all in one line, such as “1,1,2 | 1,3 | -”"
+    "Write one log per line, like “S1: 1 1 2”, or put them all on one line, like “1,1,2 | 1,3 | -”"
 )
 NUMBER = r"[0-9]{1,9}(?![0-9])"
 
@@ -50,7 +50,9 @@ class TextPiece:
 
     def missing_entry(self, at: int) -> TypedLogError:
         """Return the error about a gap in a log."""
-        message = "an entry is missing here. Such a log cannot occur, because Raft appends entries without gaps"
+        message = (
+            "an entry is missing here. That's impossible because Raft never leaves gaps in a log"
+        )
         return self.error(message, at, MistakeKind.MISSING_ENTRY)
 
     def ambiguity(self, message: str) -> TypedLogError:

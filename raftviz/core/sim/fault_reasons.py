@@ -25,8 +25,8 @@ RESTART = Reason("server_restarted", "§5.5", "restart", notable=True)
 START_EMPTY = Reason("server_started_empty", "Figure 2", "restart", notable=True)
 REFUSE_START = Reason(
     "server_start_refused", "Figure 2", "restart", notable=True,
-    statement="{me} did not start, <because> {why}. If {me} started without the data on its disk, it could vote twice "
-    "in a <term> or lose committed entries.",
+    statement="{me} didn't start <because> {why}. Without the data on its disk, {me} could vote twice in one "
+    "<term> or lose committed entries.",
 )
 TORN = Reason("incomplete_record_removed", "Figure 2", "restart", notable=True)
 WRITE_COMPLETE = Reason("interrupted_write_complete", "Figure 2", "restart")

@@ -40,7 +40,7 @@ def why_not_continued(moment: Moment) -> str:
     """Return why a moment of a recording cannot go to the whiteboard, or an empty text."""
     for host in moment.state.hosts.values():
         if missing := _missing_part(host):
-            return f"it lacks the {missing} of {moment.naming.name(host.id)}"
+            return f"it doesn't include {moment.naming.name(host.id)}'s {missing}"
     return ""
 
 

@@ -33,7 +33,7 @@ class ServerSettings:
     """The settings of one server. All times are in µs, and ranges include both ends.
 
     ``apply_us`` is the time between committing an entry and applying it. ``clock`` is the speed of the
-    server's clock: with 1.2, the clock runs 20 % too fast, so the timers of the server expire earlier.
+    server's clock: with 1.2, the clock runs 20% too fast, so the timers of the server expire earlier.
     """
 
     election_timeout_us: tuple[int, int]
@@ -85,8 +85,8 @@ class _Wording:
 
 
 def speed_words(speed: float) -> str:
-    """Return the speed of a clock as text, such as “120 %”."""
-    return f"{speed * 100:.6g} %"
+    """Return the speed of a clock as text, such as “120%”."""
+    return f"{speed * 100:.6g}%"
 
 
 _WORDINGS = {
@@ -94,7 +94,7 @@ _WORDINGS = {
     "heartbeat_us": _Wording("heartbeat", "its heartbeat interval is {}", ms_words),
     "disk_us": _Wording("disk", "its disk takes {}", span_words),
     "apply_us": _Wording("apply", "it applies committed entries after {}", ms_words),
-    "clock": _Wording("clock", "the speed of its clock is {}", speed_words),
+    "clock": _Wording("clock", "its clock speed is {}", speed_words),
 }
 
 _OPTION_TITLES = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
@@ -156,9 +156,10 @@ def _option_differences(usual: Options, own: Options) -> Iterator[SettingDiffere
         if option == "campaign":
             words = "it can start elections" if mine else "it never starts an election"
         elif isinstance(mine, bool):
-            words = f"it {'uses' if mine else 'does not use'} {setting_words(option, new=True)}"
+            verb = "uses" if mine else "doesn't use"
+            words = f"it {verb} {setting_words(option, new=True)}"
         else:
-            words = f"its option “{option}” is “{mine}” instead of “{theirs}”"
+            words = f"its “{option}” option is “{mine}” instead of “{theirs}”"
         yield SettingDifference(option, setting_words(option, mine), words)
 
 
@@ -166,8 +167,8 @@ def _variant_differences(
     usual: tuple[str, ...], own: tuple[str, ...], bug_title: Callable[[str], str]
 ) -> Iterator[SettingDifference]:
     for variant in sorted({*usual} ^ {*own}):
-        badge, has = ("bug", "has") if variant in own else ("without bug", "does not have")
-        words = f"it {has} the bug “{bug_title(variant)}”"
+        badge, has = ("bug", "has") if variant in own else ("without bug", "doesn't have")
+        words = f"it {has} the “{bug_title(variant)}” bug"
         yield SettingDifference(variant, badge, words, is_bug=True)
 
 
@@ -204,10 +205,10 @@ def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> 
             timeout_us = following.real_us(following.election_timeout_us[0])
             if heartbeat_us >= timeout_us and following.options.campaign and settings.servers > 1:
                 return (
-                    f"The heartbeat interval{_of(leader)} ({ms_words(heartbeat_us)}) is not shorter than "
-                    f"the shortest election timeout{_of(follower)} ({ms_words(timeout_us)}), so "
-                    f"{name(follower) if follower else 'followers'} can time out although "
-                    f"{name(leader) if leader else 'the leader'} works (§5.6)."
+                    f"The heartbeat interval{_on(leader)} ({ms_words(heartbeat_us)}) is at least as long as "
+                    f"the shortest election timeout{_on(follower)} ({ms_words(timeout_us)}). That means "
+                    f"{name(follower) if follower else 'followers'} can time out even while "
+                    f"{name(leader) if leader else 'the leader'} is healthy (§5.6)."
                 )
     return ""
 
@@ -224,11 +225,11 @@ def broadcast_warning(settings: Settings, network: Network, server: int) -> str:
     if BROADCASTS_PER_TIMEOUT * broadcast_us <= timeout_us:
         return ""
     return (
-        f"A request, a disk write{_of(server)} and the response take up to {ms_words(broadcast_us)}, but "
-        f"Raft needs much less than the shortest election timeout of {ms_words(timeout_us)} "
-        "(broadcastTime ≪ electionTimeout, §5.6)."
+        f"A round trip plus a disk write{_on(server)} takes up to {ms_words(broadcast_us)}. Raft needs that to "
+        f"be much less than the shortest election timeout, {ms_words(timeout_us)} (broadcastTime ≪ "
+        "electionTimeout, §5.6)."
     )
 
 
-def _of(server: int) -> str:
-    return f" of {name(server)}" if server else ""
+def _on(server: int) -> str:
+    return f" on {name(server)}" if server else ""

@@ -30,9 +30,9 @@ class Permissions:
 
 ALL_PERMITTED = Permissions()
 
-ONLY_WATCHING = Permissions("this story can only be watched")
+ONLY_WATCHING = Permissions("you can only watch this story")
 
-IN_RECORDING = Permissions("a recording cannot be changed")
+IN_RECORDING = Permissions("you can't change a recording")
 
 
 class StagedEntry(NamedTuple):

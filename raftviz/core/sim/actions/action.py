@@ -216,10 +216,10 @@ def check_target(target: Target, servers: int) -> None:
     if isinstance(target, int):
         if not 1 <= target <= servers:
             raise ActionError(
-                f"there is no server {name(target)}: the cluster has {counted(servers, 'server')}"
+                f"there's no {name(target)} in this cluster of {counted(servers, 'server')}"
             )
     elif target not in ROLES:
-        raise ActionError(f"no server has the name “{target}”")
+        raise ActionError(f"there's no server named “{target}”")
 
 
 @cache

@@ -50,8 +50,8 @@ class RedrawTimer(ServerAction):
     """
 
     word = "redraw-timer"
-    phrase = "draw the election timeout of {target} again"
-    activity = "draw election timeouts again"
+    phrase = "pick a new election timeout for {target}"
+    activity = "pick new election timeouts"
 
     def _obstacle(self, host: Host) -> str:
         is_leader = type(host.server.role) is Leader

@@ -22,9 +22,9 @@ NO_REQUEST = "{} has no command to send"
 
 STILL_WAITING = "{} is still waiting for a response"
 
-NOT_WAITING = "{} is not waiting for a response, so there is no request to repeat"
+NOT_WAITING = "{} isn't waiting for a response, so there's nothing to retry"
 
-NO_REGULAR_REQUESTS = "no client writes regularly"
+NO_REGULAR_REQUESTS = "no client is sending periodic writes"
 
 
 @attrs.frozen
@@ -61,7 +61,7 @@ class Request(Action):
         host = context.hosts[resolve(context, self.target or "leader")]
         check_running(host)
         if host.server.leader_id != host.id and not host.server.replica.is_read(self.command):
-            raise NoEffect(f"{name(host.id)} is not a leader, and only a leader stores commands")
+            raise NoEffect(f"{name(host.id)} isn't a leader, and only leaders accept commands")
         return host.id
 
     def perform(self, world: World) -> None:
@@ -186,7 +186,7 @@ class SetRequests(Action):
 
     word = "requests"
     phrase = "{every_us}"
-    activity = "start or stop regular writes"
+    activity = "start or stop periodic writes"
 
     def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action stops the regular requests but there are none, or names a second writer."""
@@ -195,7 +195,7 @@ class SetRequests(Action):
         if self.client and any(
             c.every_us and c.id != -self.client for c in context.clients.values()
         ):
-            raise NoEffect("another client already writes regularly")
+            raise NoEffect("another client is already sending periodic writes")
 
     def perform(self, world: World) -> None:
         """Start or stop the regular requests of a client."""

@@ -36,10 +36,10 @@ _TO = {"after": "to", "said_after": "through"}
 def asked_leader(context: ActionContext, chosen: Target | None) -> Host:
     """Return the chosen leader, or else the leader with the highest term. Raise NoEffect without one."""
     if chosen is None:
-        hosts, fault = context.hosts, "the cluster has no leader now"
+        hosts, fault = context.hosts, "the cluster has no leader right now"
     else:
         server = resolve(context, chosen)
-        hosts, fault = {server: context.hosts[server]}, f"{name(server)} is not a running leader"
+        hosts, fault = {server: context.hosts[server]}, f"{name(server)} isn't an active leader"
     leader = leader_of(hosts)
     if leader is None:
         raise NoEffect(f"this action needs a leader, but {fault}")
@@ -62,8 +62,7 @@ class CreateServer(Action):
         """Raise NoEffect if the cluster cannot grow."""
         if len(context.hosts) >= MAX_GROWN_SERVERS:
             raise NoEffect(
-                f"a cluster in raftviz grows to at most {MAX_GROWN_SERVERS} servers, and this one has "
-                f"{len(context.hosts)}"
+                f"this cluster already has {len(context.hosts)} servers, and the limit is {MAX_GROWN_SERVERS}"
             )
 
     def perform(self, world: World) -> None:
@@ -84,7 +83,7 @@ class ChangeMembers(Action):
 
     word = "members"
     phrase = "set the voting members to {voters}{server}"
-    activity = "change the members"
+    activity = "change the membership"
 
     def check(self, context: ActionContext) -> None:
         """Raise NoEffect if there is no leader to ask."""
@@ -132,7 +131,7 @@ class TransferLeadership(ServerAction):
     server: Target | None = attrs.field(default=None, metadata={"after": "from"})
 
     word = "transfer"
-    phrase = "transfer the leadership{server} to {target}"
+    phrase = "transfer leadership{server} to {target}"
     activity = "choose the next leader"
     statuses = tuple(Status)
 
@@ -175,15 +174,13 @@ class SetOption(Action):
     server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "option"
-    phrase = "set the option {name}{server}"
+    phrase = "set the {name} option{server}"
     activity = "change options"
 
     def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the server does not exist now, or if it cannot have its own value."""
         if chosen_server(self, context) and self.name == "sessions":
-            raise NoEffect(
-                "the limit of sessions is replicated, so all servers have the same limit"
-            )
+            raise NoEffect("the session limit is replicated, so it's the same on every server")
         obstacle = timed_option_obstacle(self.name, self.value)
         if obstacle and context.network.is_whiteboard:
             raise NoEffect(obstacle)
@@ -194,6 +191,6 @@ class SetOption(Action):
         server = chosen_server(self, world)
         after = network_with(world.settings, world.network, server, self.name, self.value)
         if after is None:
-            raise NoEffect(f"the option “{self.name}” already has this value")
+            raise NoEffect(f"the “{self.name}” option already has that value")
         because = Explanation(faults.SET_OPTION, {"option": self.name, **for_server(server)})
         world.record(ActionPerformed(self), -1, NETWORK, after, (because,))

@@ -29,7 +29,7 @@ class Decide(MessageAction):
 
     word = "decide"
     phrase = "answer {choice} {decision}"
-    activity = "make the decisions of servers"
+    activity = "make decisions for servers"
 
     def _change(self, world: World, found: Flight) -> None:
         now = world.time_us
@@ -48,15 +48,15 @@ class Decide(MessageAction):
         found, receiver = open_decisions(world, flight), name(flight.target)
         if self.decision not in found:
             kind = KIND_WORDS[message_name(flight.message)]
-            others = f"; it decides: {', '.join(found)}" if found else ""
+            others = f". It only decides: {', '.join(found)}" if found else ""
             raise NoEffect(
-                f"{receiver} does not decide “{self.decision}” about this {kind}{others}"
+                f"{receiver} has no “{self.decision}” decision to make about this {kind}{others}"
             )
         decision = found[self.decision]
         if not decision.is_possible(self.answer):
             if self.decision != DELETE and self.answer < decision.server.commit_index:
                 raise NoEffect(f"{receiver} has already committed entry {self.answer + 1}")
-            raise NoEffect(f"the log of {receiver} has no entry {self.answer}")
+            raise NoEffect(f"{receiver}'s log has no entry {self.answer}")
         return decision
 
 

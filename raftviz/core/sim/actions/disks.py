@@ -16,9 +16,9 @@ from raftviz.raft.inputs import CompactLog
 from raftviz.raft.reasons import Reason, explain
 from raftviz.raft.server import Persistent
 
-NO_SPACE = "the disk of {} is full"
+NO_SPACE = "{}'s disk is full"
 
-NO_WRITE = "{} has no disk write in progress"
+NO_WRITE = "{} isn't writing to disk right now"
 
 _ANY = tuple(Status)
 
@@ -34,7 +34,7 @@ class Compact(ServerAction):
     def _obstacle(self, host: Host) -> str:
         if host.server.last_applied > host.server.log.snapshot_index:
             return ""
-        return f"{name(host.id)} has no applied entries in its log, so it cannot take a snapshot"
+        return f"{name(host.id)} has no applied entries in its log, so it can't take a snapshot"
 
     def _change(self, world: World, host: Host) -> None:
         world.deliver_input(ActionPerformed(self), -1, host, CompactLog())
@@ -62,14 +62,14 @@ class Damage(ServerAction):
     """Change one bit on a server's disk. The server detects the error when it restarts."""
 
     word = "damage"
-    phrase = "damage the disk of {target}"
+    phrase = "damage {target}'s disk"
     activity = "damage disks"
     statuses = _ANY
 
     def _obstacle(self, host: Host) -> str:
         # While a server is crashed, several bits can change.
         is_damaged = host.disk.bad_bits and host.status is not Status.CRASHED
-        return f"the disk of {name(host.id)} is already damaged" if is_damaged else ""
+        return f"{name(host.id)}'s disk is already damaged" if is_damaged else ""
 
     def _change(self, world: World, host: Host) -> None:
         bit = world.draw_bit(host.id) % (len(platter.image_of(host.disk)) * 8)
@@ -81,13 +81,13 @@ class Backup(ServerAction):
     """Copy the data on a server's disk. The copy replaces the previous backup of this server."""
 
     word = "backup"
-    phrase = "back up the disk of {target}"
+    phrase = "back up {target}'s disk"
     activity = "back up disks"
     statuses = _ANY
 
     def _obstacle(self, host: Host) -> str:
         if host.disk.bad_bits:
-            return f"the disk of {name(host.id)} is damaged, so its data cannot be copied"
+            return f"{name(host.id)}'s disk is damaged, so it can't be backed up"
         return ""
 
     def _change(self, world: World, host: Host) -> None:
@@ -111,7 +111,7 @@ class _ReplaceData(ServerAction):
         if host.status is Status.CRASHED:
             return ""
         me, state = name(host.id), "running" if host.is_up else "only paused"
-        return f"{me} is {state} and still uses its disk, so you must crash {me} first"
+        return f"{me} is {state} and still using its disk, so crash it first"
 
     def _change(self, world: World, host: Host) -> None:
         old, data = host.disk, self._data(host)
@@ -132,7 +132,7 @@ class Wipe(_ReplaceData):
     """Empty the disk of a crashed server. Raft assumes that this never happens."""
 
     word = "wipe"
-    phrase = "wipe the disk of {target}"
+    phrase = "wipe {target}'s disk"
     activity = "wipe disks"
     reason = faults.WIPE
 
@@ -145,13 +145,13 @@ class RestoreBackup(_ReplaceData):
     """Replace the data on the disk of a crashed server with its backup. All newer data is lost."""
 
     word = "restore-backup"
-    phrase = "restore the backup of {target}"
+    phrase = "restore {target}'s backup"
     activity = "restore backups"
     reason = faults.RESTORE_BACKUP
 
     def _obstacle(self, host: Host) -> str:
         if host.disk.backup is None:
-            return f"{name(host.id)} has no backup, so you must back up its disk first"
+            return f"{name(host.id)} has no backup, so back up its disk first"
         return super()._obstacle(host)
 
     def _data(self, host: Host) -> Persistent:
@@ -168,12 +168,12 @@ class FillDisk(ServerAction):
     """Fill a server's disk. Writes to this disk wait until it has free space again."""
 
     word = "fill-disk"
-    phrase = "fill the disk of {target}"
+    phrase = "fill {target}'s disk"
     activity = "fill disks"
     statuses = _ANY
 
     def _obstacle(self, host: Host) -> str:
-        return f"the disk of {name(host.id)} is already full" if host.disk.full else ""
+        return f"{name(host.id)}'s disk is already full" if host.disk.full else ""
 
     def _change(self, world: World, host: Host) -> None:
         self._record(world, host.with_disk(full=True), faults.FULL)
@@ -184,12 +184,12 @@ class FreeDisk(ServerAction):
     """Free space on a full disk."""
 
     word = "free-disk"
-    phrase = "free up space on the disk of {target}"
-    activity = "free disk space"
+    phrase = "free up space on {target}'s disk"
+    activity = "free up disk space"
     statuses = _ANY
 
     def _obstacle(self, host: Host) -> str:
-        return "" if host.disk.full else f"the disk of {name(host.id)} is not full"
+        return "" if host.disk.full else f"{name(host.id)}'s disk isn't full"
 
     def _change(self, world: World, host: Host) -> None:
         after = host.with_disk(full=False, writes=resume_writes(host, world.time_us))
@@ -202,7 +202,7 @@ class FailWrite(ServerAction):
     """Make a server's next disk write fail once. The server then repeats the write."""
 
     word = "fail-write"
-    phrase = "make the next disk write of {target} fail"
+    phrase = "make {target}'s next disk write fail"
     activity = "make disk writes fail"
 
     def _change(self, world: World, host: Host) -> None:
@@ -214,7 +214,7 @@ class FinishWrite(ServerAction):
     """Finish a server's oldest pending disk write now."""
 
     word = "finish-write"
-    phrase = "finish the disk write of {target}"
+    phrase = "finish {target}'s disk write"
     activity = "finish disk writes"
 
     def _obstacle(self, host: Host) -> str:
@@ -234,7 +234,7 @@ class FailApply(ServerAction):
     """Make the next command that a server applies fail once."""
 
     word = "fail-apply"
-    phrase = "make {target} fail to execute its next command"
+    phrase = "make {target}'s next command fail"
     activity = "make commands fail"
 
     def _change(self, world: World, host: Host) -> None:

@@ -38,7 +38,7 @@ _TIMED_OPTIONS = {
 def timed_option_obstacle(option: str, chosen: object) -> str:
     """If the whiteboard is impossible with this value of an option, return why. Otherwise return ""."""
     title = _TIMED_OPTIONS.get((option, chosen))
-    return f"{title} measures time, but no clock runs on the whiteboard" if title else ""
+    return f"{title} depends on time, but the whiteboard has no clock" if title else ""
 
 
 def whiteboard_obstacle(settings: Settings, network: Network) -> str:
@@ -47,7 +47,7 @@ def whiteboard_obstacle(settings: Settings, network: Network) -> str:
         options = network.current_options(settings.options, server)
         for option, _ in _TIMED_OPTIONS:
             if obstacle := timed_option_obstacle(option, getattr(options, option)):
-                return f"{obstacle}, so change the option “{option}” first"
+                return f"{obstacle}. Change the “{option}” option first"
     return ""
 
 
@@ -87,7 +87,7 @@ class Whiteboard(Action):
         world.record(ActionPerformed(self), -1, NETWORK, network, because)
         world.find_move()
         # On the whiteboard, ``record`` removes the timers that are set here.
-        text = "its timer stopped" if self.is_on else "its timer began again"
+        text = "its timer stopped" if self.is_on else "its timer restarted"
         for host in [host for host in world.hosts.values() if host.status is not CRASHED]:
             world.record(
                 UnexplainedChange(host.id, text), cause, host.id, _with_timer(world, host), ()
@@ -121,13 +121,13 @@ class Appoint(ServerAction):
     """
 
     word = "appoint"
-    phrase = "begin with {target} as a leader"
+    phrase = "begin with {target} as leader"
     activity = "appoint leaders"
 
     def _obstacle(self, host: Host) -> str:
         if host.server.current_term and isinstance(host.server.role, Follower):
             return ""
-        return f"{name(host.id)} must be a follower with a term above 0"
+        return f"{name(host.id)} has to be a follower in term 1 or later"
 
     def _change(self, world: World, host: Host) -> None:
         has_begun = any(
@@ -135,9 +135,7 @@ class Appoint(ServerAction):
             for record in world.branch.records()
         )
         if has_begun or not world.network.is_whiteboard:
-            raise NoEffect(
-                "a leader can be appointed only on the whiteboard, before the first move"
-            )
+            raise NoEffect("you can only appoint a leader on the whiteboard, before the first move")
         cluster = world.cluster_of(host.id)
         cluster = attrs.evolve(cluster, options=attrs.evolve(cluster.options, no_op=False))
         because = explain(APPOINTED, host.id, term=host.server.current_term)
@@ -177,7 +175,7 @@ class ExchangeMove(Action):
     def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the sender cannot make this move, or if it cannot reach a receiver."""
         if not context.network.is_whiteboard:
-            raise NoEffect(f"“{self.word}” is a move, so it needs “whiteboard on” first")
+            raise NoEffect(f"“{self.word}” is a whiteboard move, so it needs “whiteboard on” first")
         sender, *receivers = (context.hosts[resolve(context, target)] for target in self.targets)
         for host in (sender, *receivers):
             check_running(host)
@@ -185,7 +183,7 @@ class ExchangeMove(Action):
             raise NoEffect(f"{name(sender.id)} {self.wrong_role}")
         for host in receivers:
             if host is sender:
-                raise NoEffect(f"{name(host.id)} sends no requests to itself")
+                raise NoEffect(f"{name(host.id)} doesn't send requests to itself")
             if context.network.is_cut(sender.id, host.id):
                 raise NoEffect(f"the link from {name(sender.id)} to {name(host.id)} is cut")
             self._check_receiver(sender, host.id)
@@ -199,7 +197,9 @@ class ExchangeMove(Action):
         for server in self.reach.receivers if self.reach.mishap == Mishap.HOLD_WRITE else ():
             has_delay = settings_of(world.settings, world.network, server).disk_us[1] > 0
             if not (has_delay or world.settings.interrupts_writes):
-                raise NoEffect(f"the disk of {name(server)} needs no time, so no write can be held")
+                raise NoEffect(
+                    f"{name(server)}'s disk writes are instant, so there's no write to hold"
+                )
         if obstacle := self.result_obstacle(world.moment):
             raise NoEffect(obstacle)
         self._begin(world)
@@ -217,8 +217,8 @@ class ExchangeMove(Action):
         if any(isinstance(flight.message, ClientResponse) for flight in flights):
             return ""
         return (
-            "no client gets a result in this move, because a leader responds only when it commits "
-            "a command that the client has sent to it"
+            "no client gets a result in this move. A leader only responds when it commits a command that the "
+            "client sent to it"
         )
 
     def _begin(self, world: World) -> None:
@@ -251,7 +251,7 @@ class Elect(ExchangeMove):
     phrase = "let {sender} time out{receivers}{mishap}"
     activity = "hold elections on the whiteboard"
     roles = (Follower, Candidate)
-    wrong_role = "is a leader, and a leader starts no election"
+    wrong_role = "is a leader, and leaders don't start elections"
     server_input = TimerFired(early=True)
 
     @property
@@ -268,10 +268,10 @@ class ReachVoters(ExchangeMove):
     mishap: Mishap | None = attrs.field(default=None, metadata=_BUT)
 
     word = "reach"
-    phrase = "let the vote request of {sender} {receivers}{mishap}"
+    phrase = "let {sender}'s vote request {receivers}{mishap}"
     activity = "deliver vote requests on the whiteboard"
     roles = (Candidate,)
-    wrong_role = "is not a candidate"
+    wrong_role = "isn't a candidate"
 
     @property
     def reach(self) -> Reach:
@@ -291,10 +291,10 @@ class Copy(ExchangeMove):
     mishap: Mishap | None = attrs.field(default=None, metadata=_BUT)
 
     word = "copy"
-    phrase = "copy the log of {sender} {receivers}{up_to}{mishap}"
+    phrase = "copy {sender}'s log {receivers}{up_to}{mishap}"
     activity = "copy entries on the whiteboard"
     roles = (Leader,)
-    wrong_role = "is not a leader, and only a leader sends entries"
+    wrong_role = "isn't a leader, and only leaders send entries"
 
     @property
     def reach(self) -> Reach:
@@ -305,7 +305,7 @@ class Copy(ExchangeMove):
     def _check_receiver(self, sender: Host, receiver: int) -> None:
         compacted = sender.server.log.snapshot_index
         if receiver not in sender.server.as_leader.next_index:
-            raise NoEffect(f"{name(receiver)} is not a member of the cluster")
+            raise NoEffect(f"{name(receiver)} isn't a member of the cluster")
         if self.up_to is not None and self.up_to < compacted:
             raise NoEffect(
                 f"{name(sender.id)} can only send its whole snapshot, up to entry {compacted}"

@@ -17,7 +17,7 @@ from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.core.sim.world import World
 from raftviz.raft.reasons import EXCEPTION, Explanation
 
-NO_CUT_LINK = "no link is cut"
+NO_CUT_LINK = "no links are cut"
 
 
 @attrs.frozen
@@ -91,12 +91,12 @@ class Partition(NetworkAction):
         groups = [frozenset(resolve(context, t) for t in group) for group in self.groups]
         named = [server for group in groups for server in group]
         if len(named) != len(set(named)):
-            raise NoEffect("a server cannot be on two sides of a partition")
+            raise NoEffect("a server can't be on two sides of a partition")
         if not self.one_way:
             groups.append(frozenset(context.hosts) - frozenset(named))
         sides = tuple(group for group in groups if group)
         if len(sides) < 2:
-            raise NoEffect("all servers would be on the same side of the partition")
+            raise NoEffect("that would put every server on the same side of the partition")
         return context.network.split(sides, one_way=self.one_way)
 
     def _because(self) -> tuple[Explanation, ...]:
@@ -153,7 +153,7 @@ class Restore(NetworkAction):
         cuts = context.network.cuts
         left = cuts - _directions(context, (self.source, self.target), both=self.both)
         if left == cuts:
-            raise NoEffect("this link is not cut")
+            raise NoEffect("this link isn't cut")
         return attrs.evolve(context.network, cuts=left)
 
 
@@ -202,8 +202,8 @@ class SetLoss(_SetPercentage):
     """Set the percentage of messages that are lost, on all links, one link or the links of a server."""
 
     word = "loss"
-    phrase = "set the share of lost messages{link} to {probability}{server}"
-    activity = "change the message loss"
+    phrase = "set the message loss rate{link} to {probability}{server}"
+    activity = "change the message loss rate"
     field = "loss"
 
 
@@ -212,8 +212,8 @@ class SetDuplication(_SetPercentage):
     """Set the percentage of messages that are delivered twice, on all links, one link or the links of a server."""
 
     word = "duplication"
-    phrase = "set the share of duplicated messages{link} to {probability}{server}"
-    activity = "change the message duplication"
+    phrase = "set the message duplication rate{link} to {probability}{server}"
+    activity = "change the message duplication rate"
     field = "duplicate"
 
 
@@ -222,8 +222,8 @@ class SetReorder(_SetPercentage):
     """Set the percentage of messages that are delayed, so that later messages arrive first."""
 
     word = "reordering"
-    phrase = "set the share of reordered messages{link} to {probability}{server}"
-    activity = "change the message order"
+    phrase = "set the message reordering rate{link} to {probability}{server}"
+    activity = "change the message reordering rate"
     field = "reorder"
 
 

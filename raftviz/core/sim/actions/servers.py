@@ -141,8 +141,7 @@ class Timeout(ServerAction):
             and cluster.rules.hears_from_leader(host.server, world.heard_recently(host))
         ):
             raise NoEffect(
-                f"{name(host.id)} cannot start an election yet, because the leader's lease may "
-                "still be valid"
+                f"{name(host.id)} can't start an election while the leader's lease may still be valid"
             )
         world.deliver_input(ActionPerformed(self), -1, host, TimerFired(early=True))
 
@@ -196,7 +195,7 @@ class SendBatch(ServerAction):
 
     word = "send-batch"
     phrase = "make {target} send its new entries now"
-    activity = "send collected commands"
+    activity = "send batched commands"
 
     def _obstacle(self, host: Host) -> str:
         return NO_BATCH.format(name(host.id)) if host.batch_us >= NEVER else ""
@@ -215,7 +214,7 @@ class FinishApply(ServerAction):
     activity = "speed up state machines"
 
     def _obstacle(self, host: Host) -> str:
-        return "" if host.applies else f"no entries wait for the state machine of {name(host.id)}"
+        return "" if host.applies else f"{name(host.id)} has no entries waiting to be applied"
 
     def _change(self, world: World, host: Host) -> None:
         world.finish_apply(host.id, ActionPerformed(self))
@@ -231,7 +230,7 @@ def unsaved_state_text(known: Persistent, durable: Persistent) -> str:
     changed = {
         "its new term": has_new_term,
         "its vote in this term": has_new_vote,
-        "the latest changes of its log": known.log != durable.log,
+        "its latest log changes": known.log != durable.log,
     }
     return listed(words for words, is_changed in changed.items() if is_changed)
 

@@ -119,9 +119,7 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
     timer_us = min(host.timer_us, world.time_us + world.timeouts.heartbeat_us[host.id])
     after = replace(host, server=without_lease(host.server), timer_us=timer_us)
     because = (Explanation(faults.END_LEASE, {"me": host.id}),)
-    world.record(
-        UnexplainedChange(host.id, "its timers have changed."), cause, host.id, after, because
-    )
+    world.record(UnexplainedChange(host.id, "its timers changed"), cause, host.id, after, because)
 
 
 @attrs.frozen
@@ -158,8 +156,8 @@ class SetDisk(TimingAction):
     server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "disk"
-    phrase = "set the time of a disk write to {range_us}{server}"
-    activity = "change the speed of disks"
+    phrase = "set the disk write time to {range_us}{server}"
+    activity = "change disk speeds"
     setting = "disk_us"
 
 
@@ -190,6 +188,6 @@ class SetClock(TimingAction):
     server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "clock"
-    phrase = "set the speed of the clock to {speed}{server}"
-    activity = "change the speed of clocks"
+    phrase = "set the clock speed to {speed}{server}"
+    activity = "change clock speeds"
     setting = "clock"

@@ -30,7 +30,7 @@ KIND_WORDS: dict[str, str] = {
     "ReadIndexResponse": "read index response",
     "ClientRequest": "client request",
     "ClientResponse": "client response",
-    "NotLeader": "response “not the leader”",
+    "NotLeader": "“not the leader” response",
 }
 """The words that describe each type of message to the user, by the name of the type in scenario files.
 
@@ -55,13 +55,13 @@ def resolve(context: ActionContext, target: Target) -> int:
     if target == "leader":
         leader = leader_of(context.hosts)
         if leader is None:
-            raise NoEffect("the cluster has no leader now")
+            raise NoEffect("the cluster has no leader right now")
         return leader.id
     role = {"follower": Follower, "candidate": Candidate}[target]
     for host in context.hosts.values():
         if host.is_up and isinstance(host.server.role, role):
             return host.id
-    raise NoEffect(f"no server is a {target} now")
+    raise NoEffect(f"there's no {target} right now")
 
 
 def held_flights(context: ActionContext) -> list[HeldFlight]:

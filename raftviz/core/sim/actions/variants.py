@@ -44,7 +44,7 @@ class VariantAction(Action):
 
         Action.check_names(self, servers)
         if known_variant(self.variant) is None:
-            raise ActionError(f"there is no bug with the name “{self.variant}”")
+            raise ActionError(f"there's no bug named “{self.variant}”")
 
     def check(self, context: ActionContext) -> None:
         """Raise NoEffect if the action would not change the bugs of any server."""
@@ -71,7 +71,7 @@ class VariantAction(Action):
             after = before.with_variants(self._changed)
         if after == before:
             where = f" on {name(server)}" if server else ""
-            raise NoEffect(f"the bug “{self.variant}” is {self.unchanged}{where}")
+            raise NoEffect(f"the “{self.variant}” bug is {self.unchanged}{where}")
         return after
 
     def _changed(self, on: tuple[str, ...]) -> tuple[str, ...]:

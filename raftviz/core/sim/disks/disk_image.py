@@ -58,13 +58,13 @@ def decode_disk(image: bytes, blank: Replica) -> Persistent:
     """Return the state on a disk. Raises DamagedDiskError if a record is damaged."""
     payloads = list(_read_records(image))
     if not payloads:
-        raise DamagedDiskError("the term and the vote on the disk cannot be read")
+        raise DamagedDiskError("the term and vote on its disk are unreadable")
     term, vote, snapshot_index, snapshot_term = payloads[0]
     snapshot, rest = None, payloads[1:]
     if snapshot_index:
         if not rest:
             raise DamagedDiskError(
-                "the disk does not contain the snapshot that replaces the deleted log entries"
+                "its disk is missing the snapshot that replaced the deleted log entries"
             )
         text, *members = rest.pop(0)
         configuration = _configuration(members)
@@ -138,7 +138,7 @@ def _read_records(image: bytes) -> list[list[Any]]:
         if sound and len(payload) < length:
             break
         if not sound or zlib.crc32(payload) != checksum:
-            raise DamagedDiskError(f"record {len(records) + 1} on the disk has a wrong checksum")
+            raise DamagedDiskError(f"record {len(records) + 1} on its disk has a bad checksum")
         records.append(json.loads(payload))
         at += _HEAD.size + length
     return records
