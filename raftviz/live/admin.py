@@ -123,12 +123,10 @@ def ask(folder: Folder, server: int, request: str, timeout_s: float = 1.0, **arg
     except TimeoutError:
         # Windows can need two seconds to refuse a connection, and another program can use the port now.
         if not folder.has_process(server):
-            raise Unreachable(f"{name(server)} does not run") from None
-        raise NotResponding(
-            f"{name(server)} did not respond within {timeout_s:g} seconds"
-        ) from None
+            raise Unreachable(f"{name(server)} isn't running") from None
+        raise NotResponding(f"{name(server)} didn't respond within {timeout_s:g} seconds") from None
     except (OSError, InvalidDataError) as error:
-        raise Unreachable(f"{name(server)} does not respond: {error}") from None
+        raise Unreachable(f"{name(server)} isn't responding: {error}") from None
     if response.error:
         raise ValueError(response.error)
     return response.result
@@ -254,5 +252,5 @@ def change_members(folder: Folder, voters: list[int], timeout_s: float = 30.0) -
                 ask(folder, status.id, "act", action=action)
         time.sleep(0.1)
     raise Unreachable(
-        f"the change of the members did not end within {timeout_s:g} seconds. The cluster may still complete it"
+        f"the membership change didn't finish within {timeout_s:g} seconds. The cluster may still complete it"
     )

@@ -137,7 +137,9 @@ class BackgroundCluster:
 
     def _replace(self, server: int) -> None:
         replace_server(self._folder, server, self._wait_for_restart)
-        self._messages.put(f"{name(server)} is a new member of the cluster and has all data.")
+        self._messages.put(
+            f"{name(server)} joined the cluster as a new member and has all the data."
+        )
 
     def _wait_for_restart(self) -> None:
         self._check_servers()

@@ -143,8 +143,8 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
 
     async def _execute_on_map(self, command: str) -> str:
         if self._options.machine != "map":
-            raise ValueError(f"the state machine “{self._options.machine}” has no keys")
-        return await self._execute(command, "the key with its value")
+            raise ValueError(f"the “{self._options.machine}” state machine has no keys")
+        return await self._execute(command, "the key-value pair")
 
     async def execute(self, text: str) -> str:
         """Execute a command of the state machine, such as ``x=1``, and return its result.
@@ -157,9 +157,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
         """Execute a command. ``subject`` names the text in the error message if it is too long."""
         size, limit = len(text.encode()), self._max_command_bytes
         if size > limit:
-            raise ValueError(
-                f"{subject} needs {size:,} bytes, but the limit of this cluster is {limit:,} bytes"
-            )
+            raise ValueError(f"{subject} is {size:,} bytes, but this cluster's limit is {limit:,}")
         ends_s = asyncio.get_running_loop().time() + self._time_limit_s
         try:
             async with asyncio.timeout_at(ends_s if self._free_sessions.locked() else None):
@@ -175,7 +173,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
         finally:
             self._free_sessions.release()
         if result == INVALID_COMMAND:
-            raise ValueError(f"the state machine has no command “{text}”")
+            raise ValueError(f"the state machine has no “{text}” command")
         return result
 
     # Sessions
@@ -198,8 +196,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
             session.id = 0
             if call.attempts > 1:
                 raise ResultUnknown(
-                    "it is unknown whether the cluster has executed the command, because the client's "
-                    "session has expired"
+                    "the client's session expired, so there's no way to tell whether the command was executed"
                 )
 
     def _new_address(self) -> int:
@@ -271,14 +268,14 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
 
     def _unavailable(self, call: _Call | None = None) -> Unavailable:
         """Return the exception for a command without a result. ``call`` is None if it was not sent."""
-        message = f"the cluster in {self._folder.path} did not respond within {self._time_limit_s:g} seconds"
+        message = f"the cluster in {self._folder.path} didn't respond within {self._time_limit_s:g} seconds"
         if self._cause:
-            message += f", because {self._cause}"
+            message += f" because {self._cause}"
         text = "" if call is None or not call.attempts else call.command[0]
         if not text or session_limit(text):  # the client has at most tried to open a session
-            message += ". It has not executed the command"
+            message += ". It didn't execute the command"
         elif not self._options.blank.is_read(text):
-            message += ". It may have executed the command, or may still execute it later"
+            message += ". It may have executed the command, or it may still do so later"
         return Unavailable(message)
 
     # Find the leader
@@ -298,7 +295,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
                 await connect(self._folder, server, connection)
             except OSError as error:  # usually, the server does not run
                 if isinstance(error, RefusedError):
-                    self._cause = f"{name(server)} refuses the connection: {error}"
+                    self._cause = f"{name(server)} refused the connection: {error}"
                 elif is_limit(error):
                     self._cause = TOO_MANY_FILES
                 elif (
@@ -307,7 +304,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
                     and self._folder.has_process(server)
                 ):
                     # For example, the process is paused, or it cannot open more connections.
-                    self._cause = f"{name(server)} runs, but it does not respond"
+                    self._cause = f"{name(server)} is running but not responding"
                 await asyncio.sleep(_RECONNECT_S)
             else:
                 self._connection = connection

@@ -109,9 +109,7 @@ class LiveCluster:
         try:
             process = start_child("server_process", str(self.folder.path), str(server), file, sync)
         except OSError as error:
-            raise ClusterError(
-                f"cannot start the process of {name(server)}: {error.strerror}"
-            ) from None
+            raise ClusterError(f"can't start {name(server)}'s process: {error.strerror}") from None
         self._processes[server] = process
         self._switches[server] = PauseSwitch(process, lambda: self._pid_of(server))
 
@@ -145,7 +143,7 @@ class LiveCluster:
                 if self._stopped:
                     self._check_majority()
             time.sleep(0.05)
-        raise ClusterError(f"the cluster has no leader after {timeout_s:.0f} seconds")
+        raise ClusterError(f"the cluster still has no leader after {timeout_s:.0f} seconds")
 
     def _check_majority(self) -> None:
         """Raise ClusterError if the servers that run cannot elect a leader."""
@@ -153,9 +151,9 @@ class LiveCluster:
         if sum(voter in self._processes for voter in voters) >= majority(len(voters)):
             return
         reasons = "; ".join(
-            f"{name(stopped.server)} could not start: {stopped.reason}" for stopped in self._stopped
+            f"{name(stopped.server)} couldn't start: {stopped.reason}" for stopped in self._stopped
         )
-        advice = "A majority of the members must run"
+        advice = "A majority of the members must be running"
         if lost := [stopped.server for stopped in self._stopped if stopped.is_lost]:
             advice = replacement_advice(self.folder.path, voters, lost)
         raise ClusterError(f"{reasons}. {advice}")
@@ -253,8 +251,8 @@ def _why_stopped(server: int, process: subprocess.Popen[str]) -> StoppedServer:
     lines = _output_of(process).strip().splitlines()
     code = process.returncode
     if code < 0:
-        return StoppedServer(server, f"the signal {signal.Signals(-code).name} ended it", True)  # noqa: FBT003
-    reason = lines[-1] if lines else f"its exit code was {code}"
+        return StoppedServer(server, f"it was killed by {signal.Signals(-code).name}", True)  # noqa: FBT003
+    reason = lines[-1] if lines else f"it exited with code {code}"
     return StoppedServer(server, reason, code not in (FAILED, DATA_LOST), code == DATA_LOST)
 
 

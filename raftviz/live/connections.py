@@ -50,7 +50,7 @@ _RESPONSE_S = 1.0
 RESERVED_FILES = 16
 """The number of files and connections that a server keeps for its database and for the other servers."""
 
-_OTHER_PROGRAM = "the other program is not a server of this cluster"
+_OTHER_PROGRAM = "the other program isn't a server in this cluster"
 
 NoteLost = Callable[[int, int, str], None]
 """A function that records a lost message: its receiver, its number, and the reason.
@@ -150,7 +150,7 @@ class IncomingConnection(Connection, asyncio.Protocol):
 
     def _expect_greeting(self) -> None:
         if self.sender is None:
-            self.reject("the connection has no greeting")
+            self.reject("the connection never sent a greeting")
 
     def connection_lost(self, error: Exception | None) -> None:
         """Call ``ended``. asyncio calls this method when the connection is closed."""
@@ -175,17 +175,19 @@ class IncomingConnection(Connection, asyncio.Protocol):
 
     def _greet(self, kind: int, content: Any) -> None:
         if kind != message_format.GREETING:
-            raise InvalidDataError("the connection does not begin with a greeting")
+            raise InvalidDataError("the connection didn't start with a greeting")
         if content.protocol != message_format.PROTOCOL:
-            raise InvalidDataError("the sender uses another version of the message format")
+            raise InvalidDataError("the sender uses a different version of the message format")
         assert self.transport is not None
         port = self.transport.get_extra_info("sockname")[1]
         expected = client_proof(self._token, port, self._challenge)
         if not hmac.compare_digest(content.proof.encode(), expected.encode()):
-            raise InvalidDataError("the sender does not know the token")
+            raise InvalidDataError("the sender doesn't know the token")
         number = count_open(self.transport.get_extra_info("socket").fileno(), self._others)
         if not content.server and number >= self._max_files - RESERVED_FILES:
-            refusal = f"the server has too many connections, because it can open only {self._max_files} files"
+            refusal = (
+                f"the server has too many connections (it can only open {self._max_files} files)"
+            )
             self.transport.write(response_to(content, self._token, port, refusal))
             self.transport.close()
             return

@@ -81,8 +81,8 @@ def check_sqlite() -> None:
     if sqlite3.sqlite_version_info < _OLDEST_SQLITE:
         oldest = ".".join(map(str, _OLDEST_SQLITE))
         raise DatabaseError(
-            f"real clusters need SQLite {oldest} or later, but {python_program()} uses SQLite {sqlite3.sqlite_version}. "
-            "Install a newer version of Python"
+            f"real clusters need SQLite {oldest} or later, but {python_program()} uses SQLite "
+            f"{sqlite3.sqlite_version}. Install a newer version of Python"
         )
 
 
@@ -204,7 +204,7 @@ class Database:
         with _explained(self._path):
             _check_file(self._path)
             if self._path.stat().st_ino != self._file_id:
-                raise DatabaseError(f"another file has replaced {self._path}")
+                raise DatabaseError(f"{self._path} was replaced by another file")
 
     def close(self) -> None:
         """Close the database."""
@@ -262,7 +262,7 @@ def _load(connection: sqlite3.Connection, path: Path, blank: Replica) -> Persist
     (version,) = run("PRAGMA user_version").fetchone()
     if version > VERSION:
         raise DatabaseError(
-            f"{path} has format {version}, but this version of raftviz reads format {VERSION}"
+            f"{path} uses format {version}, but this version of raftviz reads format {VERSION}"
         )
     (result,) = run("PRAGMA quick_check(1)").fetchone()
     if result != "ok":
@@ -288,7 +288,7 @@ def _check_file(path: Path) -> None:
     except (FileNotFoundError, NotADirectoryError):
         raise DataLostError(f"{path} is missing") from None
     if not size:
-        raise DataLostError(f"{path} is damaged: it is empty")
+        raise DataLostError(f"{path} is damaged: it's empty")
 
 
 def _with_checksum(*values: Any) -> tuple[Any, ...]:
@@ -300,7 +300,7 @@ def _checked(row: tuple[Any, ...]) -> tuple[Any, ...]:
     """Return the values of a row without the checksum. Raises ValueError if the checksum is wrong."""
     *values, checksum = row
     if crc32(_encode(values)) != checksum:
-        raise ValueError("the checksum of a row is wrong")
+        raise ValueError("a row has a bad checksum")
     return tuple(values)
 
 
@@ -312,7 +312,7 @@ def _explained(path: Path) -> Iterator[None]:
     except sqlite3.Error as error:
         raise _database_error(path, error) from None
     except OSError as error:
-        raise DatabaseError(f"cannot use {path}: {error.strerror}") from None
+        raise DatabaseError(f"can't use {path}: {error.strerror}") from None
     except (msgspec.MsgspecError, ValueError, KeyError, TypeError) as error:
         raise DataLostError(f"{path} is damaged: {' '.join(str(error).split())}") from None
 
@@ -328,7 +328,7 @@ def _database_error(path: Path, error: sqlite3.Error) -> DatabaseError:
     if code in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
         return DatabaseInUseError(_IN_USE.format(path))
     if code == sqlite3.SQLITE_FULL:
-        return DatabaseError(f"cannot write to {path}: the disk is full")
+        return DatabaseError(f"can't write to {path}: the disk is full")
     if code in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB) or text.startswith("no such table"):
         return DataLostError(f"{path} is damaged: {text}")
-    return DatabaseError(f"cannot use {path}: {text}")
+    return DatabaseError(f"can't use {path}: {text}")

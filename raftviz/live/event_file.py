@@ -239,7 +239,7 @@ class EventFileReader:
         try:
             files = _files(self._folder)
         except OSError as error:
-            raise EventError(f"cannot read {self._folder}: {error.strerror}") from None
+            raise EventError(f"can't read {self._folder}: {error.strerror}") from None
         for file in files:
             if file not in self._known:
                 server = _server_of(file)
@@ -299,7 +299,7 @@ class ServerEvents:
             assert self._file is not None
             data = self._file.read(_READ_SIZE)
         except OSError as error:
-            raise EventError(f"cannot read {path}: {error.strerror}") from None
+            raise EventError(f"can't read {path}: {error.strerror}") from None
         if data:
             self._unread += data
             self._events.extend(self._complete_events(path))
@@ -315,7 +315,7 @@ class ServerEvents:
         expected = self._next_segment if process == self._process else 0
         if segment != expected:
             raise EventError(
-                f"some events of {name(server) if server else 'the cluster'} were deleted before they were read"
+                f"some of {name(server) if server else 'the cluster'}'s events were deleted before they could be read"
             )
         self._process, self._next_segment = process, segment + 1
         self._file = path.open("rb", buffering=0)

@@ -188,15 +188,13 @@ def create_or_open(path: Path, settings: Settings, data: Persistent | None = Non
         _make_folder(path)
         files = {file.name for file in path.iterdir()}
         if files and _UNFINISHED not in files:
-            raise FolderError(
-                f"{path} contains other files, so raftviz does not create a cluster there"
-            )
+            raise FolderError(f"can't create a cluster in {path}: it already contains other files")
         path.chmod(0o700)
         return _create(path, settings, data or Persistent())
     except FileExistsError:  # for example, a link to a missing folder
-        raise FolderError(f"{path} is not a folder") from None
+        raise FolderError(f"{path} isn't a folder") from None
     except OSError as error:
-        raise FolderError(f"cannot create a cluster in {path}: {error.strerror}") from None
+        raise FolderError(f"can't create a cluster in {path}: {error.strerror}") from None
     except DatabaseError as error:
         raise FolderError(str(error)) from None
 
@@ -232,7 +230,7 @@ def _create(path: Path, settings: Settings, data: Persistent) -> Folder:
     try:
         with file:
             if (path / _FILE).exists():
-                raise FolderError(f"another process has created a cluster in {path}")
+                raise FolderError(f"another process just created a cluster in {path}")
             try:
                 _delete_unfinished(path)
                 return _write_files(path, settings, data)
@@ -281,19 +279,19 @@ def open_folder(path: Path) -> Folder:
         version = content["version"]
         if version != VERSION:
             raise FolderError(
-                f"{file} has version {version}, but this version of raftviz reads version {VERSION}"
+                f"{file} uses format version {version}, but this version of raftviz reads version {VERSION}"
             )
         settings, _ = decode_settings(content["settings"], int(content["servers"]))
         found = Folder(path, settings, str(content["token"]))
     except FileNotFoundError:
-        message = f"{path} contains no cluster"
+        message = f"there's no cluster in {path}"
         if not path.exists() or not any(path.iterdir()):
             message += f". To create one, run: {terminal_command('live', '--dir', path)}"
         raise FolderError(message) from None
     except OSError as error:
-        raise FolderError(f"cannot read {file}: {error.strerror}") from None
+        raise FolderError(f"can't read {file}: {error.strerror}") from None
     except (KeyError, TypeError):
-        raise FolderError(f"{file} is damaged: it does not describe a cluster") from None
+        raise FolderError(f"{file} is damaged: it doesn't describe a cluster") from None
     except ValueError as error:
         raise FolderError(f"{file} is damaged: {error}") from None
     return found
@@ -305,7 +303,7 @@ def _writing(path: Path) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise FolderError(f"cannot write to {path}: {error.strerror}") from None
+        raise FolderError(f"can't write to {path}: {error.strerror}") from None
 
 
 def _open_private(path: Path) -> BinaryIO:

@@ -51,5 +51,5 @@ def _encode(text: str, subject: str) -> str:
     try:
         text.encode()
     except UnicodeEncodeError:
-        raise ValueError("the text contains characters that are not valid Unicode") from None
+        raise ValueError("the text contains invalid Unicode characters") from None
     return _SPECIAL.sub(lambda found: quote(found[0]), text).replace(" ", _SPACE)

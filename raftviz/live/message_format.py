@@ -195,7 +195,7 @@ class FrameReader:
         while len(received) >= _HEADER_SIZE:
             length, kind = _HEADER.unpack_from(received)
             if length > self.limit or kind >= len(_DECODERS):
-                raise InvalidDataError("the header of the frame is invalid")
+                raise InvalidDataError("the frame header is invalid")
             end = _HEADER_SIZE + length
             if len(received) < end:
                 return

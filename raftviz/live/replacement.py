@@ -60,9 +60,9 @@ def replacement_advice(
         return f"To replace {names(lost)}, {how}"
     copy = terminal_command("live", "--dir", f"{path}-copy", "--copy-from", path)
     return (
-        "A majority of the members has lost its data, so this cluster cannot work any more. If you have only moved the "
-        "missing files, move them back. Otherwise, copy the data of the other servers to a new cluster. The latest "
-        f"changes can be missing there. To do this, run: {copy}"
+        "A majority of the members have lost their data, so this cluster can't work anymore. If you only "
+        "moved the missing files, move them back. Otherwise, you can copy the remaining servers' data to a "
+        f"new cluster, but the latest changes may be lost. To do that, run: {copy}"
     )
 
 
@@ -78,7 +78,7 @@ def remaining_data(folder: Folder) -> Persistent:
         with contextlib.suppress(DataLostError):
             states.append(read_database(folder.database_path(server), blank))
     if not states:
-        raise DatabaseError(f"all servers in {folder.path} have lost their data")
+        raise DatabaseError(f"every server in {folder.path} has lost its data")
     newest = max(states, key=lambda state: (state.log.last_term, state.log.last_index))
     log = newest.log
     if not log.last_index:
@@ -147,8 +147,7 @@ def replace_server(
     while not admin.runs(folder, server):
         if time.monotonic() > end_s:
             raise admin.Unreachable(
-                f"{name(server)} is not a member any more, but its new process has not started within "
-                f"{timeout_s:g} seconds"
+                f"{name(server)} is no longer a member, but its new process didn't start within {timeout_s:g} seconds"
             )
         wait()
     admin.change_members(folder, [*voters, server], timeout_s)
@@ -163,4 +162,4 @@ def _check_lost(folder: Folder, server: int) -> None:
             return
         except DatabaseError as error:
             raise ValueError(str(error)) from None
-    raise ValueError(f"{name(server)} has not lost its data, so it does not need to be replaced")
+    raise ValueError(f"{name(server)} hasn't lost its data, so it doesn't need to be replaced")

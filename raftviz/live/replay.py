@@ -59,7 +59,7 @@ _MOST_GIVEN_UP = 10_000
 """The history remembers this number of lost messages, in case that one of them arrives after all."""
 
 
-_NOT_LOST = "The clocks of the servers disagree. This message was not lost."
+_NOT_LOST = "The servers' clocks disagree. This message wasn't actually lost."
 
 
 @attrs.frozen
@@ -84,7 +84,7 @@ def read_beginning(settings: Settings, reader: EventFileReader) -> HistoryBeginn
         if event is None:
             return None
         if event[0] != events.STARTED:
-            raise EventError(f"the events of {name(server)} do not begin with its start")
+            raise EventError(f"{name(server)}'s events don't begin with its startup")
         started[server] = event
     begins_us = min(event[1] for event in started.values())
     hosts = {}
@@ -218,9 +218,7 @@ class LiveWorld(World):
             elif self.horizon_us < NEVER and cause not in next_events:
                 return None
             else:
-                raise EventError(
-                    f"{name(server)} received a message that {name(cause)} did not send"
-                )
+                raise EventError(f"{name(server)} received a message that {name(cause)} never sent")
         return server
 
     @property
@@ -270,7 +268,7 @@ class LiveWorld(World):
                     self._client_is_answered(flight)
         except (LookupError, TypeError, ValueError, AssertionError) as error:
             raise EventError(
-                f"an event of {name(server)} contradicts earlier events: {error!r}"
+                f"one of {name(server)}'s events contradicts earlier ones: {error!r}"
             ) from error
         self._timer_us = None
         self.queue.clear()
@@ -508,8 +506,7 @@ class LiveWorld(World):
         if computed != recorded:
             wrong = ", ".join(key for key in computed if computed[key] != recorded.get(key))
             raise EventError(
-                f"the recorded events do not lead to the state of {name(server)}. "
-                f"These parts of the state differ: {wrong}"
+                f"replaying the recorded events doesn't reproduce {name(server)}'s state. These parts differ: {wrong}"
             )
         self.checked += 1
 

@@ -65,14 +65,14 @@ class Restarts:
                 self._starting.discard(server)
                 self.lost.discard(server)
                 self._pause_s.pop(server, None)
-                messages.append(f"{name(server)} has started again.")
+                messages.append(f"{name(server)} restarted.")
         return [message for message in messages if message]
 
     def _handle(self, stopped: StoppedServer) -> str:
         """Decide when a server starts again. Return a message, or an empty text after a failed attempt."""
         server = stopped.server
         self._starting.discard(server)
-        message = f"{name(server)} has stopped: {stopped.reason}."
+        message = f"{name(server)} stopped: {stopped.reason}."
         if stopped.is_lost:
             is_known = server in self.lost
             self.lost.add(server)
@@ -85,14 +85,14 @@ class Restarts:
             if not self._after_crash:
                 return message
             self._due_s[server] = time.monotonic() + _AFTER_CRASH_S
-            return f"{message} It starts again in {_AFTER_CRASH_S:.0f} seconds."
+            return f"{message} It will restart in {_AFTER_CRASH_S:.0f} seconds."
         if not self._after_error:
             return message
         is_known = server in self._pause_s
         pause_s = self._pause_s.get(server, _AFTER_CRASH_S / 2) * 2
         self._pause_s[server] = min(pause_s, _LONGEST_PAUSE_S)
         self._due_s[server] = time.monotonic() + self._pause_s[server]
-        return "" if is_known else f"{message} It starts again as soon as this problem is solved."
+        return "" if is_known else f"{message} It will restart as soon as the problem is fixed."
 
     def _removed(self) -> list[int]:
         """Return the servers to start that have lost their data and are not members any more."""

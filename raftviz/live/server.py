@@ -178,7 +178,7 @@ class LiveServer:
             and hears_from_leader(self.server, self._heard_recently(now))
         ):
             raise ValueError(
-                "the leader's lease may still be valid. Until it ends, no other server can start an election"
+                "the leader's lease may still be valid, and no other server can start an election until it expires"
             )
         self._apply(step(self.cluster, self.server, action_input), now)
         self._event_writer.add((events.ACTED, now, action_text, self.timer_us))

@@ -176,7 +176,7 @@ class ServerProcess:
                 raise InvalidDataError("only servers can send messages to servers")
             number, message = content
             if not 0 <= message.term < message_format.MAX_NUMBER:
-                raise InvalidDataError("the term of the message is invalid")
+                raise InvalidDataError("the message has an invalid term")
             if number <= self._latest[connection.sender]:
                 return  # a message on a newer connection was faster, so this one counts as lost
             self._latest[connection.sender] = connection.last_number = number
@@ -191,13 +191,13 @@ class ServerProcess:
         elif kind == message_format.ADMIN_REQUEST:
             self._perform_request(connection, content)
         else:
-            raise InvalidDataError("servers do not accept frames of this kind")
+            raise InvalidDataError("servers don't accept this kind of frame")
 
     def _check_commands(self, commands: list[CommandFields]) -> None:
         most = message_format.MAX_NUMBER
         for text, client, serial, session in commands:
             if not (-most < client < 0 < serial < most and 0 <= session < most):
-                raise InvalidDataError("the client, the serial number or the session is invalid")
+                raise InvalidDataError("the client, serial number, or session is invalid")
             # A character needs up to four bytes. So count the bytes only if the command is long.
             if (
                 len(text) > self._max_command_bytes // 4
@@ -233,7 +233,7 @@ class ServerProcess:
     def _stop_after(self, error: DatabaseError | OSError) -> None:
         """Stop the server, because it cannot use its database or record its events."""
         if isinstance(error, OSError):
-            self.stop(f"cannot record events: {error.strerror}")
+            self.stop(f"can't record events: {error.strerror}")
             return
         if isinstance(error, DataLostError):
             self.exit_code = DATA_LOST
@@ -389,7 +389,7 @@ def main(arguments: list[str]) -> None:
     except (FolderError, DatabaseError) as error:
         failure = str(error)
     except OSError as error:
-        failure = f"cannot write to {error.filename or path}: {error.strerror}"
+        failure = f"can't write to {error.filename or path}: {error.strerror}"
     if failure:
         sys.stderr.write(f"{failure}\n")
         with contextlib.suppress(OSError):

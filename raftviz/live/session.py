@@ -53,14 +53,14 @@ _FEWEST_EVENTS = 50
 """The session reads so many events in each frame, even if this takes longer."""
 
 IN_THE_PAST = native_keys(
-    "the window shows the past of a real cluster. To act on the servers, press End"
+    "you're looking at a real cluster's past. Press End to return to the present and control the servers"
 )
-NOT_ON_A_REAL_CLUSTER = "it works only in a simulation, not on a real cluster"
+NOT_ON_A_REAL_CLUSTER = "it only works in a simulation, not on a real cluster"
 
 
 CLOCKS_DISAGREE = (
-    "The clocks of the servers disagree: for {events}, the recorded time was before the time of the "
-    "cause. raftviz shows these events directly after their causes."
+    "The servers' clocks disagree, so {events} had an earlier timestamp than the cause. raftviz shows such "
+    "events right after their causes."
 )
 
 
@@ -230,7 +230,7 @@ class LiveSession(Session):
         """Raise EditError, because a real cluster cannot go back to an earlier time."""
         if not self.history.is_live:
             return super().open_branch(name)
-        raise EditError("a real cluster cannot continue from an earlier time")
+        raise EditError("a real cluster can't continue from an earlier time")
 
     @property
     def staging(self) -> Staging:
@@ -253,7 +253,7 @@ class LiveSession(Session):
             raise ActionError(obstacle)
         act.check_names(self.history.settings.servers)
         if isinstance(act, acts.Request) and (act.target or act.client):
-            raise ActionError("the clients of a real cluster find the leader themselves")
+            raise ActionError("in a real cluster, clients find the leader on their own")
         state, leader = self.moment.state, 0
         try:
             if isinstance(act, acts.ChangeMembers | acts.SetLearners | acts.TransferLeadership):

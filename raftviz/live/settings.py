@@ -72,11 +72,11 @@ def with_options(settings: Settings, text: str) -> Settings:
         is_given = any(keyword(word.text).startswith(f"{setting.key}=") for word in words)
         if is_given and setting.key == "parallel_write":
             raise ValueError(
-                "the setting “parallel_write” applies only to simulated clusters, because real leaders "
-                "always send entries while they write them"
+                "the “parallel_write” setting only applies to simulated clusters. Real leaders always send "
+                "entries while writing them"
             )
         if is_given and not setting.of_options and setting.key not in _ALSO_FOR_REAL_CLUSTERS:
-            raise ValueError(f"the setting “{setting.key}” applies only to simulated clusters")
+            raise ValueError(f"the “{setting.key}” setting only applies to simulated clusters")
     return changed
 
 

@@ -96,10 +96,10 @@ PUBLISHED = {
 """
 
 PARAMETERS = (
-    f"In this simulation, a message takes {LATENCY_US[0] / 1000:g}–{LATENCY_US[1] / 1000:g} ms, and a disk "
-    f"write takes {DISK_US[0] / 1000:g}–{DISK_US[1] / 1000:g} ms. These times were chosen so that two results "
-    "match the paper: the median for 150–155 ms, and the mean for 12–24 ms. They are shorter than in the paper, "
-    "where a request with its response and a disk write took about 15 ms."
+    f"In this simulation, a message takes {LATENCY_US[0] / 1000:g}–{LATENCY_US[1] / 1000:g} ms and a disk "
+    f"write takes {DISK_US[0] / 1000:g}–{DISK_US[1] / 1000:g} ms. We chose these times to match two results in "
+    "the paper: the median for 150–155 ms and the mean for 12–24 ms. They're shorter than the paper's, where "
+    "a round trip plus a disk write took about 15 ms."
 )
 """A note about the simulated delays. The window and the terminal show it below the results."""
 

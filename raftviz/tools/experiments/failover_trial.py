@@ -199,4 +199,4 @@ def _session_lines(trial: FailoverTrial) -> Iterator[str]:
 def _end_title(trial: FailoverTrial) -> str:
     if trial.downtime_us is None:
         return f"No leader after {ms_words(LIMIT_US)}"
-    return f"A new leader after {ms_words(trial.downtime_us)}"
+    return f"New leader after {ms_words(trial.downtime_us)}"

@@ -18,7 +18,7 @@ from raftviz.raft.messages import AppendEntriesRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader
 from raftviz.system.plurals import counted
 
-NO_CLIENT = "No client waited for a response"
+NO_CLIENT = "No client was waiting for a response"
 
 
 @attrs.frozen
@@ -37,21 +37,21 @@ class Measure:
 
 MEASURES: Mapping[str, Measure] = {
     "tickets": Measure(
-        "time until the last response", "All {ticket}s after {value}", if_missing="{missing}"
+        "time until the last response", "All {ticket}s arrived within {value}", if_missing="{missing}"
     ),
     "wait": Measure(
         "longest wait", "The longest wait for a {ticket} was {value}", if_missing="{missing}"
     ),
     "leader": Measure(
-        "time until a leader", "A leader after {value}", if_zero="The leader stays",
+        "time to elect a leader", "A leader was elected after {value}", if_zero="The leader didn't change",
         if_missing="{no_leader}",
     ),
     "leaderless": Measure(
-        "time without a leader", "{value} without a leader", if_zero="Never without a leader"
+        "time without a leader", "{value} without a leader", if_zero="There was always a leader"
     ),
     "round_trip": Measure(
-        "round trip of a vote", "Asking for a vote and receiving it takes {value}",
-        if_missing="No server voted for another server",
+        "round-trip time for a vote", "It takes {value} to ask for a vote and get it",
+        if_missing="No server voted for anyone else",
     ),
     "requests": Measure("requests with entries", "{senders} sent {value}", "request"),
     "messages": Measure("messages", "Servers and clients sent {value}", "message"),
@@ -59,13 +59,13 @@ MEASURES: Mapping[str, Measure] = {
         "elections", "Servers started {value} in {terms}", "election", "No server started an election"
     ),
     "timeouts": Measure(
-        "timeouts of candidates", "In {terms}, candidates timed out {value} before they had enough votes",
+        "candidate timeouts", "Across {terms}, candidates timed out {value} before getting enough votes",
         "time", "No candidate had to try again",
     ),
-    "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No vote was split"),
-    "stale_reads": Measure("stale reads", "{value} returned a stale value", "read", "No stale read"),
+    "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No split votes"),
+    "stale_reads": Measure("stale reads", "{value} returned a stale value", "read", "No stale reads"),
     "current_reads": Measure(
-        "current reads", "{value} returned a current value", "read", "No read returned a current value"
+        "up-to-date reads", "{value} returned an up-to-date value", "read", "No read returned an up-to-date value"
     ),
 }  # fmt: skip
 
@@ -171,7 +171,7 @@ class RunNumbers:
         missing = some if answered else f"No {ticket}"
         seconds, rest = divmod(self._span_us, US_PER_S)
         span = duration_words(self._span_us) if rest else f"{seconds} s"
-        none_lasted = f"No leader lasted, although {counted(len(self._won_us), 'term')} had one"
+        none_lasted = f"{counted(len(self._won_us), 'term')} had a leader, but no leader lasted"
         return (special.get(value) or measure.sentence).format(
             value=counted(value or 0, measure.noun) if measure.noun else duration_words(value or 0),
             ticket=ticket,

@@ -75,11 +75,13 @@ class Slider:
 
     def read_position(self, line: TokenStream) -> int:
         """Read one of the values, and return its position."""
-        word = line.take(f"a value of “{self.setting}”")
+        word = line.take(f"a value for “{self.setting}”")
         text, _ = _shown(_SETTINGS[self.setting], line, Token(word.keyword, word.column))
         if text not in self.texts:
             known = ", ".join(self.values)
-            raise line.error(f"the slider has no value {word}. Choose one of: {known}.", word)
+            raise line.error(
+                f"{word} isn't one of the slider's values. Choose one of: {known}.", word
+            )
         return self.texts.index(text)
 
 
@@ -116,11 +118,11 @@ def read_slider(line: TokenStream, settings: Settings, *, is_list: bool = False)
     words, default_step = _read_values(line, first, takes_ranges=takes_ranges, is_list=is_list)
     server = line.server() if line.accept("for") else 0
     if not isinstance(server, int):
-        raise line.error("expected the name of a server, such as S3", line.words[line.at - 1])
+        raise line.error("expected a server name, such as S3", line.words[line.at - 1])
     if server and setting.key == "sessions":
-        raise line.error("all servers have the same limit of sessions. Remove “for”.", first)
+        raise line.error("the session limit is the same on every server. Remove “for”.", first)
     if not server and setting is _CLOCK:
-        raise line.error("each server has its own clock. Add, for example, “for S1”.", first)
+        raise line.error("each server has its own clock, so add a server, such as “for S1”.", first)
     label = line.quoted("a label") if line.peek() else setting.key.replace("_", " ")
     line.end()
     texts, numbers = zip(*(_shown(setting, line, word) for word in words), strict=True)
@@ -132,7 +134,7 @@ def read_slider(line: TokenStream, settings: Settings, *, is_list: bool = False)
         try:
             slider.applied(Scenario(settings), position)
         except ScriptError as error:
-            where = f"{first} cannot be {word} for one server: " if server else ""
+            where = f"{first} can't be {word} for a single server: " if server else ""
             raise line.error(where + error.message, word) from error
     return slider
 
@@ -148,9 +150,7 @@ def _read_values(
     while (word := line.peek()) and not word.quoted and word.keyword not in ("by", "for"):
         words.append(Token(line.take("a value").keyword, word.column))
     if not words:
-        raise line.error(
-            f"the setting {first} has no values. Write, for example, “pipeline=1,2,4”."
-        )
+        raise line.error(f"the {first} setting has no values. List some, as in “pipeline=1,2,4”.")
     step = line.take("a step") if line.accept("by") else None
     if step or (len(words) == 1 and range_ends(words[0].text) and not (is_list and takes_ranges)):
         words, default_step = _expanded(line, words, step)
@@ -158,7 +158,7 @@ def _read_values(
         raise line.error(f"a setting can have at most {MOST_POSITIONS} values", words[0])
     for word in words:
         if range_ends(word.text) and not takes_ranges:
-            raise line.error(f"a value of {first} cannot be a range, such as {word}", word)
+            raise line.error(f"{first} can't take a range like {word} as a value", word)
     return words, default_step
 
 
@@ -195,7 +195,7 @@ def _expanded(line: TokenStream, words: list[Token], step: Token | None) -> tupl
     word = words[0]
     ends = range_ends(word.text)
     if ends is None or len(words) > 1:
-        raise line.error("“by” must follow one range, as in “10..200ms by 10ms”", word)
+        raise line.error("“by” must follow a single range, as in “10..200ms by 10ms”", word)
     percent = "%" if ends[1].endswith("%") else ""
     is_duration = ends[1][-1].isalpha()
 
@@ -208,7 +208,9 @@ def _expanded(line: TokenStream, words: list[Token], step: Token | None) -> tupl
 
     low, high = (number(end, word.column) for end in ends)
     if low >= high:
-        raise line.error(f"wrong range {word}. The first value must be the smaller one.", word)
+        raise line.error(
+            f"invalid range {word}. The first value must be smaller than the second.", word
+        )
     round_sizes = (digit * 10**power for power in range(12) for digit in (1, 2, 5))
     size = next(size for size in round_sizes if size * _USUAL_STEPS >= high - low)
     numbers = range((low // size + 1) * size, high, size)

@@ -180,7 +180,9 @@ def with_lines(study: SliderStudy, lines: Iterable[tuple[int, str]]) -> SliderSt
         if line.words:
             first = line.take("a word")
             if first.keyword not in by_word:
-                raise line.unknown(f"a story has no line {first}", first, STUDY_WORDS)
+                raise line.unknown(
+                    f"a line in a story can't start with {first}", first, STUDY_WORDS
+                )
             by_word[first.keyword].append(line)
     for word, group in by_word.items():
         if group:
@@ -194,7 +196,7 @@ def _with_group(study: SliderStudy, word: str, lines: list[TokenStream]) -> Slid
     """Return the study with all lines that begin with the same word."""
     line = lines[-1]
     if len(lines) > 1 and word in ("show", "measure", "seeds"):
-        raise line.error(f"a story can have only one line “{word}”", line.words[0])
+        raise line.error(f"a story can only have one “{word}” line", line.words[0])
     changes: dict[str, Any]
     match word:
         case "slider":
@@ -221,7 +223,7 @@ def _with_group(study: SliderStudy, word: str, lines: list[TokenStream]) -> Slid
         case "goal":
             changes = {"goal": tuple(limit for line in lines for limit in read_goal(line))}
         case _:
-            changes = {word: " ".join(line.quoted("a text") for line in lines)}
+            changes = {word: " ".join(line.quoted("some text") for line in lines)}
     return attrs.evolve(study, **changes)
 
 
@@ -230,7 +232,9 @@ def _read_sliders(study: SliderStudy, lines: list[TokenStream]) -> tuple[Slider,
     for line in lines:
         slider = read_slider(line, study.scenario.settings)
         if len(set(slider.texts)) < max(2, len(slider.texts)):
-            raise line.error("a slider needs two or more values, which all differ", line.words[2])
+            raise line.error(
+                "a slider needs at least two values, with no duplicates", line.words[2]
+            )
         if (slider.setting, slider.server) in sliders:
             raise line.error(f"“{slider.setting}” already has a slider", line.words[1])
         if len(sliders) == 2:
@@ -258,7 +262,7 @@ def read_goal(line: TokenStream) -> tuple[GoalLimit, ...]:
         measure = _read_measure(line)
         sign = line.take("a comparison, such as <=")
         if sign.text not in _COMPARISONS:
-            raise line.error(f"expected one of {', '.join(_COMPARISONS)}, but found {sign}", sign)
+            raise line.error(f"expected one of {', '.join(_COMPARISONS)} but found {sign}", sign)
         limit = line.count(0) if MEASURES[measure].noun else line.duration()
         limits.append(GoalLimit(measure, sign.text, limit))
     return tuple(limits)

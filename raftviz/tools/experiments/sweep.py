@@ -99,13 +99,13 @@ class _StudyRunner(ScenarioRunner):
         }
         for line, act in actions.items():
             if line and any(slider.is_replaced_by(act) for slider in study.sliders):
-                yield f"Line {line}, “{act_to_text(act)}”, replaces the value that you chose."
+                yield f"Line {line}, “{act_to_text(act)}”, overrides the value you chose."
         found = [(failure.line, failure.sentence) for failure in self.failures]
         found += [(note.line, note.sentence) for note in self.notes]
         for line, sentence in sorted(found):
             if line:
                 action = f", “{act_to_text(actions[line])}”," if line in actions else ""
-                yield f"Line {line}{action} does not apply as written: {sentence.rstrip('.')}."
+                yield f"Line {line}{action} doesn't work as written: {sentence.rstrip('.')}."
 
 
 def scenario_at(
@@ -132,12 +132,12 @@ def running_study(
     try:
         yield from runner.playing()
     except ScriptError as error:
-        place = f" in line {error.line}" if error.line else ""
-        stop.append(f"The run stopped{place}, because {error.message}.")
+        place = f" at line {error.line}" if error.line else ""
+        stop.append(f"The run stopped{place}: {error.message}.")
     now_us = runner.world.time_us
     end_us = min(now_us, study.end_us or now_us)
     numbers = RunNumbers(runner.history, runner.branch, min(study.start_us, end_us), end_us)
-    measured = [f"The numbers are those of the last branch, “{runner.branch.name}”."]
+    measured = [f"These numbers are for the last branch, “{runner.branch.name}”."]
     notes = (*(measured if runner.branch.parent else ()), *runner.describe_lines(study), *stop)
     has_stopped = bool(stop) and end_us == now_us
     return StudyResult(study, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)

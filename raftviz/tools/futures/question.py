@@ -15,9 +15,9 @@ MAX_SEED = 1_000_000
 MAX_EVENTS = 100_000
 """The maximum number of events in one future. This many events take a few seconds."""
 
-OF_RECORDING = "a recording has no futures, because only a simulated cluster can continue"
-OF_LOGS = "logs have no futures, because only a simulated cluster can continue"
-OF_REAL_CLUSTER = "a real cluster has no futures, because only a simulation can repeat a moment"
+OF_RECORDING = "only a simulated cluster can keep running, so a recording has no futures"
+OF_LOGS = "only a simulated cluster can keep running, so logs have no futures"
+OF_REAL_CLUSTER = "only a simulation can repeat a moment, so a real cluster has no futures"
 
 
 class FuturesError(ValueError):
@@ -65,13 +65,13 @@ class FuturesQuestion:
     def check(self) -> None:
         """Raise FuturesError if a value is outside its limits."""
         if not 1 <= self.runs <= MAX_RUNS:
-            raise FuturesError(f"the number of runs must be from 1 to {MAX_RUNS:,}")
+            raise FuturesError(f"the number of runs must be between 1 and {MAX_RUNS:,}")
         if not 0 < self.duration_us <= MAX_DURATION_US:
             raise FuturesError(
-                f"a future must last longer than 0 s, and at most {MAX_DURATION_US // US_PER_S} s"
+                f"a future must last more than 0 s and at most {MAX_DURATION_US // US_PER_S} s"
             )
         if not 0 <= self.seed <= MAX_SEED:
-            raise FuturesError(f"the seed of the futures must be from 0 to {MAX_SEED:,}")
+            raise FuturesError(f"the seed for futures must be between 0 and {MAX_SEED:,}")
 
     def action_of(self, number: int) -> Reseed:
         """Return the action with which a future begins. The futures have the numbers 1 to ``runs``."""

@@ -8,8 +8,8 @@ from raftviz.system.plurals import counted
 from raftviz.tools.futures.summary import FutureGroup, Summary
 
 KEPT_TIMERS = "Running election timers are kept."
-FRESH_TIMERS = "Running election timers are drawn again."
-NO_VIOLATION = "No property of Raft is violated."
+FRESH_TIMERS = "Running election timers get new random values."
+NO_VIOLATION = "None of Raft's properties are violated."
 
 _BAR = 24
 """The length of the longest bar, in characters."""
@@ -28,16 +28,14 @@ def omitted_sentence(actions: int) -> str:
     if not actions:
         return ""
     verb = "is" if actions == 1 else "are"
-    return (
-        f"The run has {counted(actions, 'later action')}, which {verb} not part of these futures."
-    )
+    return f"The run has {counted(actions, 'later action')} that {verb}n't part of these futures."
 
 
 def report_lines(summary: Summary, block: str = "█") -> Iterator[str]:
     """Yield the lines that ``raftviz futures`` prints. The bars consist of the character ``block``."""
     question = summary.question
     yield (
-        f"{counted(summary.runs, 'future')} from {ms_words(summary.time_us)} on, for "
+        f"{counted(summary.runs, 'future')}, starting at {ms_words(summary.time_us)} and running for "
         f"{ms_words(question.duration_us)}. {timers_sentence(fresh_timers=question.fresh_timers)}"
     )
     if summary.omitted_actions:
@@ -56,8 +54,8 @@ def report_lines(summary: Summary, block: str = "█") -> Iterator[str]:
     if not summary.violations:
         yield from ("", NO_VIOLATION)
     yield ""
-    yield "Each range of percentages contains the true probability with a confidence of 95 %."
-    yield "To see a typical future of a group, perform its action “reseed” at this moment."
+    yield "Each range of percentages contains the true probability with 95% confidence."
+    yield "To see a typical future from a group, run its “reseed” action at this moment."
 
 
 def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
@@ -69,9 +67,12 @@ def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
     if summary.terms:
         shown = list(summary.terms.items())[:_TERMS]
         more = f" (up to {max(summary.terms):,})" if len(summary.terms) > _TERMS else ""
-        yield f"Terms until it is elected{more}", {counted(n, "term"): group for n, group in shown}
+        yield f"Terms needed to elect it{more}", {counted(n, "term"): group for n, group in shown}
     if summary.old_leader and summary.loses_leader:
-        yield f"The present leader {name(summary.old_leader)}", {"is lost": summary.loses_leader}
+        yield (
+            f"The current leader, {name(summary.old_leader)}",
+            {"loses its role": summary.loses_leader},
+        )
     median, p95 = ms_words(summary.median_us), ms_words(summary.p95_us)
     yield (
         f"Time without a leader: median {median}, 95th percentile {p95}",
@@ -84,7 +85,7 @@ def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
         heading = f"Condition “{summary.question.condition.strip()}”"
         at_end = {"true at the end": summary.condition_at_end}
         if summary.is_condition_true:
-            yield f"{heading}, which is true at the start", at_end
+            yield f"{heading} (already true at the start)", at_end
         else:
             yield heading, {"becomes true": summary.condition_ever, **at_end}
     if summary.violations:

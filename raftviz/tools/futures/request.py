@@ -21,7 +21,7 @@ def futures_of(
     time_us = end_us if at_us is None else at_us
     if not 0 <= time_us <= end_us:
         raise FuturesError(
-            f"the futures must begin within the run, which lasts from 0ms to {instant_text(end_us)}"
+            f"the futures must start during the run, between 0ms and {instant_text(end_us)}"
         )
     moment = Moment(session.history, branch, branch.count_at(time_us), time_us)
     futures = Futures(moment, session.checker, question, jobs=jobs - 1)

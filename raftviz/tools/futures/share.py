@@ -5,7 +5,7 @@ from math import ceil, floor, sqrt
 import attrs
 
 _Z = 1.959964
-"""95 % of a normal distribution are at most this many standard deviations away from its mean."""
+"""95% of a normal distribution are at most this many standard deviations away from its mean."""
 
 
 @attrs.frozen
@@ -22,7 +22,7 @@ class Share:
 
     @property
     def interval(self) -> tuple[float, float]:
-        """The 95 % confidence interval of the true probability.
+        """The 95% confidence interval of the true probability.
 
         This is Wilson's interval, which is also useful if the count is 0 or the total.
         """
@@ -41,7 +41,7 @@ class Share:
 
     @property
     def interval_words(self) -> str:
-        """The confidence interval as text, such as “15–33 %”. Its ends are rounded outwards."""
+        """The confidence interval as text, such as “15–33%”. Its ends are rounded outwards."""
         low, high = self.interval
         scale = 1 if high - low >= 0.03 else 10
-        return f"{floor(low * 100 * scale) / scale:g}–{ceil(high * 100 * scale) / scale:g} %"
+        return f"{floor(low * 100 * scale) / scale:g}–{ceil(high * 100 * scale) / scale:g}%"

@@ -78,7 +78,7 @@ class FutureStart:
             if events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
                 if events > MAX_EVENTS:
                     raise FuturesError(
-                        f"a future has more than {MAX_EVENTS:,} events; choose a shorter duration"
+                        f"a future has more than {MAX_EVENTS:,} events. Choose a shorter duration"
                     )
                 if self._silence_us is not None and is_settled(world, self._silence_us):
                     break

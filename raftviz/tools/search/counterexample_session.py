@@ -51,7 +51,11 @@ def session_of(runner: PlanRunner, says: str) -> str:
     violation, variants = _violation_of(runner), runner.goal.variants
     first = BROKEN if variants else AS_IT_IS
     broken = f"{violation.property.title} is violated"
-    note = f"The same actions without the bug. {_correct_rule(variants[0])}" if variants else ""
+    note = (
+        f"These are the same actions without the bug. {_correct_rule(variants[0])}"
+        if variants
+        else ""
+    )
     return paired_scenario(
         broken,
         runner.history.settings,
@@ -83,7 +87,7 @@ def _recording_of(runner: PlanRunner, says: str) -> str:
         # violation, so that users could not compare the two branches at this time.
         world.step()
     history.own_rules = own
-    world.branch.label.note = "The same actions with the correct rule."
+    world.branch.label.note = "These are the same actions with the correct rule."
     title = f"{violation.property.title} is violated"
     return "".join(f"{line}\n" for line in recording_lines(history, title))
 
@@ -118,7 +122,7 @@ def finding_of(
     took = whole_ms_text(violation.time_us)
     says += f"{counted(servers, 'server')}, at {took}."
     if minimal and actions > 1:
-        says += " All of these actions are necessary."
+        says += " Every one of these actions is needed."
     says += more
     return SearchFinding(
         found=True,

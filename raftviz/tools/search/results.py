@@ -76,18 +76,21 @@ def nothing_found(variant: str, says: str) -> SearchFinding:
         bug = known_variant(name)
         if bug and (bug.safety or bug.unsafe_if):
             condition = f" if {bug.unsafe_if}" if bug.unsafe_if else ""
-            says = f"The bug “{bug.title}” breaks safety{condition}, although this search did not show it. {says}"
+            says = (
+                f"The “{bug.title}” bug breaks safety{condition}, even though this search didn't find an "
+                f"example. {says}"
+            )
     return SearchFinding(found=False, variant=variant, says=says)
 
 
 def stopped(progress: SearchProgress, variant: str) -> SearchFinding:
     """Return the result of a search that the user has stopped. It can contain a counterexample."""
     if progress.best is not None:
-        says = f"{progress.best.says} The search was stopped early, so a shorter run may exist."
+        says = f"{progress.best.says} The search was stopped early, so there may be a shorter run."
         return attrs.evolve(progress.best, says=says)
     runs, states = progress.runs, progress.states
     seen = counted(states, "state") if states else counted(runs, "run")
-    says = f"The search was stopped after {seen}. It found no violation."
+    says = f"The search was stopped after {seen} without finding a violation."
     return attrs.evolve(nothing_found(variant, says), runs=runs, states=states)
 
 

@@ -27,7 +27,7 @@ _EVERY_S = 0.05
 
 _MOMENT_S = 0.02
 
-LOST = "the search process ended unexpectedly, perhaps because it ran out of memory"
+LOST = "the search process ended unexpectedly. It may have run out of memory"
 
 
 @attrs.frozen

@@ -56,7 +56,7 @@ class Bounds:
             number, least = getattr(self, what), LEAST[what]
             if not least <= number <= most:
                 raise BoundsError(
-                    f"the number of {what} must be from {least} to {most}, not {number}"
+                    f"the number of {what} must be between {least} and {most}, not {number}"
                 )
 
     @property
@@ -116,9 +116,8 @@ def check_feasible(bounds: Bounds, options: Options) -> None:
     """Raise BoundsError if a search of all states would take too long."""
     if estimate(bounds, options) > MAX_FEASIBLE_STATES:
         raise BoundsError(
-            f"the bounds ({bounds.words}) are too high: the search would explore "
-            f"{estimate_words(bounds, options)}, but only {MOST_STATES:,} states fit into memory. "
-            "Choose lower bounds."
+            f"these bounds ({bounds.words}) are too high. The search would explore "
+            f"{estimate_words(bounds, options)}, but only {MOST_STATES:,} fit in memory. Choose lower bounds."
         )
 
 

@@ -17,16 +17,16 @@ class CoverageGoal(StrEnum):
 
     ELECTED = "a leader was elected"
     TWO_CANDIDATES = "two candidates competed in the same term"
-    REFUSED = "a server refused a vote because it had already voted for another candidate"
-    BEHIND = "a server refused a vote because the candidate's log was not up-to-date"
+    REFUSED = "a server voted no because it had already voted for another candidate"
+    BEHIND = "a server voted no because the candidate's log was behind"
     TWO_LEADERS = "an old leader and a new leader existed at the same time"
     DEPOSED = "a leader stepped down"
     APPENDED = "a follower stored an entry"
     COMMITTED = "an entry was committed"
-    LEARNED = "a follower learned that an entry is committed"
+    LEARNED = "a follower learned that an entry was committed"
     STALE = "a request from an old leader was rejected"
-    BACKED_OFF = "a leader decreased the next index of a follower"
-    TRUNCATED = "conflicting entries in a log were replaced"
+    BACKED_OFF = "a leader decreased a follower's next index"
+    TRUNCATED = "conflicting log entries were replaced"
     CRASHED = "a server crashed and restarted"
 
 

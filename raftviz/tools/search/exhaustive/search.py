@@ -28,9 +28,9 @@ from raftviz.tools.search.exhaustive.coverage import CoverageGoal
 from raftviz.tools.search.results import SHRINKING, Search, nothing_found
 from raftviz.tools.search.run_plan import ANY_PROPERTY, SNAPSHOT_RULES, SearchGoal
 
-CHECKED_ONLY = "The search checked only {}."
+CHECKED_ONLY = "The search only checked {}."
 
-NONE_EXISTS = "No violation exists within these bounds"
+NONE_EXISTS = "There are no violations within these bounds"
 
 _TITLES = {raft_property.name: raft_property.title for raft_property in PROPERTIES}
 
@@ -39,7 +39,7 @@ _UNTESTED_RULES = {
     "crashes between two disk writes": {"first_write"},
     "refused votes": {"has_won"},
     "failing commands": {"applied_after_failure"},
-    "repeated client requests": {"execute"},
+    "client retries": {"execute"},
     "CheckQuorum": {"hears_from_leader", "keeps_leading", "vote_after_lost_quorum"},
     "leadership transfers": {"may_take_over"},
     "membership changes": {
@@ -48,7 +48,7 @@ _UNTESTED_RULES = {
         "next_configuration",
         "has_caught_up",
     },
-    "reads without the log": {"read_index", "read_is_ready", "confirmed_round"},
+    "reads that skip the log": {"read_index", "read_is_ready", "confirmed_round"},
     "leases": {"lease_is_valid"},
 }
 """The parts of Raft that an exhaustive search does not simulate, with the rules that it therefore cannot test."""
@@ -88,14 +88,14 @@ def _check(goal: SearchGoal) -> None:
     if goal.property_name in (raft_property.name for raft_property in unchecked):
         title = _TITLES[goal.property_name]
         raise BoundsError(
-            f"an exhaustive search cannot check the property “{title}”. Use the random search."
+            f"an exhaustive search can't check “{title}”. Use the random search instead."
         )
     for name in goal.variants:
         for missing, rules in _UNTESTED_RULES.items():
             if variant_named(name).rule in rules:
                 raise BoundsError(
-                    f"the exhaustive search cannot test the bug {name}, because it does not simulate "
-                    f"{missing}. Use the random search."
+                    f"an exhaustive search doesn't simulate {missing}, so it can't test the {name} bug. Use "
+                    "the random search instead."
                 )
 
 
@@ -126,18 +126,18 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
     level = reached.level
     if reached.complete:
         yield (
-            f"{NONE_EXISTS}: {bounds.words}. This includes any number of "
-            f"delayed, lost and duplicated messages. The search explored all "
-            f"{counted(level.states, 'state')}, up to {counted(level.depth, 'step')} from the start."
+            f"{NONE_EXISTS}: {bounds.words}. That covers any number of delayed, lost, and duplicated messages. "
+            f"The search explored all {counted(level.states, 'state')}, up to {counted(level.depth, 'step')} "
+            "from the start."
         )
     else:
         yield (
             f"No violation was found in the first {counted(level.states, 'state')}, up to "
-            f"{counted(level.depth, 'step')} from the start. The search did not explore the other "
-            f"states within these bounds ({bounds.words}), which may contain violations."
+            f"{counted(level.depth, 'step')} from the start. The search didn't reach the other states within "
+            f"these bounds ({bounds.words}), so they may contain violations."
         )
     if goal.variants:
-        yield "Try higher bounds, or the random search."
+        yield "Try higher bounds or the random search."
     if goal.property_name != ANY_PROPERTY:
         yield CHECKED_ONLY.format(_TITLES[goal.property_name])
     for when, is_reached in (("reached", True), ("never reached", False)):
@@ -146,4 +146,4 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
             for situation in CoverageGoal
             if (situation in reached.sometimes) is is_reached
         ]:
-            yield f"Situations that were {when}: {'; '.join(some)}."
+            yield f"Situations the search {when}: {'; '.join(some)}."

@@ -138,7 +138,8 @@ def search_randomly(
     except WorkerPoolError as error:
         if found.plan is None:
             raise WorkerPoolError(
-                f"{str(error).rstrip('.')}. Before this error, the search found no violation in {counted(progress.runs, 'run')}."
+                f"{str(error).rstrip('.')}. Up to that point, the search had found no violation in "
+                f"{counted(progress.runs, 'run')}."
             ) from error
     finally:
         pool.close()
@@ -171,7 +172,7 @@ def _nothing_found(goal: SearchGoal, runs: int, seconds: float) -> SearchFinding
     variant = known_variant(goal.variant)
     if variant is not None and goal.property_name == ANY_PROPERTY and variant.slowdown:
         how = "also" if variant.unsafe_if else "only"
-        says += f" The bug {goal.variant} {how} affects performance: {variant.slowdown}."
+        says += f" The {goal.variant} bug {how} affects performance: {variant.slowdown}."
     return attrs.evolve(nothing_found(goal.variant, says), seconds=round(seconds, 3), runs=runs)
 
 

@@ -9,7 +9,7 @@ from raftviz.raft.cluster import Options
 from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story, stuck_story
 
-WITHOUT_NO_OP = "Its leaders begin without a no-op."
+WITHOUT_NO_OP = "Its leaders start their terms without a no-op."
 
 
 def adapted_verdict(verdict: Verdict, options: Options) -> tuple[Verdict, str]:

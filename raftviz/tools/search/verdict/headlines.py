@@ -9,15 +9,16 @@ from raftviz.tools.search.verdict.exploration import SearchLimits
 from raftviz.tools.search.verdict.model import Safety, SizeAnswer
 
 _WITHOUT = {
-    Extension.MEMBERS: "with fixed members",
+    Extension.MEMBERS: "with fixed membership",
     Extension.FAST_READS: "with reads through the log",
     Extension.LEASES: "without leases",
 }
 
 MEANINGS = {
     Extension.MEMBERS: "In this run, servers join or leave the cluster.",
-    Extension.FAST_READS: "As an option, Raft answers reads without appending an entry.",
-    Extension.LEASES: "Leases are an option of Raft: for a short time, a leader answers reads without asking others.",
+    Extension.FAST_READS: "Raft can optionally answer reads without appending an entry.",
+    Extension.LEASES: "Leases are an optional Raft feature that lets a leader answer reads for a short time "
+    "without asking the others.",
 }
 """What each extension is, for a reader who knows only Figure 2."""
 
@@ -52,7 +53,7 @@ def limits_sentence(limits: SearchLimits) -> str:
     """Say how far a search without a result went."""
     fewest, most = limits.servers
     return (
-        f"The search tried {limits.positions:,} positions on the whiteboard, with "
-        f"{sizes_words(range(fewest, most + 1))}, up to {limits.terms} terms and up to {limits.bookings} "
-        "bookings. It never changed the members, and used no leases. This is no proof of safety."
+        f"The search tried {limits.positions:,} whiteboard positions with "
+        f"{sizes_words(range(fewest, most + 1))}, up to {limits.terms} terms, and up to {limits.bookings} "
+        "bookings. It didn't try membership changes or leases. This doesn't prove the rules are safe."
     )

@@ -36,8 +36,8 @@ from raftviz.tools.search.verdict.stuck_search import find_stuck
 _Changes = tuple[str, ...]
 
 REVERSED = (
-    "Your condition is the exact opposite of Raft's. If your code refuses in this case, it is correct, "
-    "and you need to write “not ({text})” here."
+    "Your condition is the exact opposite of Raft's. If it describes when your code refuses, your code is "
+    "correct, and you should write “not ({text})” here."
 )
 
 
@@ -59,8 +59,8 @@ def typed_changes(variants: Iterable[str], rules: Iterable[str]) -> _Changes:
     for condition in conditions:
         if ":" not in condition:
             raise ValueError(
-                f"“{condition}” names no rule. Write {listed(CONDITION_RULES, 'or')}, a colon and "
-                "a condition, as in “wins: votes >= 3”"
+                f"“{condition}” doesn't name a rule. Start with {listed(CONDITION_RULES, 'or')}, then add a "
+                "colon and a condition, as in “wins: votes >= 3”"
             )
     return checked_changes(typed_variant(text).name for text in (*variants, *conditions))
 
@@ -176,7 +176,7 @@ def _extension_answers(
                 VerdictAnswer(Safety.UNSAFE, headline, reason, harm.story, extension, end)
             )
         elif argument:
-            headline = f"If {extension}, safety is unknown."
+            headline = f"If {extension}, it's not known to be safe."
             reason = "raftviz has neither a proof nor a counterexample for that case."
             answers.append(VerdictAnswer(Safety.UNKNOWN, headline, reason, None, extension))
     return tuple(answers)
@@ -200,7 +200,8 @@ def _with_progress(
             return attrs.evolve(verdict, basic=basic, progress=Liveness.STUCK)
         progress = Liveness.UNKNOWN
         basic = attrs.evolve(
-            basic, reason=f"{basic.reason} The search found no cluster that is stuck."
+            basic,
+            reason=f"{basic.reason} The search didn't find a case where the cluster gets stuck.",
         )
     headline = basic.headline + (", but slower." if progress is Liveness.SLOWER else ".")
     return attrs.evolve(verdict, basic=attrs.evolve(basic, headline=headline), progress=progress)

@@ -140,8 +140,8 @@ class Verdict:
         if self.rounded is None:
             return ""
         return (
-            "Your condition has two meanings. With whole-number division, as in Go, Java and C (5 / 2 = 2): "
-            f"“{self.rounded.main_answer.headline}”"
+            "Your condition can be read in two ways. With integer division, as in Go, Java, and C (5 / 2 = "
+            f"2): “{self.rounded.main_answer.headline}”"
         )
 
     def as_json(self) -> dict[str, Any]:

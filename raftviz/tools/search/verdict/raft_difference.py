@@ -43,9 +43,11 @@ def raft_difference(before: State, changed: State, raft: Moment) -> RaftDifferen
         if client.operation and not changed.clients.get(address, client).operation:
             command = client.operation.command.text
             if passenger := passenger_of(command):
-                return RaftDifference(f"{passenger} gets no ticket yet")
+                return RaftDifference(f"{passenger} doesn't get a ticket yet")
             is_read = raft.history.settings.options.blank.is_read(command)
-            return RaftDifference(f"the {'read' if is_read else 'client'} gets no response yet")
+            return RaftDifference(
+                f"the {'read' if is_read else 'client'} doesn't get a response yet"
+            )
     return None
 
 
@@ -83,7 +85,7 @@ class _ServerComparison:
 
     def status(self) -> Iterator[RaftDifference]:
         if self.is_up != self.is_up_in_raft:
-            yield self._in_raft("does not start" if self.is_up else "keeps running")
+            yield self._in_raft("doesn't start" if self.is_up else "keeps running")
 
     def vote(self) -> Iterator[RaftDifference]:
         old, own, raft = self.old, self.own, self.raft
@@ -107,28 +109,28 @@ class _ServerComparison:
         if self.raft.voted_for:
             return f"{self.name} voted twice in term {self.own.current_term}."
         if theirs.last_term < mine.last_term and theirs.last_index:
-            fault = "ended in an older term"
+            fault = "ended in an earlier term"
         elif theirs.last_index < mine.last_index:
             fault = "was shorter"
         else:
             return ""
         other = name(candidate.id)
-        return f"{self.name} voted for {other}, although the log of {other} {fault} than its own."
+        return f"{self.name} voted for {other} even though {other}'s log {fault} than its own."
 
     def role(self) -> Iterator[RaftDifference]:
         led, leads, leads_in_raft = (
             isinstance(server.role, Leader) for server in (self.old, self.own, self.raft)
         )
         if leads_in_raft and not leads:
-            yield self._in_raft("stays the leader" if led else "wins")
+            yield self._in_raft("stays leader" if led else "wins")
         elif leads and not leads_in_raft and led:
-            stayed = f"{self.name} stayed the leader, although it had seen a higher term."
+            stayed = f"{self.name} stayed leader even though it had seen a higher term."
             yield self._in_raft("steps down", stayed)
         elif leads and not leads_in_raft:
             votes = [it.id for it in self.cluster.values() if _ballot(it) == _ballot(self.own)]
             share = self._too_few(Counted.VOTES, votes)
-            won = f"{self.name} won term {self.own.current_term}, although only {share} had voted for it in this term."
-            yield self._in_raft("does not win", won if share else "")
+            won = f"{self.name} won term {self.own.current_term} with votes from only {share}."
+            yield self._in_raft("doesn't win", won if share else "")
 
     @property
     def _follows_false_winner(self) -> bool:
@@ -143,48 +145,53 @@ class _ServerComparison:
         extra = tuple(entry for entry in own if entry not in raft)
         leader = self.cluster.get(self.own.leader_id, self.own)
         if (missing or extra) and raft == old and self.raft.leader_id != leader.id != self.own.id:
-            followed = f"{self.name} followed {name(leader.id)}, the leader of an old term."
+            followed = (
+                f"{self.name} followed {name(leader.id)}, a stale leader from an earlier term."
+            )
             yield self._in_raft("rejects the request", followed)
         elif kept := tuple(entry for entry in missing if entry in old):
             yield self._in_raft(f"keeps {distinct_entries_words(kept)}")
         elif stayed := tuple(entry for entry in extra if entry in old):
-            kept_it = f"{self.name} kept {distinct_entries_words(stayed)}, although the log of its leader {name(leader.id)} conflicts with this."
+            kept_it = (
+                f"{self.name} kept {distinct_entries_words(stayed)} despite a conflict with the log of its "
+                f"leader, {name(leader.id)}."
+            )
             yield self._in_raft(f"deletes {distinct_entries_words(stayed)}", kept_it)
         elif missing and extra and missing[0].text == extra[0].text:
             yield self._in_raft(
                 f"appends {distinct_entries_words(missing[:1])} with term {missing[0].term}"
             )
         elif missing and missing[0].configuration and missing[0].configuration.outgoing:
-            yield self._in_raft("begins a joint consensus")
+            yield self._in_raft("enters joint consensus")
         elif missing:
             yield self._in_raft(f"appends {distinct_entries_words(missing)}")
         elif extra and not self._follows_false_winner:
-            yield self._in_raft(f"does not append {distinct_entries_words(extra)}")
+            yield self._in_raft(f"doesn't append {distinct_entries_words(extra)}")
 
     def snapshot(self) -> Iterator[RaftDifference]:
         old, own, raft = self.old, self.own, self.raft
         if own.snapshot is old.snapshot:
             return
         if own.commit_index < old.commit_index <= raft.commit_index:
-            yield self._in_raft("ignores this outdated snapshot")
+            yield self._in_raft("ignores this stale snapshot")
         elif own.snapshot == raft.snapshot:
             if own.log.snapshot_term != raft.log.snapshot_term:
                 kept = f"{self.name} kept a conflicting log, with the wrong term for entry {own.log.snapshot_index}."
                 yield self._in_raft("deletes its conflicting log", kept)
             for key, value in own.replica.values.items():
                 if key in old.replica.values and key not in raft.replica.values:
-                    yield self._in_raft(f"does not keep {key}={value}")
+                    yield self._in_raft(f"doesn't keep {key}={value}")
 
     def commit(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
         if own.commit_index < self.old.commit_index <= raft.commit_index:
             fall = f"from {self.old.commit_index} to {own.commit_index}"
             decreased = f"{self.name} decreased its commit index {fall}."
-            yield self._in_raft("does not decrease its commit index", decreased)
+            yield self._in_raft("doesn't decrease its commit index", decreased)
         if late := raft.log.slice_with_compacted(own.commit_index + 1, raft.commit_index):
             yield self._in_raft(f"commits {distinct_entries_words(late)}")
         if early := own.log.slice_with_compacted(raft.commit_index + 1, own.commit_index):
-            predicate = f"does not commit {distinct_entries_words(early)}"
+            predicate = f"doesn't commit {distinct_entries_words(early)}"
             yield self._in_raft(predicate, self._wrong_commit(early[-1]))
 
     def _wrong_commit(self, entry: Entry) -> str:
@@ -195,23 +202,27 @@ class _ServerComparison:
         leader = self.cluster.get(self.own.leader_id, self.own)
         if leader.id != self.own.id:
             is_early = leader.commit_index < entry.index
-            fault = "its leader had not" if is_early else "its leader had another entry there"
+            fault = (
+                "its leader hadn't"
+                if is_early
+                else "its leader had a different entry at that index"
+            )
         elif share := self._too_few(Counted.COPIES, copies):
-            fault = f"only {share} stored this entry"
+            fault = f"only {share} had stored it"
         elif entry.term != self.own.current_term:
-            fault = "this entry is from an earlier term"
+            fault = "that entry is from an earlier term"
         else:
             return ""
-        return f"{self.name} committed {distinct_entries_words((entry,))}, although {fault}."
+        return f"{self.name} committed {distinct_entries_words((entry,))} even though {fault}."
 
     def state_machine(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
         if own.log.snapshot_index > raft.log.snapshot_index:
-            yield self._in_raft("keeps entries that it has not applied")
+            yield self._in_raft("keeps the entries it hasn't applied")
         elif own.last_applied > raft.last_applied:
-            yield self._in_raft("tries the failed command again")
+            yield self._in_raft("retries the failed command")
         elif len(own.replica.values) > len(raft.replica.values):
-            yield self._in_raft("does not execute the booking again")
+            yield self._in_raft("doesn't execute the booking again")
         elif values := differing_values(raft, own):
             yield self._in_raft(f"has {values[0]} instead of {values[1]}")
 
@@ -220,7 +231,7 @@ class _ServerComparison:
             verb = "stays in" if self.raft.current_term == self.old.current_term else "moves to"
             yield self._in_raft(f"{verb} term {self.raft.current_term}")
         elif self.own.leader_id != self.raft.leader_id:
-            verb = "follows" if self.raft.leader_id else "does not follow"
+            verb = "follows" if self.raft.leader_id else "doesn't follow"
             yield self._in_raft(f"{verb} {name(self.raft.leader_id or self.own.leader_id)}")
 
 

@@ -39,7 +39,9 @@ from raftviz.tools.search.verdict.model import HarmStory, StoryMove
 from raftviz.tools.search.verdict.raft_difference import raft_difference
 from raftviz.tools.search.verdict.stuck_cause import last_refusal
 
-SAFE_COUNTS = "By themselves, your numbers of votes and copies are safe for {servers} servers."
+SAFE_COUNTS = (
+    "On their own, the numbers of votes and copies you chose are safe for {servers} servers."
+)
 
 
 @attrs.frozen
@@ -125,7 +127,7 @@ def harm_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None:
     if counts:
         reason += f" {SAFE_COUNTS.format(servers=servers)}"
     if script.settings.options.pipeline > 1:
-        reason += " In this run, a leader sends further requests before it has a response, as Figure 2 allows."
+        reason += " In this run, a leader sends more requests without waiting for a response, which Figure 2 allows."
     return ToldStory(story, changed.harm.clause, reason)
 
 
@@ -159,8 +161,8 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
     story, _ = _told(changed, raft)
     reason = "With Raft's rules, the same cluster makes progress."
     if options.pre_vote:
-        reason += " PreVote is an option of Raft: a server starts an election only if it could win."
-    return ToldStory(story, ending, f"Why it is stuck: {cause} {reason}" if cause else reason)
+        reason += " PreVote is an optional Raft feature where a server only starts an election if it could win."
+    return ToldStory(story, ending, f"Why it's stuck: {cause} {reason}" if cause else reason)
 
 
 class _Replay:
@@ -221,7 +223,7 @@ class _Replay:
             if client.operation and world.clients[address].operation:
                 passenger = passenger_of(client.operation.command.text)
                 return f"{passenger} never gets {ticket_words(passenger)}"
-        return "the cluster commits no further booking"
+        return "the cluster never commits another booking"
 
 
 def _told(changed: _Replay, raft: _Replay) -> tuple[HarmStory, str]:
@@ -265,7 +267,7 @@ def _needed_changes(changes: Sequence[str], script: StoryScript) -> list[str]:
 
 
 def _blame(needed: Sequence[str]) -> str:
-    return "Your change causes this: " + " ".join(f"{title_of(change)}." for change in needed)
+    return "The cause is your change: " + " ".join(f"{title_of(change)}." for change in needed)
 
 
 def _text(lines: Sequence[str]) -> str:

@@ -27,24 +27,26 @@ def _sentence(call: RuleCall, server: Server, cluster: Cluster) -> str:
     match call.name, call.arguments:
         case "log_is_up_to_date", (_, index, term):
             return (
-                f"The changed rule makes {me} refuse a candidate with {_log_words(index, term)}, while "
-                f"{me} has {_log_words(log.last_index, log.last_term)}."
+                f"{me} has {_log_words(log.last_index, log.last_term)}, and the changed rule makes it refuse a "
+                f"candidate with {_log_words(index, term)}."
             )
         case "accepts_leader", (_, term):
-            return f"The changed rule makes {me} reject the leader of its own term {term}."
+            return f"The changed rule makes {me} reject the leader of its current term ({term})."
         case "entries_match", (_, index, _):
             where = (
-                f"after entry {index}, up to which the logs match" if index else "from index 1 on"
+                f"after entry {index}, even though the logs match up to there"
+                if index
+                else "starting at index 1"
             )
             return f"The changed rule makes {me} reject the leader's entries {where}."
         case "leader_commit_index", _:
             copies = count_quorum(cluster, server, Counted.COPIES, call.expected)
             return (
-                f"Entry {call.expected} is on {_share(copies)} servers, but the changed rule does not "
-                f"let {me} commit it."
+                f"Entry {call.expected} is on {_share(copies)} servers, but the changed rule won't let {me} "
+                "commit it."
             )
     votes = count_quorum(cluster, server, Counted.VOTES, agreed=call.arguments[0])
-    return f"{me} gets {_share(votes)} votes, but the changed rule does not let it win."
+    return f"{me} gets {_share(votes)} votes, but the changed rule won't let it win."
 
 
 def _share(count: QuorumCount) -> str:

@@ -27,10 +27,10 @@ class FailoverChart(RunChart):
     """Shows a curve for each range of election timeouts, and the results in the Raft paper."""
 
     def __init__(self) -> None:
-        super().__init__("Percentage of finished elections over time")
+        super().__init__("Percentage of elections finished over time")
         self._graph = GRAPHS[0]
         self._curves: list[model.Curve] = []
-        self._heights.setTicks([[(part, f"{part} %") for part in _PERCENTAGES]])
+        self._heights.setTicks([[(part, f"{part}%") for part in _PERCENTAGES]])
         self._legend = pg.LegendItem(verSpacing=-6, horSpacing=8)
         self.ci.addItem(self._legend, row=0, col=0, colspan=2)
 
@@ -57,7 +57,7 @@ class FailoverChart(RunChart):
         self._legend.setColumnCount(columns)
         rows = ceil(len(graph.ranges) / columns)
         self.ci.layout.setRowFixedHeight(0, (rows + 0.9) * metrics.lineSpacing())
-        self._heights.setLabel("Finished elections", color=theme.muted)
+        self._heights.setLabel("Elections finished", color=theme.muted)
         self._times.setTicks([self._time_labels()])
         self._times.setLabel("Time without a leader (ms)", color=theme.muted)
         # Do not use the grid of pyqtgraph, because it would hide the last number of the time axis.

@@ -68,7 +68,7 @@ def marks_of(graph: Graph) -> list[PaperResultMark]:
             number.statistic,
             log10(number.time_ms),
             _HEIGHTS[number.statistic],
-            f"Result in the Raft paper for timeouts of {timeouts.title}: {number.text}",
+            f"The Raft paper's result for timeouts of {timeouts.title}: {number.text}",
         )
         for timeouts in graph.ranges
         for number in PUBLISHED.get(timeouts, ())
@@ -135,7 +135,7 @@ def _time_of(series: Elections, statistic: str) -> float | None:
 def summary(results: Iterable[Elections]) -> str:
     """Describe each curve in one sentence, for screen readers."""
     return " ".join(
-        f"With election timeouts of {series.timeouts.title}, half of the elections took at most "
+        f"With election timeouts of {series.timeouts.title}, half the elections finished within "
         f"{series.median.downtime_text}."
         if series.median.downtime_us is not None
         else f"With election timeouts of {series.timeouts.title}, most elections took "

@@ -31,9 +31,9 @@ from raftviz.ui.tools.experiments.model import cell_text
 _STATISTICS = ("median", "mean", "longest")
 _COLUMNS = ("Timeout", *(statistic.capitalize() for statistic in _STATISTICS))
 
-_CHART_CAPTION = "The diamonds and triangles in the chart show results from the Raft paper."
+_CHART_CAPTION = "Diamonds and triangles mark results from the Raft paper."
 
-_TABLE_CAPTION = "All times are in ms. The numbers in parentheses are results from the Raft paper."
+_TABLE_CAPTION = "Times are in ms. Numbers in parentheses are from the Raft paper."
 
 _CHOICES = (100, failover.TRIALS, 1_000)
 """The numbers of elections that the user can choose. The paper measured 1,000."""
@@ -53,12 +53,8 @@ class ResultTable(QTableWidget):
         self._results: list[failover.Elections] = []
         self.setHorizontalHeaderLabels(_COLUMNS)
         self.setAccessibleName("Results")
-        self.setAccessibleDescription(
-            "Select a time and press Enter to open the run in which this time was measured."
-        )
-        self.setToolTip(
-            "Click a time below “Median” or “Longest” to open the run in which this time was measured."
-        )
+        self.setAccessibleDescription("Select a time and press Enter to open the run it came from.")
+        self.setToolTip("Click a time under “Median” or “Longest” to open the run it came from.")
         self.verticalHeader().hide()
         self.setShowGrid(False)
         self.setTextElideMode(Qt.TextElideMode.ElideNone)
@@ -146,7 +142,7 @@ class FailoverView(JobPanel):
     """Emitted with the title of a graph when all its elections have been simulated."""
 
     def __init__(self, job: BackgroundJob) -> None:
-        super().__init__(job, "Progress of the measurement")
+        super().__init__(job, "Measurement progress")
         job.ended.connect(self._report_end)
         self.results = {timeouts: failover.Elections(timeouts) for timeouts in failover.RANGES}
         self.graphs = ComboBox(
@@ -154,7 +150,7 @@ class FailoverView(JobPanel):
         )
         self.graphs.currentIndexChanged.connect(self._show_results)
         numbers = [(f"{number:,} elections", number) for number in _CHOICES]
-        self.trials = ComboBox("Number of elections for each curve", numbers, failover.TRIALS)
+        self.trials = ComboBox("Elections per curve", numbers, failover.TRIALS)
         self.chart = FailoverChart()
         self.table = ResultTable()
         self.chart.run_picked.connect(self.open_wanted)
@@ -255,6 +251,6 @@ def _explanation(results: Iterable[failover.Elections]) -> str:
     if not trials:
         return "Press Start to simulate the elections."
     return (
-        f"raftviz has simulated {counted(trials, 'election')}. To watch an election, click its point on a curve, "
-        "or click a time in the table."
+        f"raftviz simulated {counted(trials, 'election')}. To watch one, click a point on a curve or a time in "
+        "the table."
     )

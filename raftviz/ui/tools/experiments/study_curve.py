@@ -29,7 +29,7 @@ class StudyCurve(RunChart):
     """
 
     def __init__(self, controller: StudyController) -> None:
-        super().__init__("The result of many runs")
+        super().__init__("Results from many runs")
         self._controller, self._slider = controller, controller.study.sliders[0]
         self._curves: dict[Positions, tuple[CurvePoint, ...]] = {}
         self._tasks: dict[Positions, Generator[None, None, None]] = {}
@@ -95,9 +95,9 @@ class StudyCurve(RunChart):
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
         runs = counted(points[0].runs, "run") if points else "several runs"
         self.caption.setText(
-            f"The {curve_label(self._controller.study)} in {runs} "
-            "of each setting. The dot is this run, the line is the median, and bars show the range."
-            + (" At ×, some runs did not finish." if crosses else "")
+            f"The {curve_label(self._controller.study)}, with {runs} per setting. The dot is this run, the "
+            "line is the median, and the bars show the range."
+            + (" An × means some runs didn't finish." if crosses else "")
         )
         self.setAccessibleDescription(self._describe(current))
 
@@ -110,7 +110,7 @@ class StudyCurve(RunChart):
             f"range from {point.low:.0f} to {point.high:.0f}."
         )
         if point.unfinished:
-            text += f" {point.unfinished} of {counted(point.runs, 'run')} did not finish."
+            text += f" {point.unfinished} of {counted(point.runs, 'run')} didn't finish."
         return text
 
     def run_at(self, at: QPointF) -> int:

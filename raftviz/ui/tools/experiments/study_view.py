@@ -120,14 +120,14 @@ class StudyView(QWidget):
         super().__init__()
         self._controller, study = controller, controller.study
         self._end_us = study.end_us
-        self.kept = StudyTimeline("Timeline of the kept run")
+        self.kept = StudyTimeline("Timeline of the run you kept")
         self.timeline = StudyTimeline("Timeline of the current run")
         self.kept_title, self._title = text_label(tone="muted"), ElidedLabel()
         self._title.setTextFormat(Qt.TextFormat.PlainText)
         self._title.setProperty("tone", "strong")
         tip = "Keep this run visible while you try other settings."
         self.keep_button = small_button("keep-run", "Keep for comparison", controller.keep, tip)
-        tip = "Remove the run that you have kept for comparison."
+        tip = "Remove the run you kept for comparison."
         self.remove_button = small_button("remove-run", "Remove", controller.remove_kept, tip)
         column = column_layout(
             self,
@@ -178,11 +178,11 @@ def timeline_key(study: SliderStudy) -> str:
     results = "tickets" if sells_seats else "responses to clients"
     key = f"Slanted lines are messages, and green dots are {results}."
     if study.is_about_elections:
-        key += " Most heartbeats, refusals and retries are not drawn."
+        key += " Most heartbeats, rejections, and retries aren't shown."
     if study.scenario.settings.options.reads == "lease":
-        key += " Crosses are lost messages. A pale green bar above a leader is its lease."
+        key += " Crosses are lost messages. The pale green bar above a leader is its lease."
     bars = (
-        "Gray bars are timers while no heartbeat arrives, and black dots are timeouts. "
-        "Striped bars are candidates, and colored bars leaders."
+        "Gray bars are timers running while no heartbeat arrives, and black dots are timeouts. Striped bars "
+        "are candidates, and colored bars are leaders."
     )
     return f"{key} {bars}" if study.shows_timers else key

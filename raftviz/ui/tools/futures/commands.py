@@ -28,7 +28,7 @@ def _ask_how_likely(context: AppContext) -> None:
     open_futures(context).ask_how_likely(win)
 
 
-@requires("No server is the leader now. Go to a time after an election.")
+@requires("There's no leader right now. Go to a point after an election.")
 def _has_leader(context: AppContext) -> bool:
     return _leader(context) is not None
 
@@ -41,16 +41,16 @@ def _comparing(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
         PanelId.FUTURES, "Branch", ("Shift+F8",),
-        "Simulate many continuations from the displayed time, and see how likely each outcome is.",
+        "Simulate many possible futures from this moment to see how likely each outcome is.",
     ),
     WindowCommand(
         "how-likely", "How likely was this leader?", "Branch", ("Shift+F9",),
-        "Simulate the leader's election many times. This shows whether the result was luck.",
+        "Rerun this leader's election many times to see whether it won by luck.",
         _ask_how_likely, _has_leader, short="How likely was this?",
     ),
     WindowCommand(
         "compare-futures", "Compare futures", "Branch", ("Shift+F12",),
-        "Simulate many continuations of both compared branches, and show the results side by side.",
+        "Simulate many futures for the two branches you're comparing, and see the results side by side.",
         lambda c: open_futures(c).compare_sides(), _comparing,
     ),
 )  # fmt: skip

@@ -13,8 +13,8 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.tools.futures.sentences import seconds_words
 
-KEPT = "Running timers are kept, so the server whose timer ends first usually wins."
-DRAWN_AGAIN = "Running timers are drawn again, so no server keeps a lucky head start."
+KEPT = "Running timers are kept, so the server that times out first usually wins."
+DRAWN_AGAIN = "Running timers get new random values, so no server keeps a lucky lead."
 
 _RUNS = (RUNS, 1_000, 10_000)
 _DURATIONS_US = (ms(500), DURATION_US, ms(10_000), ms(60_000))
@@ -35,15 +35,15 @@ class FuturesForm(QWidget):
         self.runs = ComboBox("Number of futures", [(f"{n:,} runs", n) for n in _RUNS], RUNS)
         lengths = [(f"for {seconds_words(time_us)}", time_us) for time_us in _DURATIONS_US]
         lengths.append(("until elected", _UNTIL_LEADER))
-        self.duration = ComboBox("Duration of each future", lengths, DURATION_US)
+        self.duration = ComboBox("Length of each future", lengths, DURATION_US)
         self.duration.setToolTip(
-            "The duration of each future. With “until elected”, a future ends\nas soon as it has a new "
-            f"leader, or after {seconds_words(_UNTIL_LEADER_US)}."
+            "How long each future runs. With “until elected”, it ends\nas soon as there's a new leader, or "
+            f"after {seconds_words(_UNTIL_LEADER_US)}."
         )
         self.luck = CheckBox("Was it luck?")
         self.luck.setToolTip(
-            "Draw the election timers again that are already running.\n"
-            "A new timer never expires before the moment at which the futures begin."
+            "Pick new random values for election timers that are already running.\nA new timer never expires "
+            "before the futures start."
         )
         self.timers = text_label(KEPT, tone="muted")
         self.luck.toggled.connect(lambda on: self.timers.setText(DRAWN_AGAIN if on else KEPT))
@@ -52,8 +52,8 @@ class FuturesForm(QWidget):
         self.condition.setAccessibleName("Condition")
         self.condition.setPlaceholderText("Condition, such as leader == S2")
         self.condition.setToolTip(
-            "Count the futures in which a condition becomes true, such as candidates >= 2 or\n"
-            'committed("x=1"). The dialog “Find a moment” lists what a condition can contain.'
+            "Count the futures where a condition becomes true, such as candidates >= 2 or\n"
+            'committed("x=1"). The “Find a moment” dialog lists what you can use in a condition.'
         )
         self.other = ComboBox("Branch to compare with")
         self.other.setSizeAdjustPolicy(

@@ -118,7 +118,7 @@ def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) ->
     if isinstance(followed, FollowedCommand):
         return f"the command {followed.text}"
     return shown_text(
-        say("{index:entry}[ of <term> {term}]", index=followed.index, term=followed.term), moment
+        say("{index:entry}[ from <term> {term}]", index=followed.index, term=followed.term), moment
     )
 
 
@@ -133,7 +133,7 @@ def sections_of(
         and f"Does {followed_words(question.followed, moment)} survive?",
         SectionKind.VIOLATIONS: "Which property is violated?",
         SectionKind.DIFFERENCES: "Where do these safe rules differ from Raft?",
-        SectionKind.OLD_LEADER: "Is the present leader lost?",
+        SectionKind.OLD_LEADER: "Does the current leader lose its role?",
         SectionKind.LEADERS: "Which server is elected next?",
         SectionKind.TERMS: "How many terms does it take?",
     }
@@ -188,7 +188,7 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Group
     if text := question.condition.strip():
         if not all(summary.is_condition_true for summary in summaries):
             ever = [summary.condition_ever for summary in summaries]
-            yield _GroupRow(SectionKind.CONDITION, "At some time", text, ever, text)
+            yield _GroupRow(SectionKind.CONDITION, "At some point", text, ever, text)
         at_end = [summary.condition_at_end for summary in summaries]
         yield _GroupRow(SectionKind.CONDITION, "At the end", f"{text} at the end", at_end)
     if question.followed:
@@ -210,7 +210,7 @@ def _leader_rows(
 ) -> Iterator[_GroupRow]:
     losses = [summary.loses_leader for summary in summaries]
     if winner is None and all(losses):
-        yield _GroupRow(SectionKind.OLD_LEADER, "Lost", "the leader is lost", losses)
+        yield _GroupRow(SectionKind.OLD_LEADER, "Lost", "the leader loses its role", losses)
     for server in sorted({n for summary in summaries for n in (*summary.leaders, winner) if n}):
         name, has_won = moment.naming.name(server), server == winner
         title = f"{name} ({WON})" if has_won else name
@@ -224,7 +224,7 @@ def _leader_rows(
     for terms in sorted({min(terms, _TERMS) for summary in summaries for terms in summary.terms}):
         title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"
         groups = [_with_terms(summary, terms) for summary in summaries]
-        yield _GroupRow(SectionKind.TERMS, title, f"an election of {title}", groups)
+        yield _GroupRow(SectionKind.TERMS, title, f"an election that takes {title}", groups)
 
 
 def _with_terms(summary: Summary, terms: int) -> FutureGroup | None:

@@ -24,7 +24,7 @@ class HistogramChart(RunChart):
     """Shows how many futures are how long without a leader. Two branches have their bars side by side."""
 
     def __init__(self) -> None:
-        super().__init__("Histogram of the time without a leader")
+        super().__init__("Histogram of time without a leader")
         self.sides: list[tuple[GroupBar, ...]] = []
         self._bin_ms = 1.0
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)

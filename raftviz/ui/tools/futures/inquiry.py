@@ -27,8 +27,8 @@ from raftviz.tools.futures.question import (
 )
 from raftviz.tools.futures.summary import Summary
 
-OF_FILE = "recordings and logs have no futures, because only a simulated cluster can continue"
-OPEN_QUESTION = "futures would reveal the answer to the lesson's question. Answer it first"
+OF_FILE = "only a simulated cluster can keep running, so recordings and logs have no futures"
+OPEN_QUESTION = "futures would reveal the answer, so answer the lesson's question first"
 
 _REPORT_S, _REPORT_WHILE_PLAYING_S = 0.15, 0.7
 """The time between two reports. To show a report, the panel needs most of a frame."""
@@ -81,7 +81,7 @@ def origin_beside(session: Session, branch: Branch, time_us: int) -> Origin:
     cursor.switch_to_branch(branch)
     if not cursor.advance_to(time_us):
         title = branch_title(session.history, branch)
-        raise FuturesError(f"“{title}” ends much earlier. Play this branch further first")
+        raise FuturesError(f"“{title}” ends much earlier. Play more of that branch first")
     return Origin(session, cursor.moment)
 
 

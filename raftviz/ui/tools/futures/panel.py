@@ -38,11 +38,11 @@ from raftviz.ui.tools.futures.sentences import origin_sentence
 from raftviz.ui.tools.futures.typical_run import open_run
 
 EMPTY = (
-    "Press Simulate to continue the displayed moment many times, each time with other random "
-    "numbers. You then see how likely each outcome is."
+    "Press Simulate to run the cluster from this moment many times, with different random numbers each time. "
+    "You'll see how likely each outcome is."
 )
-CANCELLED = "You have cancelled the simulation. The results are those of the finished runs."
-NOT_ELECTED = "this leader was not elected in this run"
+CANCELLED = "You canceled the simulation. These results are from the runs that finished."
+NOT_ELECTED = "this leader wasn't elected during this run"
 
 _FORM_LETTERS, _WIDE_LETTERS = 32, 72
 """In a panel that is wide enough, the form is beside the results. Both widths are numbers of digits."""
@@ -85,7 +85,7 @@ class FuturesView(JobPanel):
         column_layout(self._left, self.form, None, margins=0)
         self.possible = LinkLabel(wordWrap=True)
         self.possible.show_html(
-            'Futures tell what is likely. <a href="answers">Selection</a> proves what is possible.'
+            "Futures show what's likely. <a href=\"answers\">Selection</a> proves what's possible."
         )
         right = column_layout(
             None, self.told, self.results, self.possible, None, margins=0, spacing=8
@@ -332,4 +332,4 @@ class FuturesView(JobPanel):
         grown, bar = self.results.top_of_groups() - before, self.area.verticalScrollBar()
         bar.setValue(bar.value() + grown)
         title = branch_title(controller.session.history, controller.session.branch)
-        self.said.emit(f"The branch “{title}” shows a typical run.")
+        self.said.emit(f"The “{title}” branch shows a typical run.")

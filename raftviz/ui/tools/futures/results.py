@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 _NESTED_LAYOUTS = 4
 
-_ELSEWHERE = "These results are not about the displayed moment."
+_ELSEWHERE = "These results are for a different moment."
 _LEGEND = (
     "Click a bar to open a typical run as a branch. The thin line shows the uncertainty, which "
     "shrinks with more runs."
@@ -43,7 +43,7 @@ class ResultsView(QWidget):
         self.answer, self.uncertainty = text_label(bold=True, scale=1.1), text_label()
         self.origin = text_label(tone="muted")
         self._elsewhere = text_label(_ELSEWHERE, tone="strong")
-        self.back = push_button("Go to their moment", self.origin_wanted.emit)
+        self.back = push_button("Go to that moment", self.origin_wanted.emit)
         self.back.setProperty("small", "true")
         self.card = QFrame()
         self.card.setObjectName("present")
@@ -58,7 +58,7 @@ class ResultsView(QWidget):
         self.time = text_label(tone="muted")
         self.chart: HistogramChart | None = None
         """The histogram. It is created after the first results, which must not wait for pyqtgraph."""
-        heading = text_label("How long is there no leader?", tone="strong")
+        heading = text_label("How long is the cluster without a leader?", tone="strong")
         self._time = column_layout(None, heading, self.time, margins=0, spacing=2)
         self.notes = text_label(tone="muted")
         self._legend = text_label(_LEGEND, tone="muted")

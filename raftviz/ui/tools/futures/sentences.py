@@ -20,12 +20,12 @@ from raftviz.ui.tools.futures.groups import (
 )
 from raftviz.ui.tools.futures.inquiry import Inquiry, Origin
 
-WITHIN_UNCERTAINTY = "The difference is within the uncertainty."
+WITHIN_UNCERTAINTY = "The difference is within the uncertainty, so it could be chance."
 BEYOND_UNCERTAINTY = "The difference is larger than the uncertainty."
-SAME_PAST = "Both branches are still the same at this time. Go to a time after they differ."
-HIDDEN_VIOLATIONS = "This lesson does not show which properties the futures violate."
-ALWAYS_A_LEADER = "These futures always have a leader."
-TO_FOLLOW = "To see whether an entry or a command survives, select it or its client first."
+SAME_PAST = "The two branches are still identical here. Go to a point after they split."
+HIDDEN_VIOLATIONS = "This lesson hides which properties the futures violate."
+ALWAYS_A_LEADER = "In these futures, there's always a leader."
+TO_FOLLOW = "To see whether an entry or command survives, first select it or its client."
 
 _Measure = tuple[str, list[Share]]
 """What runs can do, such as “lose the leader”, and how many runs of each branch do this."""
@@ -36,7 +36,7 @@ def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]
     if len(summaries) > 1:
         return _comparison(inquiry, summaries)
     words, share = _result(summaries[0], inquiry.origins[0].moment, inquiry.winner)
-    return words, f"The true probability is {share.interval_words}, with 95 % confidence."
+    return words, f"The true probability is {share.interval_words}, with 95% confidence."
 
 
 def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, Share]:
@@ -48,27 +48,28 @@ def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, 
     winner = winner or max(leaders, key=lambda server: leaders[server].share.count)
     share = leaders[winner].share if winner in leaders else Share(0, summary.runs)
     if winner is not None:
-        return f"{moment.naming.name(winner)} wins {share.words} futures.", share
+        return f"{moment.naming.name(winner)} wins in {share.words} futures.", share
     if summary.old_leader and summary.loses_leader and not summary.median_us:
         share = Share(summary.runs - summary.loses_leader.share.count, summary.runs)
         name = moment.naming.name(summary.old_leader)
-        return f"{name} stays the leader in {share.words} futures.", share
-    return f"No leader is elected in {share.words} futures.", share
+        return f"{name} stays leader in {share.words} futures.", share
+    return f"In {share.words} futures, no leader is elected.", share
 
 
 def origin_sentence(inquiry: Inquiry) -> str:
     """Say where the futures begin, how long they last, and what happens to the running timers."""
     question, origins = inquiry.question, inquiry.origins
     names = " and ".join(f"“{origin.title}”" for origin in origins)
-    before = ", before the election" if inquiry.winner else ""
+    before = " (before the election)" if inquiry.winner else ""
     length = (
-        "until a new leader"
+        "until there's a new leader"
         if question.until_leader
         else f"for {seconds_words(question.duration_us)}"
     )
-    timers = "drawn again" if question.fresh_timers else "kept"
+    timers = "new" if question.fresh_timers else "the same"
     return (
-        f"From {ms_words(origins[0].moment.time_us)} in {names}{before}, {length}, timers {timers}."
+        f"Starting at {ms_words(origins[0].moment.time_us)} in {names}{before} and running {length}, with "
+        f"{timers} timers."
     )
 
 
@@ -87,7 +88,7 @@ def time_sentence(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
         median, p95 = (
             ms_words(round(time_us, -3)) for time_us in (summary.median_us, summary.p95_us)
         )
-        sentences.append(f"{name}The median is {median}. In 95 % of the runs, it is at most {p95}.")
+        sentences.append(f"{name}The median is {median}. In 95% of runs, it's {p95} or less.")
     return "\n".join(sentences)
 
 
@@ -136,7 +137,7 @@ def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, st
     verb, shares = measure or _long_waits(histograms_of(summaries))
     (side, a), (other, b) = _named_sides(first, second, shares)
     count = f"{b.count:,}" if a.total == b.total else b.words
-    words = f"{side[0].upper()}{side[1:]}, {a.words} runs {verb}; {other}, {count}."
+    words = f"{side[0].upper()}{side[1:]}, {a.words} runs {verb}, compared to {count} {other}."
     if first.session is second.session and not any(_own_actions(first, second)):
         return words, SAME_PAST
     overlap = a.interval[0] <= b.interval[1] and b.interval[0] <= a.interval[1]

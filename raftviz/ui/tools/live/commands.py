@@ -5,7 +5,7 @@ from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.tools.live.controller import LiveController
 
 
-@requires("No server of a real cluster has lost its data.")
+@requires("This only works when a server in a real cluster has lost its data.")
 def _has_lost_servers(context: AppContext) -> bool:
     return context.get(LiveController).has_lost_servers
 
@@ -13,13 +13,12 @@ def _has_lost_servers(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "new-live", "New live cluster…", "File", ("Ctrl+Shift+N",),
-        "Start real servers on this computer, and watch them while they work.",
+        "Start real servers on this computer and watch them work.",
         lambda c: c.get(LiveController).new_cluster(),
     ),
     WindowCommand(
         "replace-lost", "Replace servers without data", "Cluster", ("Ctrl+Alt+N",),
-        "If servers of a real cluster have lost their data, remove them from the members, and let new servers with "
-        "the same names join.",
+        "In a real cluster, remove the servers that lost their data and add new ones with the same names.",
         lambda c: c.get(LiveController).replace_lost(), _has_lost_servers,
     ),
 )  # fmt: skip

@@ -43,7 +43,7 @@ _VISIBLE_US = 5 * US_PER_S
 """The time in µs that the timeline shows at first. At real speed, a shorter time would move too fast."""
 
 
-DELETED = "The events that you looked at were deleted, because the history became too long."
+DELETED = "The history got too long, so the events you were looking at were deleted."
 
 
 class LiveController(QObject):
@@ -95,7 +95,7 @@ class LiveController(QObject):
 
         self.stop()
         self._cluster = BackgroundCluster(settings, folder)
-        self._controller.show_status("The servers are starting…")
+        self._controller.show_status("Starting the servers…")
         self._reader = EventFileReader(self._cluster.recording, deletes=True)
         self._timer.start()
         self._slow_timer.start()
@@ -116,7 +116,7 @@ class LiveController(QObject):
             self._session.finish()
             self._controller.refresh()
             self._controller.show_status(
-                f"The window shows no new events, because {error}. The servers run until you close this cluster."
+                f"Can't show new events: {error}. The servers will keep running until you close this cluster."
             )
 
     def _limit_history(self, session: "LiveSession") -> None:
@@ -163,7 +163,7 @@ class LiveController(QObject):
         """Replace the servers that have lost their data by new members."""
         assert self._cluster is not None
         self._cluster.replace_lost()
-        self._controller.show_status("The servers without data join the cluster as new members…")
+        self._controller.show_status("Adding the servers that lost their data back as new members…")
 
     def _check_cluster(self) -> None:
         """Report problems. While playback is paused, show how old the displayed state is."""
@@ -207,7 +207,7 @@ class LiveController(QObject):
     def _report_failed_start(self, reason: str) -> None:
         """Stop the servers before the window shows them, because not all of them could start."""
         self.stop()
-        self._controller.show_status(f"The cluster was not started: {reason}.")
+        self._controller.show_status(f"Couldn't start the cluster: {reason}.")
 
     def _session_changed(self) -> None:
         if self._cluster is not None and self._controller.session is not self._session:

@@ -22,18 +22,18 @@ MOST_SERVERS = 9
 """The maximum number of servers in the dialog, because each server is a process."""
 
 DELAYS = (
-    ("200 ms: you can see each message", 200),
-    ("50 ms, as between two continents", 50),
-    ("none: as fast as this computer", 0),
+    ("200 ms: slow enough to see each message", 200),
+    ("50 ms: like crossing an ocean", 50),
+    ("None: as fast as your computer", 0),
 )
 """The network delays that the user can choose: their descriptions, and the delays in ms."""
 
 ABOUT = (
-    "raftviz starts real servers on this computer. Each server is a process with its own disk files. The "
-    "window shows what the servers do, and you can kill them."
+    "raftviz starts real servers on this computer. Each one is a process with its own files on disk. You can "
+    "watch what they do, and you can kill them."
 )
 
-_KEEP = "Keep the data of the cluster in a folder…"
+_KEEP = "Keep the cluster's data in a folder…"
 
 _WIDTH = 460
 
@@ -59,8 +59,8 @@ class NewLiveCluster(ScrollingDialog):
         self.delay = ComboBox(items=DELAYS)
         self.keep = QCheckBox(_KEEP)
         self.keep.setToolTip(
-            "Otherwise, raftviz deletes the data when you close the cluster. If the folder already contains "
-            "a cluster, this cluster continues with its own settings."
+            "Otherwise, raftviz deletes the data when you close the cluster. If the folder already holds a "
+            "cluster, that one resumes with its own settings."
         )
         self.keep.clicked.connect(self._choose_folder)
         self.folder: Path | None = None
@@ -78,7 +78,7 @@ class NewLiveCluster(ScrollingDialog):
 
     def _show_tolerance(self, servers: int) -> None:
         crashes = counted(servers - majority(servers), "crash")
-        self._tolerance.setText(f"The cluster tolerates {crashes}. A majority must be running.")
+        self._tolerance.setText(f"Tolerates {crashes}. A majority has to be running.")
 
     def _choose_folder(self, wanted: bool) -> None:  # noqa: FBT001 - Qt calls this method
         self.take_folder("")
