@@ -22,29 +22,29 @@ from raftviz.extras.report.reading.source_names import some_names
 from raftviz.extras.report.times.cause_pairs import CAUSE_FACTS, Causes
 from raftviz.extras.report.times.clocks import SET_CLOCK_US, Clocks, in_other_zones
 
-NO_SERVERS = "no line says which server wrote it. Write a pattern with the group “server”."
+NO_SERVERS = "none of the lines say which server wrote them. Write a pattern with a “server” group."
 
 ONLY_NAMES = "the lines are from {}, but they say nothing about elections or problems. {}"
 
-MAY_BE_DOUBLE = "No line says whether {} is another name of {}."
+MAY_BE_DOUBLE = "The logs don't say whether {} is another name for {}."
 
-MAY_BE_DOUBLES = "No line says whether these are other names of {1}: {0}."
+MAY_BE_DOUBLES = "The logs don't say whether these are other names for {1}: {0}."
 
 UNSET_CLOCK = (
-    "Some times in {} are in the 1970s, because a clock was not set. raftviz does not use them."
+    "Some timestamps in {} are in the 1970s because a clock wasn't set. raftviz ignores them."
 )
 
-NO_ZONE = "Times without a zone are shown as written, and the others in UTC."
+NO_ZONE = "Times without a time zone are shown as written. The rest are in UTC."
 
 UNRELATED_CLOCKS = (
-    "The clocks of {} cannot be compared, because {}. So the order of their lines is uncertain."
+    "The clocks on {} can't be compared because {}. That makes the order of their lines uncertain."
 )
 
-AMBIGUOUS_CLOCKS = "The lines show only how the clocks differ, and not which of them is wrong."
+AMBIGUOUS_CLOCKS = "The logs only show how much the clocks differ, not which one is wrong."
 
 CLOCKS_BY_TERMS = (
-    "Only the order of the terms suggests a wrong clock. If a server has lost its data, an earlier term can "
-    "have been won later. Then the clocks can be right, and the corrected times wrong."
+    "The only sign of a wrong clock is the order of the terms. But if a server lost its data, a lower term "
+    "could have been won later. In that case, the clocks may be right and the corrected times wrong."
 )
 
 _NUMBERS = ("term", "message_term", "index", "log_term", "commit", "led_term")
@@ -271,7 +271,7 @@ class ClusterLog:
         if unrelated := sorted({server for pair in pairs for server in pair}):
             names = ", ".join(self.servers[server - 1] for server in unrelated)
             if suspects or local:
-                why = "they can be in different time zones"
+                why = "they may be in different time zones"
             else:
                 why = "at least one of them is wrong"
             self.notes.append(UNRELATED_CLOCKS.format(names, why))

@@ -22,11 +22,11 @@ from raftviz.system.text_rules import without_control_characters
 @json_option
 @exit_on(UnreadableError)
 def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> None:  # noqa: FBT001 - a flag of the command
-    """Say what happened in a Raft cluster, according to its logs.
+    """Read a Raft cluster's logs and say what happened.
 
-    FILES are the logs of a cluster: one file for each server, one file for all of them, a folder, or a zip or
-    tar archive. “-” is the standard input. The report says whether there is a leader, and lists the elections,
-    the times without a leader and their causes. If the logs prove that Raft was violated, the exit code is 1.
+    FILES are the cluster's logs: one file per server, one file for all of them, a folder, or a zip or tar
+    archive. Use “-” for standard input. The report says whether there's a leader, and lists the elections, the
+    periods without a leader, and their causes. If the logs prove that Raft was violated, the exit code is 1.
     """
     for name in files:
         kind = kind_of_file(name)
@@ -34,7 +34,7 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
         if is_run and name.lower().endswith(kind.ending) and Path(name).is_file():
             command = terminal_command("run", name)
             raise UnreadableError(
-                f"{name} is {kind.about}, not a log. For its result, run: {command}"
+                f"{name} is {kind.about}, not a log. To see its result, run: {command}"
             )
     opening = LogOpening(with_pipes_copied(files), read_pattern(pattern))
     run_with_progress("Reading", opening)

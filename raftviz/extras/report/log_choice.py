@@ -15,15 +15,15 @@ from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import DAMAGED_FILE, DamageError
 
-CUT_FILE = "The end of {file} is missing. The report uses only the lines before it."
-SKIPPED_FILE = "A file was skipped: {}."
-QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
-UNEXPLAINED_LINE = "raftviz does not explain {}, {}"
-OWN_FILE = "{} is a document of raftviz or a web page, not a log"
-OTHER_FORM = "{} has another form than the other logs"
-OTHER_PROGRAMS = "{} is a log of {}, but {} is a log of {}. Open only the logs of one cluster"
+CUT_FILE = "The end of {file} is missing, so the report only covers the lines before that."
+SKIPPED_FILE = "Skipped a file: {}."
+QUIET_FILES = "Skipped because raftviz didn't recognize any Raft lines: {}."
+UNEXPLAINED_LINE = "raftviz can't explain {}, {}"
+OWN_FILE = "{} is a raftviz document or a web page, not a log"
+OTHER_FORM = "{} has a different format from the other logs"
+OTHER_PROGRAMS = "{} is from {}, but {} is from {}. Open logs from one cluster at a time"
 NO_ELECTIONS = (
-    "the lines in {1} are from {0}, but raftviz recognizes none about elections or problems"
+    "the lines in {1} are from {0}, but raftviz didn't recognize any about elections or problems"
 )
 
 _MOST_REASONS = 5
@@ -102,7 +102,7 @@ class LogChoice:
         reasons = self._reasons()
         notes += [SKIPPED_FILE.format(reason) for reason in reasons[:_MOST_REASONS]]
         if len(reasons) > _MOST_REASONS:
-            notes.append(f"In all, {len(reasons):,} files were skipped for such reasons.")
+            notes.append(f"In total, {len(reasons):,} files were skipped for reasons like these.")
         if self._quiet:
             notes.append(QUIET_FILES.format(some_names([source.name for source in self._quiet])))
         quotes = [
@@ -133,7 +133,7 @@ class LogChoice:
         if damaged:
             return damaged[0]
         if cut := self._cut():
-            return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
+            return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before the first Raft line"))
         for pattern, sentences, _ in self._programs.values():
             names = [name for name, program in self._programs.items() if program.pattern is pattern]
             start = NO_ELECTIONS.format(pattern.title, some_names(names))
@@ -144,20 +144,20 @@ class LogChoice:
         if len(reasons) == 1:
             return ScriptError(reasons[0])
         example = f". For example, {reasons[0]}" if reasons else ""
-        return ScriptError(f"no log was found in {inputs_title(self._names)}{example}")
+        return ScriptError(f"no logs found in {inputs_title(self._names)}{example}")
 
     def _unknown_text(self) -> str:
         names = some_names([source.name for source in self._quiet])
-        start = f"{names} {'contains' if len(self._quiet) == 1 else 'contain'} no line"
+        start = f"{names} {'has' if len(self._quiet) == 1 else 'have'} no lines"
         if self._pattern is not None:
             return (
-                f"{start} that the pattern “{self._pattern.title}” recognizes. In the window, "
-                "Home › Build your own Raft › Import a log… shows the lines while you change the pattern"
+                f"{start} that match the “{self._pattern.title}” pattern. To see the lines while you edit the "
+                "pattern, open the app and choose Home › Build your own Raft › Import a log…"
             )
         return (
-            f"{start} about Raft that raftviz recognizes. It knows these logs: {known_programs()}. For another "
-            "program, describe its lines in a pattern: use the option --pattern, or Home › Build your own Raft › Import a log… "
-            "in the window"
+            f"{start} about Raft that raftviz recognizes. It can read these logs: {known_programs()}. For any "
+            "other program, describe its lines in a pattern. Use --pattern, or choose Home › Build your own "
+            "Raft › Import a log… in the app"
         )
 
 

@@ -67,8 +67,8 @@ def recording_of(
         return
     if len(account.log) > MAX_EVENTS:
         raise ScriptError(
-            f"these logs contain {counted(len(account.log), 'line')} about Raft, but a recording contains at "
-            f"most {MAX_EVENTS:,}. Use only the part of the logs that matters, or read the report"
+            f"these logs have {counted(len(account.log), 'line')} about Raft, but a recording can only hold "
+            f"{MAX_EVENTS:,}. Use just the part that matters, or read the report instead"
         )
     for number, event in enumerate(_EventWriter(account).events(quoting)):
         if not times.is_known:

@@ -59,7 +59,7 @@ _CLOCK = re.compile(r"(?<![\w:\[])\d\d:\d\d:\d\d(?:\.\d+)?(?=[ ,.]|$)")
 _MOST_PRINTED = 60
 """The number of statements of the history that a terminal shows."""
 
-SHORTENED = "The window and the option --json also show earlier statements."
+SHORTENED = "To see earlier events too, use the app or --json."
 
 
 def marked(statement: Statement) -> str:
@@ -175,30 +175,30 @@ class LogReport:
         """Return sentences about the logs themselves."""
         account, log = self.account, self.account.log
         if not len(log) and log.strays:
-            return ["raftviz cannot tell the servers apart, so it lists only problems."]
+            return ["raftviz can't tell the servers apart, so it only lists problems."]
         if not len(log):
-            return ["The logs contain no line about Raft."]
+            return ["The logs have no lines about Raft."]
         servers = listed([*map(spoken_name, log.distinct_servers)])
         won = sum(election.outcome == "won" for election in account.elections)
         elections = sum(not election.is_doubtful for election in account.elections)
         found = [
-            f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}."
+            f"raftviz read {counted(len(log.files), 'log file')} about {servers}{self._span()}."
         ]
         if elections and not account.mixed_lines:
             found.append(
-                f"raftviz found {counted(elections, 'election')} with a known term, {won:,} with a known winner."
+                f"raftviz found {counted(elections, 'election')} with a known term ({won:,} with a known winner)."
             )
         if doubtful := len(account.elections) - elections:
             found.append(
-                f"raftviz found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
+                f"raftviz found {counted(doubtful, 'attempt')} that could be either an election or a pre-vote."
             )
         found += self._leaders.unknowns()
         if (ended := sum(outage.end is not None for outage in account.outages)) > _HEADLINES:
             found.append(
-                f"raftviz found {ended:,} times without a leader. The longest ones are above."
+                f"raftviz found {ended:,} periods without a leader. The longest are listed above."
             )
         if len(self.sentences()) >= _MOST_SENTENCES:
-            found.append(f"The history contains only the last {_MOST_SENTENCES} statements.")
+            found.append(f"The history only shows the last {_MOST_SENTENCES} events.")
         for name, offset in log.shifted_clocks.items():
             direction = "ahead of" if offset > 0 else "behind"
             size, error_us = span_text(abs(offset)), log.shift_errors_us[name]
@@ -207,8 +207,7 @@ class LogReport:
                     f"at least {size}" if error_us is None else f"{size} (± {span_text(error_us)})"
                 )
             found.append(
-                f"The clock of {name} is {size} {direction} the other clocks. All times "
-                "here are corrected."
+                f"The clock on {name} is {size} {direction} the others. All times here have been corrected for that."
             )
         if self.earlier:
             count = len(self.earlier) + 1
@@ -239,31 +238,31 @@ class LogReport:
             times = f"{moment(account.start_us):%Y-%m-%d}, {times}"
         times += " UTC" if self._words.is_utc else ""
         if len(ends) == 1 and account.log.precision_us < US_PER_S:
-            return f". Their recognized lines have only one time ({times})"
+            return f". The lines it recognized all have the same time ({times})"
         span_us, precision_us = account.end_us - account.start_us, account.log.precision_us
         span = span_text(span_us)
         if precision_us >= US_PER_S:
             most = span_text(precision_us * (2 if span_us else 1))
             span = f"about {span}" if span_us >= precision_us else f"less than {most}"
-        return f". Their recognized lines cover {span} ({times})"
+        return f". The lines it recognized cover {span} ({times})"
 
     def unchecked(self) -> str:
         """Return a sentence about the properties of Raft that the logs do not show."""
         if self._proofs.is_free_text:
             return WRITE_A_PATTERN
         if self.account.mixed_lines:
-            return "raftviz can check Raft only in the lines of one group and one run."
+            return "raftviz can only check for Raft violations when the lines come from one group and one run."
         elections = (
             election for report in (self, *self.earlier) for election in report.account.elections
         )
         if not self.violations and not any(election.victory for election in elections):
-            return (
-                "raftviz found no won election with a known term, so it could check little of Raft."
-            )
+            return "raftviz didn't find an election with a known term and winner, so it couldn't check much."
         result = (
-            "violate Raft, as described above" if self.violations else "prove no violation of Raft"
+            "show a violation of Raft, described above"
+            if self.violations
+            else "don't prove any violation of Raft"
         )
-        return f"The logs {result}. They do not contain the entries, so raftviz could not check all properties."
+        return f"The logs {result}. They don't include the entries, so raftviz couldn't check every property."
 
     def advice(self) -> list[str]:
         """Return what to fetch next."""
@@ -293,7 +292,7 @@ class LogReport:
             ("Problems", self._with_zone([*map(_with_lines, self.problems())])),
             ("History (times in UTC)" if self._words.is_utc else "History", timed),
             (UNEXPLAINED, [*quoted, *omission_notes(unexplained)]),
-            ("What to fetch next", self.advice()),
+            ("What to collect next", self.advice()),
             ("A pattern for your log", self._draft_text()),
             ("About the logs", self.summary()),
         ):

@@ -143,12 +143,12 @@ class LogStates:
         is_last = following is None or (following[1] and facts.get("event") != "start")
         pause_us = following[0] - sight.time_us if following else 0
         if facts.get("event") == "panic":
-            yield self._down(server, "crashed", f"{name} ended with this error.")
+            yield self._down(server, "crashed", f"{name} exited with this error.")
         elif shown.is_stopping and (is_last or pause_us > self._shutdown_us):
             yield self._down(server, "stopped", f"{name} was shut down.")
         elif following and is_last and shown.role:
             yield self._unknown(
-                server, f"{name} ended at some time between this line and its next start."
+                server, f"{name} stopped sometime between this line and its next start."
             )
         for key in _DOUBTS:
             if facts.get(key) not in (None, 0, server):
@@ -170,17 +170,23 @@ class LogStates:
             for event in self._crashes
         )
         if is_closed and has_crashed and shown.status == "":
-            why = f"raftviz concludes that {name} has crashed, because it starts again without a shutdown."
+            why = f"raftviz concludes that {name} crashed because it later starts again without having shut down."
             yield self._down(server, "crashed", why)
         elif following is None and shown.status == "up":
-            why = f"The log of {name} has no further line about Raft, and {self._account.name(sight.server)} has lost contact."
+            why = (
+                f"{name} logs nothing more about Raft, and {self._account.name(sight.server)} has lost contact "
+                "with it."
+            )
             yield self._unknown(server, why)
 
     def _replace_leaders(self, term: int) -> Iterator[StateChange]:
         """Yield the leaders of earlier terms. The logs do not say whether they still regard themselves as leaders."""
         for server, shown in self._shown.items():
             if shown.role == "leader" and 0 < shown.term < term:
-                why = f"Term {term} has a leader, and {self._account.name(server)} has written no line about this so far."
+                why = (
+                    f"Term {term} has a leader, but {self._account.name(server)} hasn't logged anything about "
+                    "that yet."
+                )
                 yield self._unknown(server, why)
 
     def _next_line(self, server: int) -> tuple[int, bool] | None:

@@ -160,8 +160,8 @@ def _check_files(ids: dict[LogPart, set[str]]) -> None:
         other, part = next(pair for pair in others if pair[0] != cluster)
         at = next(at for at, signature in enumerate(part.signatures) if signature.cluster)
         raise part.log.error(
-            f"this server is in the cluster {other}, but {first.log.source.name} is from the "
-            f"cluster {cluster}. Open only the logs of one cluster.",
+            f"this server is in cluster {other}, but {first.log.source.name} is from cluster {cluster}. Open "
+            "logs from one cluster at a time.",
             part.line(at),
         )
 

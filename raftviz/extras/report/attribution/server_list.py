@@ -36,8 +36,8 @@ class ServerList:
         keys.discard("")
         if len(keys) > MAX_SERVERS:
             raise ScriptError(
-                f"these logs mention {len(keys)} servers, but raftviz shows at most {MAX_SERVERS}. "
-                "Check that all files are logs of one cluster."
+                f"these logs mention {len(keys)} servers, but raftviz can only show {MAX_SERVERS}. Check that "
+                "all the files come from the same cluster."
             )
         self._own = {part.server for part in parts}
         titles = self._titles(keys)

@@ -24,20 +24,22 @@ from raftviz.extras.report.observations import Writer
 from raftviz.extras.report.reading.file_notes import FileNote, file_note
 
 _HOW_TO_TELL = (
-    "To tell raftviz, keep each process's prefix, put a heading such as “# n1” above each server's lines, or give "
-    "each server its own file, such as n1.log."
+    "To fix that, keep each process's prefix, put a heading like “# n1” above each server's lines, or give "
+    "each server its own file, like n1.log."
 )
 
-UNKNOWN_WRITERS = f"raftviz doesn't know which server wrote some lines in {{file}}. {_HOW_TO_TELL}"
+UNKNOWN_WRITERS = (
+    f"raftviz can't tell which server wrote some of the lines in {{file}}. {_HOW_TO_TELL}"
+)
 
-NO_WRITERS = f"this file contains lines of several servers, but they don't say which server wrote them. {_HOW_TO_TELL}"
+NO_WRITERS = f"this file has lines from several servers, but they don't say which server wrote them. {_HOW_TO_TELL}"
 
 OVERLAPPING = (
-    "{} contain different lines of the same server at the same time. Perhaps a clock went back, or they are "
-    "from different clusters. So raftviz names no server for these lines."
+    "{} have different lines from the same server at the same time. A clock may have jumped back, or they may "
+    "come from different clusters. raftviz doesn't assign these lines to any server."
 )
 
-ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wrote all lines, and calls it {}."
+ONE_WRITER = "None of the lines in {} name their server. raftviz assumes one server wrote them all and calls it {}."
 
 _GRAVE = ("lost-data", "panic", "slow-disk")
 

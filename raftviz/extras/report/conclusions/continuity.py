@@ -19,12 +19,10 @@ from raftviz.extras.report.conclusions.elections import FIRST_TERM
 from raftviz.extras.report.observations import Sight
 from raftviz.extras.report.times.log_times import DAY_US
 
-FAR_APART = "The lines are so far apart that they can belong to different clusters."
-PASTED = (
-    "The log is interrupted between the lines, so they can be from different runs of the cluster."
-)
+FAR_APART = "The lines are so far apart that they could come from different clusters."
+PASTED = "There's a break in the log between these lines, so they could come from different runs of the cluster."
 FRESH_START = (
-    "A server started between the lines, so they can be from different runs of the cluster."
+    "A server started between these lines, so they could come from different runs of the cluster."
 )
 
 _ONE_TERM_US = 600 * US_PER_S

@@ -27,20 +27,22 @@ from raftviz.extras.report.observations import Sight
 MOST_FINDINGS = 200
 """The maximum number of violations, and of suspicions."""
 
-FREE_TEXT = "raftviz only guesses what these texts mean."
-EARLIER_TERM = "One of the lines does not contain its term, so the term is from an earlier line."
-HEARSAY = "One of the lines is not from the leader itself."
-UNKNOWN_ORDER = "The order of the lines is not certain."
+FREE_TEXT = "raftviz is only guessing what these lines mean."
+EARLIER_TERM = (
+    "One of the lines doesn't give its term, so raftviz took the term from an earlier line."
+)
+HEARSAY = "One of the lines doesn't come from the leader itself."
+UNKNOWN_ORDER = "The order of the lines is uncertain."
 LOST_DATA = (
-    "A server has lost its data, was restored from a backup, or belongs to a new cluster. "
-    "Raft assumes that disks keep their data."
+    "A server lost its data, was restored from a backup, or belongs to a new cluster. Raft assumes that disks "
+    "don't lose data."
 )
-UNSEEN_START = "The server can have started again in between, with older data."
+UNSEEN_START = "The server may have restarted in between with older data."
 UNSTORED = (
-    "The server started again in between. It can have lost its data or have been restored from a backup, "
-    "or it ended before it stored the first value."
+    "The server restarted in between. It may have lost its data, been restored from a backup, or stopped "
+    "before it stored the first value."
 )
-IMPLIED_VOTE = "One of the lines says only that the server is a candidate."
+IMPLIED_VOTE = "One of the lines only says that the server is a candidate."
 
 _ENDS = ("start", "stop", "panic")
 
@@ -148,7 +150,7 @@ class ProofFinder:
                 if term < FIRST_TERM and not self._pattern.is_own:
                     self._wiped_term = max(self._wiped_term, old)
                 run.commit = run.own_entries = None
-            text = f"The term of {self._name(server)} decreased from {old} to {term}."
+            text = f"{self._name(server)}'s term dropped from {old} to {term}."
             self._add(Contradiction(properties.MONOTONIC_TERM, text, last, line, doubt), old)
         run.term = self._terms[server] = line
 
@@ -192,10 +194,10 @@ class ProofFinder:
         ):
             is_stored = old.run == claim.run or (server, term, old.server) in self._arrived
             doubt = old.doubt or claim.doubt or ("" if is_stored else UNSTORED)
-            again = f"voted for {self._name(claim.server)}" if claim.server else "deleted this vote"
+            again = f"voted for {self._name(claim.server)}" if claim.server else "erased that vote"
             text = (
-                f"{self._name(server)} voted for {self._name(old.server)} in term {term}, and then {again} "
-                "in the same term."
+                f"{self._name(server)} voted for {self._name(old.server)} in term {term} and then {again} in "
+                "the same term."
             )
             self._add(Contradiction(properties.VOTE_ONCE, text, old.line, line, doubt, term), term)
 
@@ -207,13 +209,13 @@ class ProofFinder:
         if last and commit is not None and commit < old:
             is_leader = facts.get("role") == "leader" and term == last.facts.get("term")
             if is_leader or not doubt:  # a start explains it, and is no fault
-                text = f"The commit index of {me} decreased from {old} to {commit} while the server was running."
+                text = f"{me}'s commit index dropped from {old} to {commit} while it was running."
                 self._add(Contradiction(properties.MONOTONIC_COMMIT_INDEX, text, last, line), old)
         if index is not None and commit is not None and index < commit:
-            text = f"The commit index of {me} is {commit}, but its log ends with entry {index}."
+            text = f"{me}'s commit index is {commit}, but its log ends at entry {index}."
             self._add(Contradiction(properties.ORDERING, text, line, line), 0)
         elif index is not None and last and index < old:
-            text = f"{me} knew that entry {old} is committed, but later its log ends with entry {index}."
+            text = f"{me} knew entry {old} was committed, but later its log ended at entry {index}."
             self._add(
                 Contradiction(properties.COMMITTED_ENTRIES_KEPT, text, last, line, doubt), old
             )
@@ -230,10 +232,7 @@ class ProofFinder:
         self._leader_logs.setdefault(term, line)
         last, run.own_entries = run.own_entries, line
         if last and last.facts["term"] == term and index < last.facts["index"]:
-            text = (
-                f"{self._name(line.server)} is the leader of term {term}, but it deleted entry {index + 1} of its "
-                "own log."
-            )
+            text = f"As leader of term {term}, {self._name(line.server)} deleted entry {index + 1} from its own log."
             self._add(Contradiction(properties.LEADER_APPEND_ONLY, text, last, line), term)
 
     def _add(self, finding: Contradiction, number: int) -> None:
@@ -275,8 +274,8 @@ class ProofFinder:
             line = self._leader_logs.get(term)
             if highest and line and line.facts["index"] < (commit := highest.facts["commit"]):
                 text = (
-                    f"{self._name(line.server)} is the leader of term {term}, but lacks entry {commit}, which "
-                    "was committed in an earlier term."
+                    f"{self._name(line.server)} is the leader of term {term}, but it's missing entry {commit}, "
+                    "which was committed in an earlier term."
                 )
                 first, second = sorted((highest, line), key=lambda sight: sight.time_us)
                 self._add(

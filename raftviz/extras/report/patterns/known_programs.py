@@ -53,12 +53,12 @@ def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> K
     parts = Counter(match.groupdict().get("subject") or "" for match in matches)
     sentences = []
     if names := [name for name, _ in parts.most_common(_MOST_PARTS) if name]:
-        sentences.append(f"The lines are from these parts of the program: {', '.join(names)}")
+        sentences.append(f"The lines come from these parts of the program: {', '.join(names)}")
     quotes, message = _quotes(lines, pattern), _gravest_message(own)
     if message:
         sentences.append(f"One of the lines says “{message}”")
     if others := [quote for quote in quotes if not message or message.rstrip("…") not in quote]:
-        sentences.append(f"raftviz does not explain {'; '.join(others)}")
+        sentences.append(f"raftviz can't explain {'; '.join(others)}")
     if pattern.scope:
         sentences.append(f"raftviz reads {pattern.scope}")
     if pattern.fetch:

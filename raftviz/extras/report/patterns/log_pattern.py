@@ -286,15 +286,13 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     )
     unit = reader.text(told, "unit", "s")
     if unit not in UNITS_US:
-        raise reader.error(
-            f"unknown unit “{unit}”. Write one of these: {', '.join(UNITS_US)}", unit
-        )
+        raise reader.error(f"unknown unit “{unit}”. Choose one of: {', '.join(UNITS_US)}", unit)
     time = reader.text(told, "time", "")
     lines = reader.tables(told, "line")
     if not lines:
         raise reader.error("a pattern file needs at least one “[[line]]” with an “expression”")
     if time and "time" not in reader.expression(time, ("time",)).groupindex:
-        raise reader.error("the expression needs a group “(?P<time>…)”", time)
+        raise reader.error("the expression needs a “(?P<time>…)” group", time)
     topics, signs = reader.tables(told, "topic"), reader.text(told, "signs", "")
     about_raft, routine = reader.text(told, "about_raft", ""), reader.text(told, "routine", "")
     read = [*map(reader.line, lines), *(reader.topic_line(*pair) for pair in enumerate(topics))]
@@ -354,20 +352,20 @@ class _Reader:
     def text(self, told: Mapping[str, Any], key: str, default: str) -> str:
         value = told.get(key, default)
         if not isinstance(value, str):
-            raise self.error(f"“{key}” must be a text in quotation marks", key)
+            raise self.error(f"“{key}” must be a quoted string", key)
         return value
 
     def texts(self, told: Mapping[str, Any], key: str) -> list[str]:
         texts = told.get(key, [])
         if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
-            raise self.error(f"“{key}” must be a list of texts in quotation marks", key)
+            raise self.error(f"“{key}” must be a list of quoted strings", key)
         return texts
 
     def choice(self, told: Mapping[str, Any], key: str, choices: tuple[str, ...]) -> str:
         """Return one of some texts. The first one is the default."""
         value = self.text(told, key, choices[0])
         if value not in choices:
-            raise self.error(f"“{key}” must be one of these: {', '.join(choices)}", key)
+            raise self.error(f"“{key}” must be one of: {', '.join(choices)}", key)
         return value
 
     def switch(self, told: Mapping[str, Any], key: str) -> bool:
@@ -379,9 +377,11 @@ class _Reader:
     def tables(self, told: Mapping[str, Any], key: str) -> list[dict[str, Any]]:
         tables = told.get(key, [])
         if not isinstance(tables, list) or not all(isinstance(table, dict) for table in tables):
-            raise self.error(f"each “{key}” must be a table such as “[[line]]”", key)
+            raise self.error(f"each “{key}” must be a table, such as “[[line]]”", key)
         if len(tables) > MOST_LINE_PATTERNS:
-            raise self.error(f"a pattern file can have at most {MOST_LINE_PATTERNS:,} “[[{key}]]”")
+            raise self.error(
+                f"a pattern file can have at most {MOST_LINE_PATTERNS:,} “[[{key}]]” tables"
+            )
         return tables
 
     def compiled(self, expression: AnyStr, text: str) -> regex.Pattern[AnyStr]:
@@ -394,9 +394,9 @@ class _Reader:
         try:
             return regex.compile(expression)
         except RecursionError:
-            raise self.error("the groups of this expression are nested too deeply", text) from None
+            raise self.error("the groups in this expression are nested too deeply", text) from None
         except (regex.error, ValueError, KeyError, OverflowError) as error:
-            raise self.error(f"the expression “{text}” is not valid: {error}", text) from error
+            raise self.error(f"invalid expression “{text}”: {error}", text) from error
 
     def expression(self, text: str, groups: tuple[str, ...]) -> regex.Pattern[str]:
         expression = self.compiled(text, text)

@@ -35,17 +35,17 @@ _MOST_LINES, _LONGEST_LINE, _MOST_FORMS = 2_000, 300, 8
 _TERM = r"\b(?P<word>t|term|epoch)\W{0,2}(?P<term>\d+)"
 
 _DRAFT = r"""# A pattern for your log. The colors show which parts of the lines it recognizes.
-# Change the words in the expressions until they are those of your program.
+# Change the words in the expressions to match what your program logs.
 title = "My log"
-# Delete the next line when the expressions fit only the right lines. Then they can prove violations of Raft.
+# Once the expressions match only the right lines, delete the next line so they can prove Raft violations.
 trust = "free-text"
 TIME
-# Each test of `go test` has its own cluster.
+# In `go test`, each test has its own cluster.
 [[line]]
 expression = '^(?:=== RUN +Test|Test(?: \(\w+\))?: )'
 event = "boundary"
 
-# A server gets another role, such as “becomes leader”.
+# A server changes its role, as in “becomes leader”.
 [[line]]
 expression = '(?i)HEAD.*?(?<!\b(?:not|longer|if|to) )(?:becom\w+|became|convert\w* to|now|as|state|->|=)\W*(?:an? |the )?(?P<role>candidate|leader|follower)\bTAIL'
 

@@ -32,13 +32,17 @@ from raftviz.extras.report.times.log_times import DAY_US, HOUR_US, Stamp, TimeKi
 from raftviz.extras.report.times.zone_names import ZONE_HOURS, hours_by_season
 from raftviz.system.input_errors import ScriptError
 
-NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of the lines, and no durations."
-
-SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
-
-UNKNOWN_ZONE = (
-    "The times in {file} have several zones, and raftviz does not know which zone “{zone}” means."
+NO_TIMES = (
+    "raftviz can't read the timestamps in {file}, so it knows the order of the lines but not how long "
+    "anything took."
 )
+
+SOME_TIMES = (
+    "raftviz can't use the timestamp on line {line} of {file}. Raft lines without a usable timestamp: "
+    "{count:,}."
+)
+
+UNKNOWN_ZONE = "{file} uses several time zones, and raftviz doesn't know which one “{zone}” is."
 
 _TEST_STARTS = (b"=== RUN ", b"Test (", b"Test: ")
 """How `go test` and the tests of the labs of MIT announce a test. Each test has its own cluster."""
@@ -76,7 +80,7 @@ class UnknownLogError(ScriptError):
     def __init__(
         self, name: str, causes: Sequence[str] = (), program: KnownProgram | None = None
     ) -> None:
-        super().__init__(f"{name} contains no line about Raft that raftviz recognizes")
+        super().__init__(f"{name} has no lines about Raft that raftviz recognizes")
         self.causes = causes
         """Sentences about text that could not be read."""
         self.program = program
@@ -268,7 +272,7 @@ def read_log(
             try:
                 reader.add(read_lines(batch, pattern))
             except SlowPatternError as error:
-                message = f"the expression “{error}” needs too long for this line. Simplify it."
+                message = f"the expression “{error}” takes too long on this line. Simplify it."
                 raise file.error(message, error.at) from error
             file.line_count, file.size = lines.line_count, lines.size
             yield file

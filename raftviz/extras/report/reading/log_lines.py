@@ -30,13 +30,16 @@ if TYPE_CHECKING:
 LARGEST_SHIVIZ_LOG = 50_000_000
 """A log for ShiViz is read at once, because its events can have any number of lines."""
 
-LONG_LINES = f"raftviz skips lines with more than {LONGEST_LINE:,} bytes. In {{file}}, the first one is line {{line}}."
+LONG_LINES = f"raftviz skips lines longer than {LONGEST_LINE:,} bytes. The first one in {{file}} is line {{line}}."
 
 HIDDEN_LINES = (
-    "journalctl wrote “blob data” instead of line {line} of {file}. Run it again with --all."
+    "journalctl replaced line {line} of {file} with “blob data”. Run it again with --all."
 )
 
-CUT_LINES = "Line {line} of {file} seems to be cut at the edge of a terminal. Run journalctl again with --no-pager."
+CUT_LINES = (
+    "Line {line} of {file} seems to have been cut off at the edge of a terminal. Run journalctl again with "
+    "--no-pager."
+)
 
 _CUT_MARKS = b">", "…".encode()
 
@@ -185,7 +188,7 @@ class LogLines:
             parts.append(block.data.replace(b"\r\n", b"\n"))
             self.size = block.size
             if self.size > LARGEST_SHIVIZ_LOG:
-                raise ScriptError(f"a log for ShiViz can have at most {LARGEST_SHIVIZ_LOG:,} bytes")
+                raise ScriptError(f"a ShiViz log can be at most {LARGEST_SHIVIZ_LOG:,} bytes")
         data = b"".join(parts)
         try:
             for event in shiviz_events(data.decode("utf-8", "replace")):
@@ -194,7 +197,7 @@ class LogLines:
                 yield RawLine(event.line, [Layer(text, Writer(host=event.host), time)])
         except TimeoutError:
             raise ScriptError(
-                "the expression in the first line of this log for ShiViz needs too long. Simplify it."
+                "the expression on the first line of this ShiViz log takes too long. Simplify it."
             ) from None
         self.line_count = data.count(b"\n")
 

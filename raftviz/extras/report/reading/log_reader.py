@@ -89,9 +89,7 @@ def _receive(news: Connection, source: LogSource) -> int | LogFile:
     try:
         told: int | LogFile | Exception = news.recv()
     except EOFError:
-        raise ScriptError(
-            f"{source.name} could not be read, perhaps because there was too little memory"
-        ) from None
+        raise ScriptError(f"can't read {source.name}: there may not be enough memory") from None
     if isinstance(told, Exception):
         raise told
     return told

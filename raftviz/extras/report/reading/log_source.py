@@ -34,11 +34,11 @@ from raftviz.system.packed_files import (
 MAX_COMPRESSIONS = 2
 """How often a file can be compressed. Some web servers compress a .gz file again."""
 
-BINARY_FILE = "{} is not a text file, so it is not a log"
+BINARY_FILE = "{} isn't a text file, so it can't be a log"
 EMPTY_FILE = "{} is empty"
-OTHER_FORMAT = "{} has the format {}, which raftviz cannot read. Unpack it first"
-JOURNAL_FILE = "{} is a journal of systemd. Convert it to text with “journalctl --file”"
-TOO_DEEP = "{} is packed too many times. Unpack it first"
+OTHER_FORMAT = "{} is in {} format, which raftviz can't read. Unpack it first"
+JOURNAL_FILE = "{} is a systemd journal. Convert it to text with “journalctl --file”"
+TOO_DEEP = "{} has too many layers of compression. Unpack it first"
 _DECOMPRESSORS: dict[str, Callable[[IO[bytes]], Any]] = {
     "gzip": lambda file: gzip.GzipFile(fileobj=file),
     "bzip2": bz2.BZ2File,
@@ -160,7 +160,7 @@ def _decompressed(
         is_whole = abs(int.from_bytes(packed.end, "little") - size % 2**32) < _SAMPLE
         if isinstance(error, EOFError) and not is_whole:
             raise
-        raise DamageError(name, "its data cannot be unpacked") from error
+        raise DamageError(name, "its data can't be unpacked") from error
 
 
 def as_text(name: str, chunks: Iterator[bytes]) -> Iterator[bytes]:
@@ -203,7 +203,7 @@ def _whole_lines(name: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
     except EOFError:
         if has_text:
             raise
-        raise DamageError(name, "its end is missing") from None
+        raise DamageError(name, "the end is missing") from None
     if not has_text and not rest:
         raise ScriptError(EMPTY_FILE.format(name))
     yield rest

@@ -33,9 +33,9 @@ MAX_FILES = 2_000
 MAX_DEPTH = 2
 """An archive can contain archives, but these cannot contain others."""
 
-TOO_MANY = f"{{}} contains more than {MAX_FILES:,} files, which is the limit. Name only the logs that you need"
-OUTER_LINK = "{} is a link to a file outside the folder. To read it, name the link itself"
-NO_FILE = "{} is not a regular file"
+TOO_MANY = f"{{}} has more than the limit of {MAX_FILES:,} files. Choose only the logs you need"
+OUTER_LINK = "{} links to a file outside the folder. To read it, name the link directly"
+NO_FILE = "{} isn't a regular file"
 
 _ARCHIVES = ("zip", "tar")
 
@@ -68,7 +68,7 @@ class SourceSearch:
         name_sources(self.places)
 
     def _whole(self) -> str:
-        return str(self._names[0]) if len(self._names) == 1 else "the list of the logs"
+        return str(self._names[0]) if len(self._names) == 1 else "the list of logs"
 
     def _count_entry(self) -> None:
         self._count += 1
@@ -236,7 +236,7 @@ def unreadable_text(error: OSError, name: object = None) -> str:
     """Return the message for a file that the system cannot read."""
     name = name or error.filename
     reason = error.strerror or str(error)
-    return f"{name} cannot be read: {reason}" if name else f"the logs cannot be unpacked: {reason}"
+    return f"can't read {name}: {reason}" if name else f"can't unpack the logs: {reason}"
 
 
 def check_not_cluster(name: str) -> None:
@@ -246,6 +246,6 @@ def check_not_cluster(name: str) -> None:
     except FolderError:
         return
     raise ScriptError(
-        f"{name} contains the data of a real cluster, but no events. To record events, start the cluster in "
-        f"the window and export a recording. To see its state, run: {terminal_command('status', '--dir', name)}"
+        f"{name} holds a real cluster's data but no events. To record events, start the cluster in the app and "
+        f"export a recording. To see its state, run: {terminal_command('status', '--dir', name)}"
     )

@@ -14,7 +14,7 @@ _BEFORE_US = 5 * US_PER_S
 _HARMLESS = ("started", "added")
 
 LEVEL_HIDES = (
-    "The level “{}” hides some lines about elections. If this is the level of {}, choose a more "
+    "Log level “{}” hides some lines about elections. If that's the level used for {}, switch to a more "
     "detailed one."
 )
 
@@ -30,9 +30,9 @@ def advice(words: ReportWording) -> Iterator[str]:
     ]
     question = _open_question(words)
     if missing := [server for server in servers if not log.has_own_log(server)]:
-        yield f"Fetch the {_logs(words, missing)}{_since(words, question, missing)}."
+        yield f"Get the {_logs(words, missing)}{_since(words, question, missing)}."
     elif len(servers) == 1:
-        yield f"Fetch the logs of the other servers{_since(words, question, [])}, if the cluster has any."
+        yield f"If the cluster has other servers, get their logs{_since(words, question, [])}."
     if question and question.is_timed and not account.state.leader:
         short = [
             server
@@ -45,7 +45,10 @@ def advice(words: ReportWording) -> Iterator[str]:
             server for server in short if account.last_lines[server].file != question.file
         ]:
             since = _since(words, question, short)
-            yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
+            yield (
+                f"Check whether {words.names(short)} {'are' if len(short) > 1 else 'is'} still running, and "
+                f"get newer lines{since}."
+            )
     pattern = log.files[0].pattern
     if pattern.fetch and not (account.shows_roles or account.elections or account.views):
         yield pattern.fetch
@@ -59,7 +62,7 @@ def advice(words: ReportWording) -> Iterator[str]:
     if level and quiet:
         yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
     if not all(line.is_timed for line in account.last_lines.values()):
-        yield "Fetch the logs with their times, to learn when each line was written."
+        yield "Get the logs with timestamps to see when each line was written."
 
 
 def _since(words: ReportWording, question: CitedLine | None, servers: list[int]) -> str:
@@ -83,16 +86,16 @@ def _since(words: ReportWording, question: CitedLine | None, servers: list[int])
     time_us = max(0, start_us - _BEFORE_US)
     time_us -= time_us % US_PER_S
     if start_us == first.time_us or start_us // DAY_US == first.time_us // DAY_US:
-        return f" from {words.clock(time_us, US_PER_S)}{zone} on"
+        return f", starting at {words.clock(time_us, US_PER_S)}{zone}"
     if account.has_dates:
-        return f" from {moment(time_us):%b %d %H:%M:%S}{zone} on"
+        return f", starting at {moment(time_us):%b %d %H:%M:%S}{zone}"
     length = limit_text(first.time_us - start_us + _BEFORE_US, is_upper=True)
-    return f" from {length} before {words.time_of(first)}{zone} on"
+    return f", starting {length} before {words.time_of(first)}{zone}"
 
 
 def _logs(words: ReportWording, servers: list[int]) -> str:
     names = listed([words.name(server) for server in sorted(servers)])
-    return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
+    return f"logs from {names}" if len(servers) > 1 else f"log from {names}"
 
 
 def _open_question(words: ReportWording) -> CitedLine | None:

@@ -9,22 +9,22 @@ from raftviz.extras.report.sentences.wording import ReportWording, span_text
 
 NO_LEADER_YET = "There was no leader yet."
 
-LEADER_CRASHED = "The leader {} had crashed or was killed."
+LEADER_CRASHED = "The leader, {}, had crashed or been killed."
 
-LEADER_STOPPED = "The leader {} was shut down."
+LEADER_STOPPED = "The leader, {}, was shut down."
 
-STEPPED_DOWN = "The leader {} had become a follower."
+STEPPED_DOWN = "The leader, {}, had become a follower."
 
-UNKNOWN_CAUSE = "raftviz found no line that says why."
+UNKNOWN_CAUSE = "raftviz didn't find a line that says why."
 
-LIKELY = "The likely cause: "
+LIKELY = "Likely cause: "
 
-POSSIBLE = "A possible cause: "
+POSSIBLE = "Possible cause: "
 
 _ENDINGS = {
     "stop": LEADER_STOPPED,
-    "no-majority": "The leader {} gave up its role, because it could not reach a majority.",
-    "start": "The leader {} had ended and started again.",
+    "no-majority": "The leader, {}, stepped down because it couldn't reach a majority.",
+    "start": "The leader, {}, had restarted.",
     "follower": STEPPED_DOWN,
 }
 
@@ -100,24 +100,26 @@ class CauseSentences:
         match problem.kind:
             case "slow_disk" if problem.length_us:
                 start = words.time_of(problem.line._replace(time_us=problem.start_us))
-                return f"a write to the disk of {name} began at {start} and took {length}"
+                return f"a disk write on {name} started at {start} and took {length}"
             case "slow_disk":
-                return f"the disk of {name} was slow{when}"
+                return f"the disk on {name} was slow{when}"
             case "late_heartbeat":
                 delay = f" {length}" if problem.length_us else ""
-                return f"a stall of {name}, which sent a heartbeat{delay} too late{when}"
+                return f"{name} stalled and sent a heartbeat{delay} late{when}"
             case "panic":
-                return f"{name} ended with an error{when}"
+                return f"{name} exited with an error{when}"
             case _:
-                return f"a failed connection to {name}, which {self._name(problem.line.server)} logged{when}"
+                return (
+                    f"{self._name(problem.line.server)} logged a failed connection to {name}{when}"
+                )
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)
         election = self._elections.get(view.asked_term)
         attempt = election.candidates.get(view.server) if election else None
         if view.has_pre_votes or (view.attempts and (attempt is None or attempt.kind == "timeout")):
-            return f"{server} had heard nothing from the leader {leader} in time.", [view.first]
-        return f"The last leader of {server} was {leader}.", [view.first]
+            return f"{server} hadn't heard from the leader, {leader}, in time.", [view.first]
+        return f"The last leader {server} knew of was {leader}.", [view.first]
 
     def election(self, election: Election) -> Cause:
         """Return why an election began, as far as the logs say."""
@@ -132,18 +134,20 @@ class CauseSentences:
     def _event_before(self, election: Election) -> Cause | None:
         """Return the event that made an election necessary, such as the end of a leader."""
         old, earlier = self._leaders.get(election.term - 1), self._elections.get(election.term - 1)
-        leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
+        leader = f"The leader, {self._name(old.leader)}," if old and old.term else "The leader"
         server = election.first.server
         if election.kind in ("transfer", "removal"):
             is_transfer = election.kind == "transfer"
-            deed = "handed over its role in a planned transfer" if is_transfer else "was removed"
+            deed = "made a planned leadership transfer" if is_transfer else "was removed"
             return f"{leader} {deed}.", [election.reason]
         if election.term == 1 and self._is_new_cluster(election):
             return NO_LEADER_YET, []
         if election.kind == "start":
-            return f"{self._name(server)} had known no leader since its start.", [election.reason]
+            return f"{self._name(server)} hadn't known of a leader since it started.", [
+                election.reason
+            ]
         if earlier and earlier.outcome == "failed":
-            return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
+            return f"Nobody won the term {earlier.term} election.", [*earlier.failure]
         if (
             old
             and _has_ended(old, election.first)
@@ -183,9 +187,9 @@ class CauseSentences:
         view = self._asking.get((server, election.term))
         lost = view.last_leader if view else 0
         loss, leader = self._lost_leader(election)
-        cause: Cause = f"The election timer of {self._name(server)} had expired.", [election.reason]
+        cause: Cause = f"The election timer on {self._name(server)} had expired.", [election.reason]
         if election.kind != "timeout":
-            cause = (f"The leader before was {self._name(lost)}.", [loss]) if lost else ("", [])
+            cause = (f"The previous leader was {self._name(lost)}.", [loss]) if lost else ("", [])
         elif view and lost not in (0, server):
             cause = self._silence(view)
         return self._explained(cause, loss, leader)

@@ -7,18 +7,21 @@ from raftviz.core.sim.units import US_PER_MS
 from raftviz.extras.report.conclusions.evidence import Statement, time_between
 from raftviz.extras.report.sentences.wording import ReportWording, interval_text, span_text
 
-NO_VOTERS = "{} knew no voters{}. This is no fault by itself: an observer or a server that has yet to join starts so."
-
-RISING_TERM = "The term of {} rose from {} to {}{}. raftviz found no leader of these terms."
-
-LEAVING_CANDIDATE = "{} had begun to leave the cluster{} before it became a candidate{}."
-
-STALE_LEADER = (
-    "{} still acted as the leader of term {}, unless its requests were delayed. "
-    "{} already had a higher term when it received one of them{}."
+NO_VOTERS = (
+    "{} didn't know of any voters{}. That alone isn't a problem: observers and servers that haven't joined "
+    "yet start that way."
 )
 
-AFTER_ELECTION = " This was {} after {} was known to have won term {}."
+RISING_TERM = "{}'s term rose from {} to {}{}. raftviz didn't find a leader for any of these terms."
+
+LEAVING_CANDIDATE = "{} had started leaving the cluster{} before it became a candidate{}."
+
+STALE_LEADER = (
+    "{} was still acting as leader of term {}, unless its requests were delayed. {} already had a higher term "
+    "when it received one of them{}."
+)
+
+AFTER_ELECTION = " That was {} after {} was known to have won term {}."
 
 _FEWEST_TERMS = 3
 """A server also passes through two terms in a usual election."""

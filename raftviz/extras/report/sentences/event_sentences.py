@@ -19,15 +19,15 @@ HOW = {
     "tls": "TLS error",
     "closed": "connection closed",
     "name": "name not resolved",
-    "route": "no route to the host",
+    "route": "no route to host",
 }
 """How a connection can fail."""
 
 _WHY = {
-    "log": "the log of the candidate was older",
-    "voted": "the vote was already given",
-    "leader": "the voter still knew a leader",
-    "member": "the voter did not know the candidate as a voting member",
+    "log": "the candidate's log was behind",
+    "voted": "the voter had already voted",
+    "leader": "the voter still had a leader",
+    "member": "the voter didn't recognize the candidate as a voting member",
 }
 
 _PROBLEMS: Sequence[EventKind] = (
@@ -51,9 +51,9 @@ _MOST_PERIODS = 3
 
 _CHANGES = {
     "started": "started",
-    "stopped": "began to shut down",
-    "leaving": "began to leave the cluster",
-    "added": "was added to the cluster, or got the right to vote",
+    "stopped": "started shutting down",
+    "leaving": "started leaving the cluster",
+    "added": "was added to the cluster or became a voter",
     "removed": "was removed from the cluster",
 }
 
@@ -115,7 +115,7 @@ def _last_periods(words: ReportWording, events: Sequence[ServerEvent]) -> Iterat
     for at, period in enumerate(periods[earlier:]):
         told = _problem(words, period)
         if earlier and not at:
-            more = f" The logs show {counted(earlier, 'earlier period')} of this kind."
+            more = f" The logs show {counted(earlier, 'earlier period')} like this."
             told = attrs.evolve(told, text=told.text + more)
         yield told
 
@@ -176,27 +176,30 @@ def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
             more, silent = _silence(words, events)
             text, cited = text + more, [*cited, *silent]
         case "refused":
-            text = f"{writers} refused {name} a vote or pre-vote{when}.{_reasons(words, events)}"
+            text = f"{writers} denied {name} a vote or pre-vote{when}.{_reasons(words, events)}"
             if count < _AGAIN:
                 cited = [line for event in events for line in (event.first, event.last)]
         case "slow_disk":
-            text = f"The disk of {name} was slow{when}."
-            text += f" A write took {span_text(longest_us)}." if longest_us else ""
+            text = f"The disk on {name} was slow{when}."
+            text += f" One write took {span_text(longest_us)}." if longest_us else ""
         case "late_heartbeat":
-            text = f"The leader {name} sent heartbeats too late{when}."
+            text = f"The leader, {name}, sent heartbeats late{when}."
             text += f" The longest delay was {span_text(longest_us)}." if longest_us else ""
         case "lost_data" if events[0].kind_basis == "seen":
-            text = f"{name} lacks data that the cluster expects it to have, as its log shows{words.when('at', first)}."
+            text = (
+                f"A line logged{words.when('at', first)} by {name} shows that it's missing data the cluster "
+                "expects it to have."
+            )
         case "lost_data":
-            text = f"{name} has lost data that it had stored, as its log shows{words.when('at', first)}."
+            text = f"A line logged{words.when('at', first)} by {name} shows that it lost data it had stored."
         case _:
-            text = f"{name} ended with an error{when}."
+            text = f"{name} exited with an error{when}."
             if len(details) > 1:
                 text += _among(
                     "errors", Counter({f"“{detail}”": lines for detail, lines in details.items()})
                 )
             elif details:
-                text += f" The error: “{min(details)}”"
+                text += f" Error: “{min(details)}”"
     return Statement(text, events[0].basis, cited, events[0].server)
 
 
@@ -207,9 +210,9 @@ def _reasons(words: ReportWording, refusals: Sequence[ServerEvent]) -> str:
     if not why:
         return ""
     is_only = [*why.values()] == [sum(event.count for event in refusals)]
-    text = f" The reason: {min(why)}." if is_only else _among("reasons", why)
+    text = f" Reason: {min(why)}." if is_only else _among("reasons", why)
     if len(leaders := {leader for event in refusals for leader in event.leaders}) == 1:
-        text += f" The logs name {words.names(leaders)} as the leader of the voters."
+        text += f" According to the logs, the voters' leader was {words.names(leaders)}."
     return text
 
 
@@ -220,7 +223,7 @@ def when_repeated(words: ReportWording, first: CitedLine, last: CitedLine, count
         # One failure can have several lines, and some lines can be missing or unknown.
         if words.when("at", last) != when:
             when = words.between(first, last) or when
-        when += f", as at least {count:,} lines show"
+        when += f" (at least {count:,} log lines)"
     return when
 
 
@@ -240,15 +243,15 @@ def _unreachable(words: ReportWording, events: Sequence[ServerEvent], when: str)
     if all(event.closed_lines == event.count for event in events):
         text = f"{writers} lost a connection to {name}{when}."
     elif any(event.other_errors and not event.details for event in events):
-        text = f"Requests of {writers} to {name} failed{how}{when}."  # it can have responded
+        text = f"Requests from {writers} to {name} failed{how}{when}."  # it can have responded
     else:
-        text = f"{writers} could not reach {name}{how}{when}."
+        text = f"{writers} couldn't reach {name}{how}{when}."
     text += _among("errors", errors) if errors and not is_only else ""
     if all(event.is_over for event in events):
-        text += " Later, the connection worked again."
+        text += " The connection worked again later."
     known = {leadership.leader for leadership in words.account.leaderships}
     if leaders := {event.first.server for event in events if event.is_from_leader} - known:
-        text += f" Only leaders send such requests, so {words.names(leaders)} led then or earlier."
+        text += f" Only leaders send these requests, so {words.names(leaders)} must have been leader then or earlier."
     return text
 
 
@@ -259,7 +262,7 @@ def _silence(words: ReportWording, events: Sequence[ServerEvent]) -> tuple[str, 
         return "", []
     writer, name = words.name(silence.line.server), words.name(events[0].server)
     length, when = limit_text(silence.length_us, is_upper=False), words.when("at", silence.line)
-    text = f" {writer} logged{when} that it had had no contact with {name} for at least {length}."
+    text = f" {writer} logged{when} that it hadn't had contact with {name} for at least {length}."
     return text, [silence.line]
 
 
@@ -268,7 +271,7 @@ def _among(what: str, details: Counter[str]) -> str:
     parts = (
         f"{detail} ({counted(lines, 'line')})" for detail, lines in details.most_common(_MOST_NAMED)
     )
-    return f" Among the {what}: {'; '.join(parts)}."
+    return f" The {what} include: {'; '.join(parts)}."
 
 
 def _attempts(words: ReportWording, views: Sequence[LeaderlessView]) -> Statement:
@@ -280,9 +283,9 @@ def _attempts(words: ReportWording, views: Sequence[LeaderlessView]) -> Statemen
     times = f"at least {counted(sum(view.attempts for view in views), 'time')}"
     text = f"{words.name(view.server)} asked for {what} {times}{span}."
     if len(views) > 1:
-        text += " In between, it can have had a leader."
+        text += " It may have had a leader in between."
     if silent := view.asked.difference({view.server}, *(view.answered for view in views)):
-        text += f" raftviz found no line with a response from {words.names(silent)}."
+        text += f" raftviz didn't find a response from {words.names(silent)} in the logs."
     return Statement(text, "seen", [view.first, last], view.server)
 
 
@@ -301,7 +304,7 @@ def history(words: ReportWording) -> Iterator[Statement]:
         else:
             text = f"{words.name(event.server)} {_CHANGES.get(event.kind) or _end(words, event)}"
             text += (
-                ", at this time or earlier." if event.can_be_old and event.first.is_timed else "."
+                " at this time or earlier." if event.can_be_old and event.first.is_timed else "."
             )
             lines = [event.closing, event.first, event.raft_line, event.last]
             yield Statement(text, event.basis, lines, event.server)
@@ -315,7 +318,7 @@ def _newer_terms(words: ReportWording) -> Iterator[Statement]:
     for line, other in words.account.newer_terms:
         before_us, last_us[line.server] = last_us.get(line.server), line.time_us
         if before_us is None or not line.is_timed or line.time_us - before_us >= US_PER_S:
-            text = f"{words.name(line.server)} could not remain the leader, because {words.name(other)} had a newer term."
+            text = f"{words.name(line.server)} couldn't stay leader because {words.name(other)} had a higher term."
             yield Statement(text, "concluded", [line], line.server)
 
 
@@ -335,16 +338,22 @@ def _joins(words: ReportWording, starts: Sequence[ServerEvent], event: ServerEve
 
 def _starts(words: ReportWording, starts: Sequence[ServerEvent]) -> Statement:
     names = listed([words.name(event.server) for event in starts])
-    text = f"{names} started within a few seconds." if len(starts) > 1 else f"{names} started."
+    text = (
+        f"{names} started within a few seconds of each other."
+        if len(starts) > 1
+        else f"{names} started."
+    )
     return Statement(text, "seen", [event.first for event in starts], starts[0].server)
 
 
 def _end(words: ReportWording, event: ServerEvent) -> str:
     if event.first.server != event.server:
-        return f"has no later line, and {words.name(event.first.server)} lost its connection to it"
-    end = "crashed or was killed" if event.kind == "crashed" else "ended"
+        return f"has no lines after this, and {words.name(event.first.server)} lost its connection to it"
+    end = "crashed or was killed" if event.kind == "crashed" else "stopped"
     after = words.when("after", event.first) or " after its last line"
     text = f"{end}{after} and before its next start{words.when('at', event.last)}"
     if event.closing:
-        text += f". A connection of {words.name(event.closing.server)} to it failed here"
+        text += (
+            f". At this point, a connection to it from {words.name(event.closing.server)} failed"
+        )
     return text

@@ -25,35 +25,34 @@ from raftviz.extras.report.sentences.cause_sentences import Cause, CauseSentence
 from raftviz.extras.report.sentences.wording import ReportWording, interval_text
 from raftviz.system.plurals import counted
 
-UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
+UNKNOWN_STATE = "raftviz can't tell from the logs whether there's a leader at the end."
 
 MAY_BE_OVER = "The log doesn't show whether it found one later."
 
 UNKNOWN_WINNER = "A server won term {}, but the log doesn't say which one."
 
-UNKNOWN_LOSS = "A later line may show that it lost its role, but that line doesn't name its server."
+UNKNOWN_LOSS = "A later line may show that it stopped being leader, but that line doesn't say which server wrote it."
 
-RIVAL = "But {} also leads at the end of its log, and no term shows which of them is newer."
+RIVAL = (
+    "But {} is also a leader at the end of its log, and there's no term to show which one is newer."
+)
 
-UNKNOWN_CAUSES = "For {}, raftviz found no line with the cause."
+UNKNOWN_CAUSES = "raftviz didn't find the cause of {} in the logs."
 
 UNKNOWN_TERMS = (
-    "If the history names a leader without a term, raftviz found no line that shows the term."
+    "Where the history names a leader without a term, raftviz couldn't find the term in the logs."
 )
 
 MIXED_GROUPS = (
-    "The lines of {} do not fit one group of Raft. They can be from several groups with the same id, or from "
-    "several runs. raftviz cannot tell these apart, so it does not know which of them have a leader."
+    "The lines from {} don't fit a single Raft group. They may come from several groups with the same id, or "
+    "from several runs. raftviz can't tell those apart, so it doesn't know which ones have a leader."
 )
 
-LONGER_VIEW = (
-    "{} already had no leader{}. Unless it followed one in between without logging it, "
-    "it had none for {}."
-)
+LONGER_VIEW = "{} was already without a leader{}. Unless it followed one in between without logging it, that lasted {}."
 
 RESIGNATIONS = {
-    "stop": ", because it was shut down",
-    "no-majority": ", because it could not reach a majority",
+    "stop": " because it was shut down",
+    "no-majority": " because it couldn't reach a majority",
 }
 
 
@@ -77,13 +76,11 @@ class LeaderSentences:
         elif state.leader:
             yield self._leading(state.leader)
             for view in state.views:
-                text = f"But {self._name(view.server)} has known no leader{self._since(view)}."
+                text = f"But {self._name(view.server)} didn't know of a leader{self._since(view)}."
                 yield Statement(text, "concluded", [view.last, view.first], view.server)
         elif state.last:
             why, lines = self._doubt(state.last)
-            text = (
-                f"{UNKNOWN_STATE} The last leader that it found is {self._title(state.last)}. {why}"
-            )
+            text = f"{UNKNOWN_STATE} The last leader it found was {self._title(state.last)}. {why}"
             yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
         elif lines := list(self._account.last_lines.values()):
             yield Statement(
@@ -96,27 +93,33 @@ class LeaderSentences:
         )
 
     def _since(self, view: LeaderlessView) -> str:
-        since = self._words.when("since", view.first)
+        since = self._words.when("from", view.first)
         is_long = since and view.last.time_us > view.first.time_us
-        return f"{since}, until{self._words.when('its line at', view.last)}" if is_long else since
+        return (
+            f"{since} until{self._words.when('its line at', view.last)}"
+            if is_long
+            else self._words.when("at", view.first)
+        )
 
     def _leading(self, leadership: Leadership) -> Statement:
-        since = self._words.when("since", leadership.first) if leadership.is_victory else ""
+        since = (
+            self._words.when("and has been since", leadership.first)
+            if leadership.is_victory
+            else ""
+        )
         text = (
-            f"At the end, the leader is {self._title(leadership)}{since}, as far as the logs show."
+            f"As far as the logs show, {self._title(leadership)} is the leader at the end{since}."
         )
         if leadership.hand_over:
-            text += (
-                f" It began to hand over its role{self._words.when('at', leadership.hand_over)}."
-            )
+            text += f" It started transferring leadership{self._words.when('at', leadership.hand_over)}."
         if not leadership.is_own:
             name, when = self._name(leadership.last.server), self._words.when("at", leadership.last)
             if leadership.is_followed:
-                text += f" {name} followed it{when}."
+                text += f" {name} was following it{when}."
             else:
                 leader = self._name(leadership.leader)
                 text += (
-                    f" {name} regarded {leader} as the leader{when}, and can be this leader itself."
+                    f" {name} saw {leader} as the leader{when}, and the two may be the same server."
                 )
         return Statement(text, "concluded", [leadership.last, leadership.first], leadership.leader)
 
@@ -125,12 +128,12 @@ class LeaderSentences:
         if last.end:
             return self._causes.ending(last)
         if isinstance(doubt, Election):
-            return f"It found no winner of term {doubt.term}.", [doubt.first]
+            return f"It didn't find a winner for term {doubt.term}.", [doubt.first]
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
         if isinstance(doubt, CitedLine):
             name = self._name(doubt.server) if doubt.server else ""
-            return f"Later, {name} knew no leader." if name else UNKNOWN_LOSS, [doubt]
+            return f"Later, {name} didn't know of a leader." if name else UNKNOWN_LOSS, [doubt]
         if isinstance(doubt, Leadership):
             return RIVAL.format(self._name(doubt.leader)), [doubt.first]
         assert isinstance(doubt, ServerEvent)
@@ -140,7 +143,7 @@ class LeaderSentences:
         if doubt.kind == "unreachable" or doubt.first.server != doubt.server:
             name = self._name(doubt.first.server)
             return f"Later, {name} lost its connection to it.", [doubt.first]
-        ending = "was removed" if doubt.kind == "removed" else "ended"
+        ending = "was removed" if doubt.kind == "removed" else "stopped"
         return f"Later, it {ending}.", [doubt.first]
 
     def _lasting(self, outage: Outage) -> Iterator[Statement]:
@@ -155,21 +158,21 @@ class LeaderSentences:
         duration = outage.duration
         length = f" ({interval_text(duration or Interval())})" if _is_long(duration) else ""
         if outage.view is None:
-            text = f"At the end, the cluster has no leader. The first server has known none{since}."
+            text = f"At the end, the cluster has no leader. At least one server has been without one{since}."
             if length and duration:
-                text += f" All have known none for {interval_text(duration)}."
+                text += f" Every server has been without one for {interval_text(duration)}."
         else:
             server, last = outage.view.server, self._as_written(outage.view.last)
             may_be_over = last != outage.view.last
             text = f"{'In its last lines' if may_be_over else 'At the end'}, {self._name(server)} has no leader"
-            text += f", and has had none{since}{length}." if since else "."
+            text += f" and hasn't had one{since}{length}." if since else "."
             if outage.view.has_pre_votes:
                 text += " It asked for pre-votes."
             if may_be_over:
                 text += f" {MAY_BE_OVER}"
                 outage = attrs.evolve(outage, last=last, view=attrs.evolve(outage.view, last=last))
             if others := [view.server for view in views if view.server != server]:
-                text += f" The last lines of {words.names(others)} also show no leader."
+                text += f" The last lines from {words.names(others)} don't show a leader either."
         why, lines = self._causes.loss(outage)
         longer, earlier = self._longer(outage)
         first = [outage.last, *outage.lines, *lines, *earlier]
@@ -182,14 +185,12 @@ class LeaderSentences:
         """Say what the view of one server means for the cluster."""
         state = self._account.state
         without, last = {other.server for other in (view, *state.views)}, state.last
-        text, lines = "Other servers can have a leader.", []
+        text, lines = "Other servers may have a leader.", []
         is_other = last and not last.is_own and without.isdisjoint((last.leader, last.last.server))
         if last and is_other and last.last.is_timed and last.last.time_us >= view.first.time_us:
-            text = (
-                f"{self._name(last.last.server)} regarded {self._name(last.leader)} as the leader"
-            )
+            text = f"{self._name(last.last.server)} saw {self._name(last.leader)} as the leader"
             text, lines = f"{text}{self._words.when('at', last.last)}.", [last.last]
-        text = f"This is the view of {self._words.names(without)}. {text}"
+        text = f"That's only what {self._words.names(without)} saw. {text}"
         return Statement(text, "concluded", [self._as_written(view.last), *lines], view.server)
 
     def _as_written(self, line: CitedLine) -> CitedLine:
@@ -205,13 +206,11 @@ class LeaderSentences:
         if outage.next and outage.end:
             verb = "became" if outage.next.is_victory else "was"
             term = f" of term {outage.next.term}" if outage.next.term else ""
-            then = f"{self._then(outage, outage.end)} {self._name(outage.next.leader)} {verb} the leader{term}."
+            then = f"{self._then(outage, outage.end)} {self._name(outage.next.leader)} {verb} leader{term}."
         elif outage.view and not outage.view.is_end_seen:
-            then = "The logs do not show when it found a leader."
+            then = "The logs don't show when it found a leader."
         elif outage.end:
-            then = (
-                "Then it became a follower. raftviz found no line that shows whether a server won."
-            )
+            then = "Then it became a follower. raftviz can't tell from the logs whether anyone won."
         longer, earlier = self._longer(outage)
         text = " ".join(filter(None, (self._length(outage), why, then, longer)))
         server = outage.next.leader if outage.next else outage.first.server
@@ -242,7 +241,7 @@ class LeaderSentences:
         span_us = end.time_us - outage.first.time_us
         if span_us < max(1_000, self._words.account.log.precision_us + 1):
             return "Then"
-        return f"{self._words.elapsed(span_us)} after the first sign,"
+        return f"{self._words.elapsed(span_us)} after the first sign of this,"
 
     def _length(self, outage: Outage) -> str:
         duration, view = outage.duration, outage.view
@@ -257,11 +256,11 @@ class LeaderSentences:
             if view or least:
                 return f"{begin} {subject} had no leader{least}."
             return f"{begin} {change}."
-        clocks = ", if the clocks agree" if outage.assumes_clocks else ""
+        clocks = ", assuming the clocks agree" if outage.assumes_clocks else ""
         if view is None:
             return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
         most = interval_text(Interval(0, duration.max_us))
-        known = f" {subject} knew none{least}." if duration.min_us >= US_PER_S else ""
+        known = f" {subject} didn't know of one{least}." if duration.min_us >= US_PER_S else ""
         return f"{begin} the cluster had no leader for {most}{clocks}.{known}"
 
     def _relation(self, outage: Outage) -> str:
@@ -299,14 +298,14 @@ class LeaderSentences:
 
     def _series(self, elections: Sequence[Election]) -> Statement:
         first, last = elections[0], elections[-1]
-        text = f"At least {len(elections):,} more elections followed, from term {first.term} to term {last.term}"
+        text = f"At least {len(elections):,} more elections followed (terms {first.term} to {last.term})"
         text += f"{self._words.when('at', last.first)}."
         if candidates := {server for election in elections for server in election.candidates}:
             text += f" {self._words.names(candidates)} asked for votes."
         if first.failure:
-            text += f" No server won these {len(elections):,}."
+            text += f" Nobody won any of these {len(elections):,}."
         else:
-            text += " raftviz found no winner."
+            text += " raftviz didn't find a winner."
         return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
 
     def _election(self, election: Election) -> Iterator[Statement]:
@@ -315,7 +314,7 @@ class LeaderSentences:
         won = self._account.stray_victories.get(election.term)
         if election.is_doubtful and not won:
             text = f"{names(election.candidates)} asked for votes or pre-votes for term {election.term}."
-            text += " raftviz found no line that shows the outcome."
+            text += " raftviz didn't find the outcome in the logs."
             yield Statement(text, "seen", election.lines, server)
             return
         if election.candidates:
@@ -325,10 +324,10 @@ class LeaderSentences:
         elif won:
             yield Statement(UNKNOWN_WINNER.format(election.term), "seen", [won])
         elif election.failure:
-            text = f"No server won the election of term {election.term}.{self._votes(election)}"
+            text = f"Nobody won the term {election.term} election.{self._votes(election)}"
             yield Statement(text, election.basis, election.lines, server)
         else:
-            text = f"raftviz found no line that shows whether a server won term {election.term}.{self._votes(election)}"
+            text = f"raftviz can't tell from the logs whether anyone won term {election.term}.{self._votes(election)}"
             yield Statement(text, election.basis, [election.first, *election.vote_lines], server)
 
     def _candidacies(self, election: Election) -> Iterator[Statement]:
@@ -338,20 +337,23 @@ class LeaderSentences:
         firsts = [line for line in firsts if line not in late]
         why, lines = self._causes.election(election)
         names = self._words.names(line.server for line in firsts)
-        text = f"{names} started the election of term {election.term}. {why}".rstrip()
+        text = f"{names} started an election for term {election.term}. {why}".rstrip()
         yield Statement(text, "concluded", [election.first, *lines, *firsts], election.first.server)
         for line in late:
-            text = f"{self._name(line.server)} asked for votes in term {election.term}, too."
+            text = f"{self._name(line.server)} also asked for votes in term {election.term}."
             yield Statement(text, "seen", [line], line.server)
 
     def _victory(self, election: Election, victory: Leadership) -> Statement:
         name = self._name(election.leader)
         if not victory.is_own:
-            text = f"{self._name(victory.first.server)} regarded {name} as the leader, so {name} won term {election.term}."
+            text = (
+                f"{self._name(victory.first.server)} saw {name} as the leader, so {name} must have won term "
+                f"{election.term}."
+            )
         else:
             voters = election.voters
-            votes = f" with the votes of {self._words.names(voters)}" if len(voters) > 1 else ""
-            text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {election.term}{votes}."
+            votes = f" with votes from {self._words.names(voters)}" if len(voters) > 1 else ""
+            text = f"{name} {'became' if victory.is_victory else 'was'} leader of term {election.term}{votes}."
         return Statement(
             text, election.basis, [victory.first, *election.vote_lines], election.leader
         )
@@ -362,7 +364,7 @@ class LeaderSentences:
         if leadership.is_own:
             text = f"{name} {'became' if leadership.is_victory else 'was'} the leader."
         else:
-            text = f"{self._name(leadership.first.server)} regarded {name} as the leader."
+            text = f"{self._name(leadership.first.server)} saw {name} as the leader."
         return Statement(text, "seen", [leadership.first], leadership.leader)
 
     def step_downs(self, leaderships: Sequence[Leadership]) -> Iterator[Statement]:
@@ -377,7 +379,7 @@ class LeaderSentences:
         for led in self._account.leaderships:
             if led.resignation:
                 why = RESIGNATIONS.get(led.why, "")
-                text = f"{self._name(led.leader)} resigned as the leader of term {led.term}{why}."
+                text = f"{self._name(led.leader)} resigned as leader of term {led.term}{why}."
                 lines = [led.resignation, led.stop or led.end]
                 yield Statement(text, "concluded", lines, led.leader)
 
@@ -387,13 +389,13 @@ class LeaderSentences:
         for line in self._account.lost_roles:
             if line.server not in told:
                 told.add(line.server)
-                text = f"{self._name(line.server)} logged that it had lost the role of the leader."
+                text = f"{self._name(line.server)} logged that it was no longer the leader."
                 yield Statement(text, "seen", [line], line.server)
 
     def group_victories(self) -> Iterator[Statement]:
         """Say which terms the servers won, if their groups cannot be told apart."""
         for line, term in self._account.group_victories:
-            text = f"{self._name(line.server)} became the leader of term {term} in one of the groups or runs."
+            text = f"{self._name(line.server)} became leader of term {term} in one of the groups or runs."
             yield Statement(text, "seen", [line], line.server)
 
     def _votes(self, election: Election) -> str:

@@ -21,24 +21,24 @@ WRITER_UNKNOWN = "The log doesn't say which server this is."
 
 _EVENTS = {
     "lost-data": LineTopic("A server reported missing data{when}."),
-    "panic": LineTopic("A server ended with an error{when}. The error: “{subject}”", is_fatal=True),
-    "slow-disk": LineTopic("The disk of a server was slow{when}. A write took {delay}."),
+    "panic": LineTopic("A server exited with an error{when}. Error: “{subject}”", is_fatal=True),
+    "slow-disk": LineTopic("A server's disk was slow{when}. One write took {delay}."),
     "late-heartbeat": LineTopic(
-        "A leader sent heartbeats too late{when}. The longest delay was {delay}."
+        "A leader sent heartbeats late{when}. The longest delay was {delay}."
     ),
-    "no-majority": LineTopic("A leader stepped down{when}, because it could not reach a majority."),
-    "not-leader": LineTopic("A server lost the role of the leader{when}."),
-    "removed-self": LineTopic("A server learned{when} that it is no longer a member."),
-    "leave": LineTopic("A server began to leave the cluster{when}."),
-    "stop": LineTopic("A server began its shutdown{when}."),
+    "no-majority": LineTopic("A leader stepped down{when} because it couldn't reach a majority."),
+    "not-leader": LineTopic("A server stopped being leader{when}."),
+    "removed-self": LineTopic("A server learned that it was no longer a member{when}."),
+    "leave": LineTopic("A server started leaving the cluster{when}."),
+    "stop": LineTopic("A server started shutting down{when}."),
 }
-_VICTORY = LineTopic("A server won the election of term {subject}{when}.")
+_VICTORY = LineTopic("A server won the term {subject} election{when}.")
 _LEADS = LineTopic("A server was the leader{when}.")
-_LEADER = LineTopic("A server regarded {subject} as the leader{when}.")
-_REMOVAL = LineTopic("A server logged{when} that {subject} is no longer a member.")
-_NO_LEADER = LineTopic("A server knew no leader{when}.")
-_FAILURE = LineTopic("Requests of a server to {subject} failed{when}.")
-_REFUSAL = LineTopic("A server refused {subject} a vote or pre-vote{when}.")
+_LEADER = LineTopic("A server saw {subject} as the leader{when}.")
+_REMOVAL = LineTopic("A server logged{when} that {subject} was no longer a member.")
+_NO_LEADER = LineTopic("A server didn't know of a leader{when}.")
+_FAILURE = LineTopic("A server's requests to {subject} failed{when}.")
+_REFUSAL = LineTopic("A server denied {subject} a vote or pre-vote{when}.")
 
 _STRAY = (*_EVENTS.values(), _VICTORY, _LEADS, _LEADER, _REMOVAL, _NO_LEADER, _FAILURE, _REFUSAL)
 """What lines without a writer can say, the most serious first."""
@@ -186,7 +186,7 @@ class LineSentences:
             if not episode.first.server:
                 text = f"{text.removesuffix('.')}. {WRITER_UNKNOWN}"
             if at == len(chosen) < len(episodes):
-                text += f" The logs show at least {len(episodes) - at:,} more of this kind."
+                text += f" The logs show at least {len(episodes) - at:,} more like this."
             lines = [
                 episode.first,
                 episode.longest,

@@ -15,11 +15,11 @@ VIOLATED = "Raft was violated: "
 CHECK = "Two lines seem to say: "
 
 WRITE_A_PATTERN = (
-    "Free text proves nothing. To let raftviz check Raft, write a pattern for your lines, and use it with "
-    "--pattern or in Home › Build your own Raft › Import a log…"
+    "Free text can't prove anything. To check for Raft violations, write a pattern for your lines. Then use "
+    "it with --pattern or in Home › Build your own Raft › Import a log…"
 )
 
-DRAFT = "This draft fits the lines with a term. Keep only the parts in which it is the server's current term:"
+DRAFT = "This draft matches the lines that have a term. Keep only the parts where that's the server's current term:"
 
 _MOST_SUSPICIONS = 10
 
@@ -35,7 +35,7 @@ class ProofSentences:
 
     def violation(self, finding: Contradiction, place: str = "") -> Statement:
         """Return a violation. ``place`` names its cluster if the report is about another one."""
-        text = f"{VIOLATED}{finding.explanation}{f' This is in {place}.' if place else ''}"
+        text = f"{VIOLATED}{finding.explanation}{f' This happened in {place}.' if place else ''}"
         lines = map(self._account.evidence, (finding.second, finding.first))
         return Statement(
             text, "concluded", lines, 0 if place else finding.second.server, is_violation=True
@@ -45,7 +45,7 @@ class ProofSentences:
         """Return what two lines seem to say, and why this is not certain."""
         lines = map(self._account.evidence, (finding.second, finding.first))
         return Statement(
-            f"{CHECK}{finding.explanation} This is no proof of a violation. {finding.doubt}",
+            f"{CHECK}{finding.explanation} This doesn't prove a violation. {finding.doubt}",
             "guess",
             lines,
             finding.second.server,

@@ -13,7 +13,7 @@ from raftviz.extras.report.reading.log_levels import LogLevel
 from raftviz.extras.report.reading.unknown_lines import SimilarLines, UnknownLines
 from raftviz.system.plurals import counted
 
-UNEXPLAINED = "Lines that raftviz does not explain"
+UNEXPLAINED = "Lines raftviz can't explain"
 
 MOST_SHOWN = 8
 """The number of quotations in a terminal and in the window."""
@@ -32,7 +32,7 @@ class Quotation(NamedTuple):
     def place(self) -> str:
         """Where the line is, and how often it is repeated."""
         place, others = f"{self.file}:{self.similar.line}", self.similar.count - 1
-        return f"{place}, and at least {counted(others, 'similar line')}" if others else place
+        return f"{place} and at least {counted(others, 'similar line')}" if others else place
 
 
 def quotations(files: Sequence[LogFile], *, is_explained: bool) -> list[Quotation]:
@@ -65,4 +65,4 @@ def omission_notes(found: Sequence[Quotation]) -> list[str]:
     if len(found) <= MOST_SHOWN:
         return []
     more = counted(len(found) - MOST_SHOWN, "more kind")
-    return [f"“raftviz report --json” lists {more} of such lines."]
+    return [f"“raftviz report --json” lists {more} of unexplained lines."]

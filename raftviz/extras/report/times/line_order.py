@@ -25,21 +25,21 @@ from raftviz.extras.report.times.line_times import (
 )
 from raftviz.extras.report.times.log_times import DAY_US, HOUR_US, MINUTE_US, TimeKind, day_of
 
-REVERSED = "In {file}, the newest line is first. raftviz read the lines from the end."
+REVERSED = "{file} has its newest line first, so raftviz read it from bottom to top."
 
 SUMMER_TIME_ENDS = (
-    "In {file}, the clock went back by one hour at line {line}, as at the end of summer time. raftviz added "
-    "this hour to the later times."
+    "At line {line} of {file}, the clock went back one hour, as it does when daylight saving time ends. "
+    "raftviz added that hour to the later times."
 )
 
 SUMMER_TIME_BEGINS = (
-    "In {file}, the clock may have gone forward by one hour at line {line}, as at the start of summer time. "
-    "Durations across this line allow for that."
+    "At line {line} of {file}, the clock may have jumped ahead one hour, as it does when daylight saving time "
+    "starts. Durations that cross this line allow for that."
 )
 
 CLOCK_WENT_BACK = (
-    "In {file}, the clock went back by about {seconds:g} s at line {line}. The times are unknown until the "
-    "clock has caught up."
+    "At line {line} of {file}, the clock went back about {seconds:g} s. Times are unknown until the clock "
+    "catches up."
 )
 
 _JITTER_US = 50 * US_PER_MS

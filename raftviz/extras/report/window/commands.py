@@ -7,12 +7,11 @@ from raftviz.ui.base.session.command_type import WindowCommand
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "import-log", "Import a log…", "File", ("Alt+Shift+O",),
-        "Open logs of your own Raft implementation. You describe what their lines mean.",
+        "Open logs from your own Raft implementation and describe what their lines mean.",
         lambda c: c.get(LogController).ask_for_pattern(),
     ),
     WindowCommand.for_panel(
         PanelId.WHAT_HAPPENED, "View", ("Shift+F7",),
-        "Show what happened in a cluster, according to its logs: the elections, the times without a leader, and "
-        "violations of Raft.",
+        "Show what a cluster's logs say about its elections, periods without a leader, and Raft violations.",
     ),
 )  # fmt: skip

@@ -145,7 +145,7 @@ class LogController(QObject):
     def _replace(self, error: Exception | None) -> None:
         """Show the new lines. If the window shows the end, show the new end. Otherwise, stay at the same time."""
         if error is not None or self._next is None:
-            self._controller.show_status(f"The logs could not be read again: {error}")
+            self._controller.show_status(f"Can't reload the logs: {error}")
             return
         session, selected = self._controller.session, self._controller.selected
         is_at_end, time_us = session.at_end, session.time_us

@@ -60,23 +60,26 @@ _COLORED = (
 )  # fmt: skip
 """Facts with a similar meaning have the same color. All other facts share one more color."""
 
-UNKNOWN_LOG = "raftviz knows these logs: {}. None fits these lines, so write a pattern."
+UNKNOWN_LOG = (
+    "raftviz can read these logs: {}. Your lines don't match any of them, so write a pattern."
+)
 
 _PATTERNS = "Patterns (*.toml)"
 
-NO_ROLE = "No line says yet which server became the leader: use the group “role”."
+NO_ROLE = "So far, no line says which server became leader. Add a “role” group."
 
 NOT_A_ROLE = (
-    "“{}” is not a role. If your log has other words for the roles, write one expression for each role, and its name "
-    'below: role = "leader".'
+    "“{}” isn't a role. If your log uses different words, write one expression per role and name the role "
+    'below it, like this: role = "leader".'
 )
 
 _ERRORS = (ScriptError, SlowPatternError, OSError)
 
 _HELP = (
-    "<p>Each <b>[[line]]</b> contains a regular expression for some lines of your log. A group such as "
-    "<b>(?P&lt;term&gt;\\d+)</b> says what a part of the line means. If the meaning is not in the text, write it "
-    'below the expression: <b>role = "leader"</b>. The first expression that fits a line counts.</p>'
+    "<p>Each <b>[[line]]</b> has a regular expression that matches some lines in your log. A group like "
+    "<b>(?P&lt;term&gt;\\d+)</b> says what part of the line means. If the meaning isn't in the text, write it "
+    'below the expression: <b>role = "leader"</b>. raftviz uses the first expression that matches a '
+    "line.</p>"
 )
 
 
@@ -123,7 +126,7 @@ class ImportDialog(Dialog):
             self.choose(names)
 
     def _create_widgets(self) -> None:
-        self.files = text_label("Choose the log files of your cluster first.", tone="muted")
+        self.files = text_label("First, choose your cluster's log files.", tone="muted")
         self.hint = text_label(UNKNOWN_LOG.format(known_programs()))
         self.hint.hide()
         self.kinds = ComboBox("Pattern", [("For my own log", "")])
@@ -131,19 +134,19 @@ class ImportDialog(Dialog):
             self.kinds.addItem(log_pattern.title, log_pattern.name)
         self.kinds.activated.connect(self._take_kind)
         self.count = text_label(tone="strong")
-        self.lines, self.editor = _text_area("Lines of the log"), _text_area("Pattern")
+        self.lines, self.editor = _text_area("Log lines"), _text_area("Pattern")
         self.lines.setReadOnly(True)
         self.lines.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
         self.lines.verticalScrollBar().valueChanged.connect(self._show_more)
         self.editor.textChanged.connect(self._typing.start)
         self.fault = text_label(tone="broken")
         self.fault.hide()
-        help_page = PageBrowser("Names of groups")
+        help_page = PageBrowser("Group names")
         help_page.setHtml(_HELP + "".join(map(self._help_row, FACTS)))
         self.add = push_button(
             "Add line to pattern",
             self.add_line,
-            tip="Add an expression for the line with the cursor. Then say what its parts mean.",
+            tip="Add an expression for the line your cursor is on. Then say what its parts mean.",
         )
         log, pattern = QWidget(), QWidget()
         column_layout(log, self.count, (self.lines, 1), row_layout(None, self.add, None), margins=0)
@@ -179,7 +182,7 @@ class ImportDialog(Dialog):
     # Choose files and a pattern
 
     def _ask_for_logs(self) -> None:
-        dialog = QFileDialog(self, "Choose the logs of one cluster", self._folder)
+        dialog = QFileDialog(self, "Choose the logs from one cluster", self._folder)
         dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)
         dialog.filesSelected.connect(self.choose)
         dialog.open()
@@ -197,7 +200,7 @@ class ImportDialog(Dialog):
         search = SourceSearch(names)
         yield from search.working()
         if not search.places:
-            raise (search.skipped or [ScriptError(f"no log was found in {inputs_title(names)}")])[0]
+            raise (search.skipped or [ScriptError(f"no logs found in {inputs_title(names)}")])[0]
         sources = sorted(search.places, key=lambda source: ".log" not in source.name)
         lines = some_lines(sources[0], 0, _AT_ONCE)
         patterns = possible_patterns(sources[0])
@@ -371,7 +374,7 @@ class ImportDialog(Dialog):
         try:
             write_atomically(path, self.editor.toPlainText().encode())
         except OSError as error:
-            self._show_fault(f"{path} could not be saved: {error.strerror or error}")
+            self._show_fault(f"Can't save {path}: {error.strerror or error}")
 
     def _open(self) -> None:
         """Open the logs with the pattern."""
@@ -384,9 +387,7 @@ class ImportDialog(Dialog):
 def fault_text(error: Exception) -> str:
     """Return what is wrong with a pattern."""
     if isinstance(error, SlowPatternError):
-        return (
-            f"The expression “{error}” needs too long for a line, so it was stopped. Simplify it."
-        )
+        return f"The expression “{error}” took too long on one line and was stopped. Simplify it."
     return str(error)
 
 

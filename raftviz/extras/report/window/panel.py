@@ -23,11 +23,11 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 
 EMPTY = (
-    "Open the logs of a Raft cluster, such as etcd or Consul: choose File › Open…, or drop all log files on the "
-    "window. Then this panel says what happened in the cluster."
+    "Open the logs from a Raft cluster, such as etcd or Consul, and this panel will tell you what happened. "
+    "Choose File › Open…, or drop all the log files on the window."
 )
 
-LINES = "Lines of the statement"
+LINES = "Supporting log lines"
 
 
 class _Model(RowModel):
@@ -117,12 +117,12 @@ class LogReportView(View):
             rows.clicked.connect(self._go)
             rows.activated.connect(self._go)
         self.switch = CheckBox("Follow")
-        self.switch.setToolTip("Read the files again when they grow, and show the new events.")
+        self.switch.setToolTip("Reload the files as they grow and show the new events.")
         self.switch.clicked.connect(lambda on: logs.follow(follows=on))
         self.change = link_button(
             "Change pattern…",
             logs.change_pattern,
-            tip="See which lines raftviz recognizes, and change what they mean.",
+            tip="See which lines raftviz recognizes and change what they mean.",
         )
         foot = row_layout(None, self.switch, None, self.change, margins=(16, 4, 10, 6))
         column_layout(

@@ -13,8 +13,8 @@ from raftviz.extras.report.sentences.quotations import MOST_SHOWN, UNEXPLAINED, 
 from raftviz.system.text_rules import for_display
 
 TOO_LONG = (
-    f"These logs contain more than {MAX_SHOWN:,} lines about Raft, so the window shows only this report. To see "
-    "the events, open a shorter part of the logs."
+    f"These logs have more than {MAX_SHOWN:,} lines about Raft, so the app only shows this report. To see the "
+    "events, open a smaller part of the logs."
 )
 
 
@@ -59,7 +59,7 @@ class ReportRows:
                 [self._row(statement, is_history=True) for statement in report.sentences()],
             ),
             (UNEXPLAINED, [*self._unexplained()]),
-            ("What to fetch next", [*map(ReportRow, report.advice())]),
+            ("What to collect next", [*map(ReportRow, report.advice())]),
         ):
             if rows:
                 yield title
