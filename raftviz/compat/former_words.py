@@ -210,6 +210,7 @@ REWORDED = (
     ("What can this cause?", "What can go wrong?"),
     ("counts votes only when", "only counts votes when"),
     ("asking whether it is still the leader", "checking that it's still the leader"),
+    ("Go to their moment", "Go to that moment"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 
