@@ -62,7 +62,7 @@ REQUEST_VOTE_RESPONSE = {
 GUARANTEES = {
     "Election Safety": "Each term has at most one leader.",
     "Leader Append-Only": "A leader only appends to its log.\nIt never overwrites or deletes its entries.",
-    "Log Matching": "If two logs share an entry (same index and\nterm), they're identical up to there.",
+    "Log Matching": "If two logs share an entry (same index and\nterm), they're identical up to that entry.",
     "Leader Completeness": "Once an entry is committed,\nthe leader of every later term has it.",
     "State Machine Safety": "No two servers ever apply different\nentries at the same index.",
 }
@@ -75,18 +75,18 @@ REASONS = {
     ),
     "Leader Append-Only": (
         "a leader's log only grows",
-        "This is itself a rule: only followers delete entries.",
+        "This is a rule in itself: only followers delete entries.",
     ),
     "Log Matching": (
-        "same up to a shared entry",
+        "identical up to a shared entry",
         "A term's only leader creates one entry per index.\nFollowers check the previous entry.",
     ),
     "Leader Completeness": (
         "later leaders have\nevery committed entry",
         (
-            "Committing takes a majority for an entry from the\nleader's own term. Any later winner needs a "
-            "vote\nfrom that majority. So its log contains the voter's\nlog, or comes from a newer leader "
-            "that also had\nthe entry (by induction)."
+            "Committing takes a majority for an entry from\nthe leader's own term. A later leader needs a vote\n"
+            "from that majority. By the voting rule, its log\ncontains the voter's or comes from a newer leader\n"
+            "that also had the entry (by induction)."
         ),
     ),
     "State Machine Safety": (
@@ -259,7 +259,7 @@ def draw_log_matching(painter: QPainter) -> None:
 
     reason = (
         "Empty logs match. S2 only appends #4 if\nboth logs have t2 at #3 (prevLogTerm).\nSo every append "
-        "keeps the guarantee."
+        "preserves the guarantee."
     )
     card = QRectF(588, 164, 644, 532)
     left = draw_proof_step(painter, card, "2. So are all earlier entries", (1, 1, 2, 3), reason)

@@ -53,8 +53,8 @@ SUMMARY = (
     ("2", "One majority stored ★, and one elected\nU's leader. They share a *voter*."),
     ("3", "The voter *stored ★ before it voted*,\nsince after voting it rejects term T."),
     ("4", "The voter *kept ★*, because every\nleader in between had ★."),
-    ("", "To get its vote, U's leader needed a log\nthat was at least as up-to-date:"),
-    ("5", "With the *same last term*, it was at least\nas long, so it held the voter's log."),
+    ("", "To get that vote, U's leader needed a log\nthat was at least as up-to-date:"),
+    ("5", "With the *same last term*, it was at least\nas long, so it contained the voter's log."),
     ("6", "With a *higher last term*, its last entry\ncame from a leader in between."),
 )
 """The lines of the last figure, each with the number of its step. Only the narrow card breaks them."""
@@ -381,7 +381,7 @@ FIGURES = (
         draw_figure_8,
         (
             "*A leader only counts copies of entries from its own term.*",
-            "Committing one of those commits all earlier entries too.",
+            "Committing such an entry commits all earlier entries too.",
         ),
     ),
     Figure(
@@ -438,7 +438,7 @@ FIGURES = (
         "Step 4: The voter kept the entry until it voted",
         draw_keeping,
         (
-            "Only followers delete entries, and only after a conflict with a leader.",
+            "Only followers delete entries, and only if there's a conflict with a leader.",
             "Every leader in between has ★ (step 1) and the same entries before it.",
             "*So the voter still has ★ when it votes.*",
         ),
@@ -459,8 +459,8 @@ FIGURES = (
         "Step 6: A higher last term leads to a contradiction",
         draw_higher_term,
         (
-            "So U's leader got its last entry from a leader between T and U.",
-            "That leader had ★ (step 1) and appended the new entry after it.",
+            "So a leader between T and U created the candidate's last entry.",
+            "That leader had ★ (step 1) and appended the new entry after ★.",
             "*By Log Matching, U's leader has ★, which again contradicts step 1.*",
         ),
     ),

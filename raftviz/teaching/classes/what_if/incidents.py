@@ -50,7 +50,7 @@ class Incident(NamedTuple):
 def _require(condition: object, reason: str) -> None:
     """Raise ImpossibleIncidentError unless a condition holds."""
     if not condition:
-        raise ImpossibleIncidentError(f"That can't happen here because {reason}.")
+        raise ImpossibleIncidentError(f"That can't be shown here because {reason}.")
 
 
 def _current_leader(run: Recovery) -> int:
@@ -135,9 +135,7 @@ def _two_candidates(run: Recovery) -> str:
     run.settle()
     if is_decided:
         return f"Only one could win: {score}."
-    return (
-        f"Neither won: {score}.{' Another timeout led to a winner.' if run.working_leader else ''}"
-    )
+    return f"Neither won: {score}.{' A later election produced a leader.' if run.working_leader else ''}"
 
 
 def _ask_camps(run: Recovery, camps: dict[int, list[int]]) -> None:

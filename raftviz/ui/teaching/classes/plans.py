@@ -363,7 +363,10 @@ class ClassPlans(QObject):
         copies = [copy for copy in needed if not copy.replaces]
         others = names_text(copy for copy in needed if copy not in copies)
         self._write(next(_free_paths(folder, title)), data, copies)
-        kept = others and f"The plan now shows different files that have the same names: {others}."
+        kept = (
+            others
+            and f"That folder already had different files with these names, so the plan now shows those: {others}."
+        )
         return f"{copied_text(copies)} {kept}".strip()
 
     def _write(self, path: Path, data: bytes, copies: Sequence["FileCopy"] = ()) -> None:

@@ -394,7 +394,7 @@ def _hint(draft: Story) -> str:
     first, last = draft.kept[0] + 1, draft.kept[-1] + 1
     steps = f"steps {first} to {last}" if first < last else f"step {first}"
     if len(draft.kept) <= last - first:
-        steps = f"{len(draft.kept)} of the {steps}"
+        steps = f"{len(draft.kept)} steps between {first} and {last}"
     slides = f"{len(draft.parts)} slides show" if draft.parts[1:] else "The slide shows"
     return f"{slides} {steps}. Click a caption to edit it."
 

@@ -100,7 +100,7 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
             )
 
     context.run_task(
-        "Reading the story…",
+        "Loading the story…",
         reading(),
         done=show,
         failed=lambda error: context.controller.show_status(f"Couldn't save the story: {error}."),

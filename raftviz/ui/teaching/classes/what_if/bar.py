@@ -215,7 +215,7 @@ class WhatIfBar(QWidget):
         elif digit in self._controller.session.moment.servers:
             self.point_at(PickedServer(digit))
         else:
-            self._detours.refused.emit(f"This cluster has no server {digit}.")
+            self._detours.refused.emit(f"There's no server {digit} in this cluster.")
 
     @property
     def _shown_buttons(self) -> list[QPushButton]:
