@@ -3,7 +3,7 @@ title "A server rejoins, with and without PreVote"
 cluster 3 seed=1 machine=seats latency=15ms disk=0ms
 
 about "S3 is cut off while Ann books a seat, and it rejoins just before Bob books his."
-about "Every election S3 starts raises its term, and a higher term forces the leader to step down."
+about "S3's term goes up with every election it starts, and a higher term forces the leader to step down."
 about "With PreVote, S3 starts an election only if a majority would vote for it."
 omits "The leader never crashes here. After a crash, PreVote delays the election by one round trip."
 

@@ -120,8 +120,7 @@ def _lesson(options: ScreenshotOptions) -> MainWindow:
     steps = len(run.lesson.steps)
     if not 1 <= options.step <= steps:
         raise UnreadableError(
-            f"The lesson {options.lesson} has no step {options.step}. Choose a step from 1 to "
-            f"{steps}."
+            f"The lesson {options.lesson} doesn't have a step {options.step}. Choose a step from 1 to {steps}."
         )
     window = still_window(run.session, options.theme or LIGHT, options.size)
     window.lessons.open(str(source))

@@ -47,7 +47,7 @@ class RunLimit(QObject):
             self._filing.ask(
                 f"The run was paused after {reached:,} events.",
                 "raftviz keeps every event in memory, so a very long run can slow down your computer. If you "
-                f"continue, it will pause again after another {EVENT_LIMIT:,} events.",
+                f"continue, the run will pause again after another {EVENT_LIMIT:,} events.",
                 ("continue", "Continue", self._controller.play),
                 self._new_beginning(),
                 ("close", "Stay paused", nothing),
@@ -60,7 +60,7 @@ class RunLimit(QObject):
         if show and show.shown and show.shown.session is session:
             return "restart", "Restart slide", lambda: show.open(show.number)
         if lessons.run:
-            return "restart", "Start over", lessons.start_again
+            return "restart", "Restart lesson", lessons.start_again
         for cluster in self._context.window.findChildren(OwnRulesCluster):
             if cluster.session is session:
                 return "restart", "Restart cluster", cluster.restart

@@ -124,7 +124,7 @@ implementation running on a simulated network.</p>
 """
 
 _THEMES = (
-    ("system", "Match system", "Use the light or dark theme, whichever your system uses."),
+    ("system", "Match system", "Switch between light and dark along with your system."),
     ("light", "Light", "Show dark text on a light background."),
     ("dark", "Dark", "Show light text on a dark background."),
     ("contrast", "High contrast", "Show white text and thick lines on a black background."),
@@ -169,7 +169,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "present-back", "Presenter: back", "View", ("PgUp",),
         "Go back to the previous important event. You can also use a remote's back button or, while "
-        "presenting a slide, the Left or Up key. Home goes to the first slide.",
+        "presenting a slide, the Left or Up key. The Home key goes to the first slide.",
         lambda c: c.get(PresenterMode).back(), _has_class,
     ),
     WindowCommand(
@@ -190,8 +190,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "speaker-note", "Speaker notes", "View", ("F9",),
-        "Show or hide the speaker notes for the slide or lesson step you're presenting. Otherwise, this shows "
-        "the note on the most recent bookmark.",
+        "Show or hide the speaker notes for the slide or lesson step you're presenting. If you aren't "
+        "presenting one, you'll see the note on the most recent bookmark.",
         lambda c: c.get(PresenterMode).toggle_overlay("note"),
     ),
     WindowCommand(
@@ -220,7 +220,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "reduced-motion", "Reduced motion", "View", ("Ctrl+Shift+M",),
-        "Make messages jump along in a few steps instead of moving smoothly.",
+        "Move messages in a few jumps instead of animating them smoothly.",
         lambda c: c.get(AppearanceController).set_reduced_motion(reduced=not c.preferences.reduced_motion),
         checked=lambda c: c.preferences.reduced_motion,
     ),
@@ -314,8 +314,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),
-        "Measure how long a cluster goes without a leader after the leader crashes, and compare different "
-        "election timeouts.",
+        "Measure how long a cluster has no leader after its leader crashes, and compare different election timeouts.",
     ),
     WindowCommand(
         "export-plots", "Export plots…", "File", ("Shift+F6",),

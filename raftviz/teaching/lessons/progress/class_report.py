@@ -244,7 +244,7 @@ def _mistakes(answers: Sequence[StudentAnswer]) -> list[Mistake]:
             text = believers_text(topic, count, total)
         else:
             of = f"{count} of {counted(total, 'student')}"
-            question = f"“{texts[topic]}”" if topic in texts else f"with the id “{topic}”"
+            question = f"“{texts[topic]}”" if topic in texts else f"with the ID “{topic}”"
             text = f"{of} answered “{chosen}” to the question {question}"
         found.append(Mistake(count, text))
     return _most_frequent(found)

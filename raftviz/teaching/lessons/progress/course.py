@@ -87,7 +87,7 @@ class CourseItem(NamedTuple):
         if self.done:
             return f"Step {self.step + 1}/{len(self.ids.steps)}"
         return (
-            f"optional, do\nlesson {self.best_after} first"
+            f"optional, best\nafter lesson {self.best_after}"
             if self.best_after
             else f"{self.minutes} min"
         )
@@ -104,7 +104,7 @@ class CourseItem(NamedTuple):
         if self.done:
             return f"Step {self.step + 1} of {steps} · about {minutes} left"
         if self.best_after:
-            return f"Optional, do lesson {self.best_after} first · about {minutes}"
+            return f"Optional, best after lesson {self.best_after} · about {minutes}"
         return f"About {minutes}"
 
 

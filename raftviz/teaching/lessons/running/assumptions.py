@@ -45,7 +45,7 @@ from raftviz.teaching.lessons.running.lost_goals import holders_of
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure, StepProgress
 from raftviz.teaching.lessons.running.trials import action_of
 
-OTHER_NETWORK = "This question is about a cluster with different links working."
+OTHER_NETWORK = "This question is about a cluster where the servers are connected differently."
 OTHER_POSITION = "This question is about a cluster in a different state."
 ACTED_AFTER_ANSWER = "You changed the cluster before the simulation showed the result."
 ACTED_BEFORE_DECISION = "This question is about the cluster as it was before your action."

@@ -69,7 +69,7 @@ def neutral_title(move: PlayedMove) -> str:
     if reach.mishap is None:
         return title
     is_each = reach.receivers[1:] and reach.mishap not in OF_RESULT
-    return f"{title}, but {'each time ' if is_each else ''}{reach.mishap.clause}"
+    return f"{title}, but {reach.mishap.clause}{' each time' if is_each else ''}"
 
 
 def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:

@@ -67,7 +67,7 @@ def _agreement(servers: list[Server]) -> str:
     for server in servers:
         if any(server.last_applied < other.last_applied for other in servers):
             entry = server.last_applied + 1
-            return f"{name(server.id)} is just behind and hasn't applied entry {entry} yet."
+            return f"{name(server.id)} is simply behind and hasn't applied entry {entry} yet."
     return "All running servers have the same values."
 
 
@@ -143,5 +143,9 @@ def _votes(own: list[Server], rafts: list[Server]) -> Iterator[_Contrast]:
 
 
 def _vote_of(server: Server) -> str:
-    vote = f"a vote for {name(server.voted_for)}" if server.voted_for else "no vote"
-    return f"{name(server.id)} has recorded {vote} in term {server.current_term}."
+    vote = (
+        f"remembers voting for {name(server.voted_for)}"
+        if server.voted_for
+        else "has no record of voting"
+    )
+    return f"{name(server.id)} {vote} in term {server.current_term}."

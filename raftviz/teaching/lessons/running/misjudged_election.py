@@ -119,7 +119,7 @@ class _ElectionScript:
         check = f'{candidate}.term == {term} and {candidate}.role == "{role}"'
         return WrongIdea(
             self._line,
-            f"You thought {candidate} {'would lose' if wins else 'could win'}.",
+            f"You thought {candidate} {'could not' if wins else 'could'} win.",
             self._preparation,
             tuple(self._scenes),
             f"{candidate} {result} the election.",

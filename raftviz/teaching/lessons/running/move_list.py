@@ -141,5 +141,5 @@ def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
         yield f"{timeout} and asks {naming.names(receivers)} to vote"
     for is_granted, group in groupby(votes, votes.get):
         voters, answer = [*group], "yes" if is_granted else "no"
-        yield f"{naming.names(voters)} {'says' if len(voters) == 1 else 'say'} {answer}"
+        yield f"{naming.names(voters)} {'votes' if len(voters) == 1 else 'vote'} {answer}"
     yield from wins

@@ -191,7 +191,7 @@ class LessonRun:
         if step.action_to_play or self.reveals.plays_action:
             return "the lesson has to play its own action first"
         if step.case:
-            return "the run in this case is already over"
+            return "this run is already over"
         if step.question and not step.question.about_bug:
             return "the lesson is waiting for your answer"
         if self.passages.waits:

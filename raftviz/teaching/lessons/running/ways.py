@@ -25,7 +25,7 @@ _IDEAS: dict[type, str] = {
     acts.Request: "You need a command from a client next. Which server should get it?",
     acts.Crash: "A server that crashes loses its role and everything that isn't on disk. Where would that help?",
     acts.ChangeMembers: "You need a membership change next. Which servers should be voters afterward?",
-    acts.Compact: "You need a snapshot next. Which server should replace its applied entries with one?",
+    acts.Compact: "You need a snapshot next. Which server should replace its applied entries with a snapshot?",
     acts.Restart: "You need one of the crashed servers back.",
     acts.Release: "A message is still being held. What would change if it arrived now?",
 }

@@ -385,7 +385,7 @@ class DocumentController(QObject):
         self._controller.show_status(f"Couldn't save the run: {reason}.")
         self.ask(
             f"Couldn't save “{path.name}”.",
-            f"{reason[:1].upper()}{reason[1:]}. The file wasn't touched, and your changes are still here.",
+            f"{reason[:1].upper()}{reason[1:]}. The file hasn't changed, and your work is still here.",
             ("save-elsewhere", "Save as…", lambda: self.save_as(then)),
             ("close", "Close", nothing),
         )

@@ -75,7 +75,7 @@ class RecentMenu(QMenu):
         if not self.isEmpty():
             action = self.addAction("All unsaved runs…")
             action.setObjectName("all-unsaved")
-            action.setToolTip("List all runs you haven't saved. You can restore or discard them.")
+            action.setToolTip("See all the runs you haven't saved, and restore or discard them.")
             action.triggered.connect(
                 lambda: UnsavedRunsDialog(self._filing, self._menu_bar.window()).open()
             )

@@ -31,7 +31,7 @@ _OF_BAR = (
 def talk_shortcuts(commands: Iterable[WindowCommand], *, has_slides: bool) -> list[WindowCommand]:
     """Return the keys that a teacher needs in front of a class."""
     by_id = {command.id: command for command in commands}
-    rows = [attrs.evolve(by_id[name], group="Talk") for name in _OF_TALK]
+    rows = [attrs.evolve(by_id[name], group="Presenting") for name in _OF_TALK]
     if has_slides:
         rows += (attrs.evolve(by_id[name], group="Slides") for name in _OF_SLIDES)
         rows += (

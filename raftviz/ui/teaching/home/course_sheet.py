@@ -85,7 +85,7 @@ def course_row(
 ) -> Tile:
     """Return the row of a lesson or a challenge. ``result`` replaces the text at its end."""
     row = Tile(item.name, item.title, item.result, partial(wanted.lesson.emit, item.name))
-    state = f"{item.state}. There's no known shorter solution." if has_star else item.state
+    state = f"{item.state}. No shorter solution is known." if has_star else item.state
     row.setAccessibleName(item.numbered_title)
     row.setAccessibleDescription(state)
     row.setToolTip(state)

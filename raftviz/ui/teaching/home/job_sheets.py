@@ -20,7 +20,7 @@ SCENARIOS = {
     "quiet-cluster": ("A quiet cluster", "A client keeps writing, and nothing fails."),
     "new-leader": ("A new leader", "The leader crashes, and the others elect a new one."),
     "split-vote": ("A split vote", "Two candidates get two votes each."),
-    "leader-crashes": ("The leader crashes", "The next leader replaces an uncommitted entry."),
+    "leader-crashes": ("The leader crashes", "The next leader overwrites an uncommitted entry."),
     "partition": ("A partition heals", "Only the side with a majority can commit."),
     "returning-server": ("A server rejoins", "Its higher term forces the leader to step down."),
     "stale-read": ("A stale read", "An old leader returns a stale value."),

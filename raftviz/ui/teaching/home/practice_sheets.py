@@ -73,15 +73,15 @@ class PracticeSheets:
             if suspected := suspected_rule(rule.topic, rule.reviews):
                 title = f"Wrong: “{suspected.rule.text}”"
                 about = (
-                    f"{TOPICS[rule.topic].title}: your last {suspected.mistakes} mistakes all match this rule. "
-                    "Click to see a case where Raft decides differently."
+                    f"{TOPICS[rule.topic].title}: this rule would explain your last {suspected.mistakes} "
+                    "mistakes. Click to see a case where Raft decides differently."
                 )
                 show = partial(self._practice.show_case, suspected)
                 tiles.append(Tile(f"case/{rule.topic}", title, about, show).arrange())
                 if change := suspected.rule.change:
                     show = partial(self._context.show_in_panel, PanelId.RULES, change)
                     title, about = (
-                        "Where does this rule lead?",
+                        "What if Raft used this rule?",
                         "Try it on a cluster and see what happens.",
                     )
                     tiles.append(Tile(f"verdict/{rule.topic}", title, about, show).arrange())

@@ -24,8 +24,8 @@ PLANS = {
     "class-of-45-minutes": ("First class", "How Raft works, in one lecture."),
     "second-class": ("Second class", "Why Raft is safe."),
     "third-class": ("Third class", "Clients, reads, snapshots and membership."),
-    "figure-8": ("Figure 8", "Five pictures of logs and a class vote."),
-    "figure-7": ("Figure 7", "Seven different logs and a class vote."),
+    "figure-8": ("Figure 8", "The logs in five pictures, plus a poll."),
+    "figure-7": ("Figure 7", "Seven different logs, plus a poll."),
 }
 """A title and a sentence for each class plan that comes with raftviz."""
 

@@ -309,8 +309,8 @@ class WritingCard(StepCard):
         self.write = push_button(
             f"{'Fix' if task.variant else 'Write'} this rule",
             partial(self._lab.write_rule, task.rule, task.variant),
-            tip="Add this function to your Python file and open it in your editor. raftviz tests your rule "
-            "every time you save.",
+            tip="Add this function to your Python file and open the file in your editor. raftviz tests your "
+            "rule every time you save.",
         )
         self.watch = push_button(
             "Watch this run",

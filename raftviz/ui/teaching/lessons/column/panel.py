@@ -88,7 +88,7 @@ class LessonPanel(View):
         resume_run = partial(self._activities.resume, Activity.RUN)
         self.leave = link_button("‹ Back to your cluster", resume_run)
         again = context.actions["lesson-start-again"]
-        self.start_again = link_button("Start over", again.trigger, tip=again.statusTip())
+        self.start_again = link_button("Restart lesson", again.trigger, tip=again.statusTip())
         self._part = ElidedLabel()
         self._part.setProperty("tone", "accent")
         self._title = text_label(scale=1.3, bold=True)

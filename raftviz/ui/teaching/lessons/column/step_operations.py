@@ -15,8 +15,9 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _KEY = (
-    "Each bar runs from request to response, and a dashed bar is still waiting. ▸ marks a retry. ● marks a "
-    "moment when the operation could have taken effect. A response is red if no order can explain it."
+    "Each bar runs from request to response. A dashed bar has no response yet. ▸ marks a retry. ● marks a "
+    "moment when the operation could have taken effect. A response is red if no order of the operations can "
+    "explain it."
 )
 
 _TEXT_SCALE = 1.5

@@ -87,7 +87,9 @@ RETURNED = "We reset the cluster for this part, so it may not be the way you lef
 EVENT_LABEL = "last-event"
 """The name of the label in which a slide shows the sentence about the last event."""
 
-_USUAL_EVENT = "S1 has received the votes of a majority, and becomes the leader of term 2. It sends heartbeats."
+_USUAL_EVENT = (
+    "S1 got votes from a majority, so it became the leader in term 2. Now it's sending heartbeats."
+)
 """A slide reserves the room of this text for the sentence about an event."""
 
 
@@ -276,7 +278,7 @@ class StepWidgets:
         self._add_move_cards(run, widgets)
         if not step.step.blocks:  # A slide keeps its question from the class until its stop.
             widgets += [
-                StepCard("The class votes later on this slide", text_label(asked.question))
+                StepCard("There's a poll later in this slide", text_label(asked.question))
                 for asked in run.lesson.steps[run.number].predictions
             ]
         if note := self.task_note:

@@ -150,9 +150,9 @@ def _endings(
 
 def _possible_moves(repetition: RaftRepetition) -> str:
     if repetition.turning_move is None:
-        return "Both runs look the same."
+        return "The two runs look the same."
     impossible = sum(bool(move.obstacle) for move in repetition.moves)
-    return f"Raft makes {counted(impossible, 'move')} impossible." if impossible else ""
+    return f"Raft's rules make {counted(impossible, 'move')} impossible." if impossible else ""
 
 
 def _other_result(changed: Moment, raft: Moment) -> str:
@@ -197,7 +197,7 @@ def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
     tickets = {receipt.passenger: receipt for receipt in receipts_at(end) if receipt.passenger}
     for passenger, ticket in tickets.items():
         if passenger not in results:
-            yield f"{passenger} never got a ticket."
+            yield f"{passenger} never gets a ticket."
         elif ticket.command in lost and results[passenger] != ticket.result:
             yield f"{passenger} gets {results[passenger]} instead."
         elif ticket.command in lost:

@@ -55,7 +55,7 @@ STEP_BEGINS_AGAIN = (
 )
 PLACE_IS_GONE = "This lesson has changed, so you can't continue exactly where you left off."
 LINKED_STEP_IS_GONE = (
-    "That link points to a step that's no longer in the lesson. This step replaces it."
+    "That link points to a step that's no longer in the lesson. Here's the step that replaced it."
 )
 
 

@@ -18,7 +18,7 @@ _LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
         ("show-solution", "Show solution"),
     ),
     "skip": ("Skip to a later step?", "the steps you skip", ("skip", "Skip")),
-    "vote": ("Use the class's vote as your answer?", "this step", ("vote", "Use the vote")),
+    "vote": ("Use the poll result as your answer?", "this step", ("vote", "Use poll result")),
 }
 """For each way to lose points: the question, the affected steps, and the id and text of the button."""
 

@@ -40,7 +40,7 @@ def _can_go_on(context: AppContext) -> bool:
     return has_next or lessons.can_finish or bool(lessons.steps.reading_text)
 
 
-@requires("Open a challenge you've solved first.")
+@requires("First, open a challenge you've already solved.")
 def _has_solution(context: AppContext) -> bool:
     lessons = context.get(LessonController)
     lesson = lessons.run.lesson if lessons.run else None
@@ -74,7 +74,7 @@ def _start_poll(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "final-test", "Final test…", "Lessons", ("Ctrl+Shift+T", "Ctrl+Alt+T"),
-        "Test what you've learned with ten questions.",
+        "Answer ten questions to test what you've learned.",
         lambda c: c.open_dialog(FinalTestDialog(c)),
     ),
     WindowCommand(
@@ -136,8 +136,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(Students).ask_to_forget(_lesson(c)), _in_lesson,
     ),
     WindowCommand(
-        "forget-lessons", "Reset progress in all lessons…", "Lessons", ("Ctrl+Alt+Shift+F",),
-        "Delete the current student's progress in all lessons.",
+        "forget-lessons", "Reset all progress…", "Lessons", ("Ctrl+Alt+Shift+F",),
+        "Delete the current student's progress in all lessons and practice.",
         lambda c: c.get(Students).ask_to_forget(),
     ),
     WindowCommand(

@@ -39,8 +39,8 @@ class FinalTestDialog(ScrollingDialog):
         self._context = context
         self.column.addWidget(
             text_label(
-                "The test number decides which questions you get. To take the same test as your class, enter "
-                "your class's number."
+                "The test number determines which questions you get. To take the same test as your "
+                "classmates, enter the same number."
             )
         )
         self.number = NumberInput(MAX_NUMBER)

@@ -51,7 +51,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         _ask_for_folder,
     ),
     WindowCommand(
-        "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
+        "no-own-lessons", "Stop using my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
         "Remove your own lessons from the home page. The files won't be deleted.",
         lambda c: c.get(LessonController).choose_folder(""),
         requires("You haven't chosen a folder for your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),

@@ -111,7 +111,7 @@ class MyLessonsDialog(ScrollingDialog):
         self.edit = button(
             "Edit lesson", lambda: edit_lesson(context, Path(self.files.currentData()))
         )
-        self.choose = button("Choose another folder…", context.actions["own-lessons"].trigger)
+        self.choose = button("Choose lessons folder…", context.actions["own-lessons"].trigger)
         where = (
             f"Folder: {folder}"
             if folder
