@@ -198,7 +198,7 @@ APPLY_LATE = Reason(
 COMPACT = Reason("log_compacted", "§7", "compact", notable=True)
 NOTHING_TO_COMPACT = Reason(
     "nothing_to_compact", "§7", "compact",
-    statement="{me} didn't take a snapshot <because> it hasn't applied anything since its last one.",
+    statement="{me} didn't take a snapshot <because> it hadn't applied any new entries.",
 )
 STORE_CHUNK = Reason("chunk_stored", "§7", "store-chunk")
 OLDER_CHUNK = Reason("chunk_outdated", "§7", "later-snapshot")

@@ -43,6 +43,6 @@ ROWS: Rows = {
         "{me} still had no result, so it retried {the_request} on {other}. {effect_of_repetition}.",
         plain="{me} still had no result, so it retried {the_request} on {other}.",
     ),
-    clients.OLD_ANSWER: "{me} ignored a response <because> it already had one for that request.",
-    clients.SKIP: "{me} didn't send a new request <because> it was still waiting for a response to the last one.",
+    clients.OLD_ANSWER: "{me} already had a response to that request, <so> it ignored the duplicate response.",
+    clients.SKIP: "{me} was still waiting for a response, <so> it didn't send a new request.",
 }

@@ -16,11 +16,12 @@ ROWS: Rows = {
         changed_rule="{me} <committed> {up_to} under its changed rule. It knows that {index:entry} is stored "
         "on {holders}.",
         corrected="{me} <committed> {up_to}. It counted {holders}, but not all of them have {index:entry}.",
-        cause="it knew a <majority> ({old}) had it",
+        cause="it knew a <majority> ({old}) had a copy",
         result="commits up to #{index}",
         cases={
-            "joint": "it knew a <majority> of the old members ({old}) and a majority of the new ones ({new}) had it",
-            "other_quorum": "it knew {servers} had {last}, and a <commit> takes {needed} {copies}",
+            "joint": "it knew a <majority> of the old members ({old}) and a majority of the new ones ({new}) "
+            "had a copy",
+            "other_quorum": "it knew {servers} had {last}, and a <commit> needs {needed} {copies}",
             "doubted": "it counted {last} as stored on {servers}",
             "own_term": "That entry is from the current <term> ({term})",
         },
@@ -46,7 +47,7 @@ ROWS: Rows = {
         result="can apply up to #{index}",
     ),
     why.APPLY_LATE: ReasonWords(
-        "{me} applied {up_to} to its slow state machine. Reads and responses to <clients> had to wait for that.",
+        "{me} applied {up_to} to its slow state machine. Until then, reads and responses to <clients> had to wait.",
         exception="{me} couldn't apply {index:entry} yet and will try again.",
     ),
     faults.FAIL_APPLY: "The next time {me} executes a command, its first attempt will fail. Then it will try again.",

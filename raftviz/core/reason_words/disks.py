@@ -29,7 +29,7 @@ ROWS: Rows = {
     ),
     faults.CRASH_DURING_WRITE: ReasonWords(
         "{me} crashed while writing {lost} to disk. After a restart, it will have either all of that data or "
-        "none of it. Both are safe because {me} hadn't acknowledged the data yet.",
+        "none of it. Either outcome is safe because {me} hadn't acknowledged the data yet.",
         fact="{me} crashed.",
     ),
     faults.TEAR: "{me} crashed while writing to disk and lost the new data. That's safe because {me} hadn't "
@@ -73,7 +73,7 @@ ROWS: Rows = {
         "anything since the backup.",
         fact="{me}'s disk was restored from a backup.",
     ),
-    faults.BACKUP: "{me}'s disk was copied to a backup, which has {disk_content}.",
+    faults.BACKUP: "{me}'s disk was copied to a backup, which contains {disk_content}.",
     faults.DAMAGE: ReasonWords(
         "{me}'s disk is corrupted: one bit has flipped. {me} will detect this when it restarts.",
         label="disk damaged",

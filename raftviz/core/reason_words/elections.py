@@ -26,7 +26,7 @@ ROWS: Rows = {
         alone="{me} started an <election>[ for <term> {term}] <because> its election <timeout> expired. It's "
         "the only server, so its own vote is enough.",
         retry="{me} timed out before winning or hearing from a <leader>, <so> it tried again[ in <term> "
-        "{term}]. Its election <timeout> had expired again, so it stayed a candidate and voted for itself.",
+        "{term}]. When its election <timeout> expired, it stayed a candidate and voted for itself again.",
         result="candidate in term {term}",
     ),
     why.STAY_LEADER: ReasonWords(
@@ -141,7 +141,7 @@ ROWS: Rows = {
     why.SEND_HEARTBEAT: ReasonWords(
         "{me} sent <heartbeats> to keep the others from starting an <election>. The leader[ of <term> {term}] "
         "does this at regular intervals.",
-        alone="{me} didn't send <heartbeats> <because> it's the only server.",
+        alone="{me} is the only server, <so> it didn't send any <heartbeats>.",
         unsent="{me} has to wait for its disk before it can send requests to its <followers>.",
         result="sends heartbeats",
     ),
@@ -152,21 +152,21 @@ ROWS: Rows = {
         cases={"unanswered": "{me} received {other}'s <heartbeat>, which carried no entries"},
     ),
     why.IGNORE_STALE_RESPONSE: ReasonWords(
-        "{me} ignored a stale response from <term> {their_term} <because> it was already in term {term}.",
+        "{me} was already in <term> {term}, <so> it ignored a stale response from <term> {their_term}.",
         label="ignored[: stale <term>]",
         result="ignores it",
     ),
     why.IGNORE_LATE_VOTE: ReasonWords(
-        "{me} ignored a response to its <vote> request <because> it was no longer a candidate.",
+        "{me} was no longer a candidate, <so> it ignored a response to its <vote> request.",
         result="ignores it because it isn't a candidate",
     ),
     why.IGNORE_LATE_ANSWER: ReasonWords(
-        "{me} ignored a response <because> it was no longer the <leader>.",
+        "{me} was no longer the <leader>, <so> it ignored a response.",
         result="ignores it because it isn't the leader",
     ),
-    why.FIRED_TOO_LATE: "{me} ignored the <election> <timeout> <because> it was the leader.",
+    why.FIRED_TOO_LATE: "{me} was the leader, <so> it ignored the <election> <timeout>.",
     extensions.HAS_NO_VOTE: ReasonWords(
-        "{me} didn't start an <election> <because> it isn't a voting member of the cluster.",
+        "{me} isn't a voting member of the cluster, <so> it didn't start an <election>.",
         result="doesn't start an election",
     ),
     extensions.DOES_NOT_CAMPAIGN: ReasonWords(

@@ -26,7 +26,8 @@ ROWS: Rows = {
     faults.CREATED: "{me} started with an empty log. It won't be a member until a leader adds it.",
     faults.PAUSE: "{me} was paused, so it isn't sending or processing any messages. To the other <servers>, "
     "it looks as if {me} crashed.",
-    faults.RESUME: "{me} resumed right where it was paused. Even a long pause can't make Raft lose a committed entry.",
+    faults.RESUME: "{me} resumed with the same state it had before the pause. Even a long pause can't make "
+    "Raft lose a committed entry.",
     faults.CLOCK_RUNS: "The clock is running again: <timers> start, held messages move on, and waiting "
     "<clients> retry.",
     faults.HOLD: "A message is being held in flight. It won't arrive until it's released. Even a long delay "

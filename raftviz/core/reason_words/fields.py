@@ -199,7 +199,8 @@ def _slow_learners(values: Values) -> Text:
 def _answered(values: Values) -> Text:
     # The reason counts the requests of clients and followers together. Only a caller can add ``asking``.
     asking = values.get("asking", ())
-    own = counted(values["count"] - len(asking), "read request")
+    count = values["count"] - len(asking)
+    own = "a read request" if count == 1 else counted(count, "read request")
     if not asking:
         return f"answered {own}"
     sent = say("sent the read index to {followers}", followers=values.naming.mentions({*asking}))
@@ -213,7 +214,7 @@ def _answered(values: Values) -> Text:
 @_phrase
 def _known_leader(values: Values) -> Text:
     if values["leader"]:
-        return values.say("Its response said that {leader} is the <leader>")
+        return values.say("It replied that {leader} was the <leader>")
     return values.say("It didn't know who the <leader> was")
 
 

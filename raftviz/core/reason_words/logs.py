@@ -15,19 +15,19 @@ ROWS: Rows = {
         result="appends #{index}",
     ),
     why.GATHER: ReasonWords(
-        "{me} appended the command as {index:entry} and will send it in a batch with the next ones. To save "
-        "messages, it waits a short time for up to {batch} new entries.",
+        "{me} appended the command as {index:entry} and will send it in a batch with the next ones. To send "
+        "fewer messages, it waits until it has {batch} new entries, but only for a short time.",
         alone="{me} appended the command as {index:entry}. It's the leader[ of <term> {term}].",
         result="appends #{index}",
     ),
     why.SEND_BATCH: ReasonWords(
         "{me} sent {new_entries_count} to its <followers>. It had waited a moment in case more commands arrived.",
-        alone="{me} didn't send any entries <because> it's the only server.",
+        alone="{me} is the only server, <so> it didn't send any entries.",
         unsent="{me} has to wait for its disk before it can send {new_entries_count} to its <followers>.",
     ),
     why.NOTHING_GATHERED: ReasonWords(
         why.NOTHING_GATHERED.statement,
-        alone="{me} didn't send anything <because> it's the only server.",
+        alone="{me} is the only server, <so> it didn't send anything.",
     ),
     why.RESEND_ENTRIES: ReasonWords(
         "{me} sent a request to each <follower>. The network decides which requests and entries arrive. A "
@@ -37,8 +37,8 @@ ROWS: Rows = {
     ),
     why.STORE_ENTRIES: ReasonWords(
         "{me} appended {new_entries} from {leader}. {matching_logs}.",
-        exception="{me} appended {new_entries} from {leader}, even though their earlier entries didn't match. "
-        "Raft doesn't allow this.",
+        exception="{me} appended {new_entries} from {leader}, even though the two logs didn't match before "
+        "that point. Raft doesn't allow this.",
         fact="{me} appended {new_entries} from {leader}.",
         note="has entry {index} from term {term}",
         result="accepts",
@@ -59,7 +59,7 @@ ROWS: Rows = {
         "conflicted with its log. Raft doesn't allow this.",
         exception="{me} deleted {index:entry} and everything after it when it became <leader>. Raft doesn't "
         "allow this.",
-        fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
+        fact="{me} deleted {index:entry} and everything after it when it got a message from {leader}.",
         plain="{me} deleted {index:entry} and everything after it.",
         result="accepts",
         forbidden=("usual", "exception"),
@@ -67,7 +67,7 @@ ROWS: Rows = {
     why.DELETE_BEFORE_CONFLICT: ReasonWords(
         "{me} deleted {index:entry} and everything after it, even though its first conflict with {leader} was "
         "at {conflict:entry}. Raft doesn't allow this.",
-        fact="{me} deleted {index:entry} and all later entries after a message from {leader}.",
+        fact="{me} deleted {index:entry} and everything after it when it got a message from {leader}.",
         result="deletes from #{index} on",
         forbidden=("usual",),
     ),
@@ -101,7 +101,7 @@ ROWS: Rows = {
     why.REJECT_MISMATCH: ReasonWords(
         "{me} had a different {index:entry}, <so> it rejected {leader}'s request. That entry was[ from <term> "
         "{my_term}] in {me}'s log but[ from <term> {their_term}] in {leader}'s.",
-        exception="{me} rejected {leader}'s request, even though their logs matched up to the new entries. "
+        exception="{me} rejected {leader}'s request, even though the two logs matched before the new entries. "
         "Raft would accept that request.",
         changed_rule="{me} rejected {leader}'s request under its changed rule. The request expected <term> "
         "{their_term} for {index:entry}, and {me}'s log had term {my_term}.",
@@ -120,8 +120,8 @@ ROWS: Rows = {
         result="rejects",
     ),
     why.BACK_OFF: ReasonWords(
-        "{other}'s log didn't match, <so> {me} is retrying from {index:entry}. {other} rejected a request, "
-        "and {me} will try earlier entries until the two logs match.",
+        "{other}'s log didn't match, <so> {me} is retrying from {index:entry}. Each time {other} rejects a "
+        "request, {me} tries an earlier entry until the two logs match.",
         plain="{other} rejected a request, <so> {me} is retrying from {index:entry}.",
         result="goes back to #{index}",
     ),

@@ -32,8 +32,8 @@ ROWS: Rows = {
     extensions.LEARNERS_DURING_CHANGE: extensions.LEARNERS_DURING_CHANGE.statement,
     extensions.NO_VOTER_LEFT: extensions.NO_VOTER_LEFT.statement,
     extensions.CONTINUE_CHANGE: ReasonWords(
-        "{me} will finish adding {learners} to the voting members. An earlier leader started this change, and "
-        "it's in {me}'s log. But first, {me} has to commit an entry from its own <term>.",
+        "{me} will continue adding {learners} to the voting members. An earlier leader started this change, "
+        "and it's in {me}'s log. But first, {me} has to commit an entry from its own <term>.",
         exception="{me} is continuing to add {learners} to the voting members. An earlier leader started this "
         "change, and it's in {me}'s log.",
     ),

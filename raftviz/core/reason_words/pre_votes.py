@@ -10,8 +10,8 @@ _MAY_HAVE_CONFIRMED = (
 
 ROWS: Rows = {
     extensions.LOSE_QUORUM: ReasonWords(
-        "{me} stepped down as <leader> <because> it didn't hear back from a majority. It waited a full "
-        "election <timeout> and then became a follower.",
+        "{me} didn't hear back from a majority, <so> it stepped down as <leader>. It waited a full election "
+        "<timeout> and then became a follower.",
         plain="{me} stepped down as <leader> <because> it didn't get enough responses.",
         label="steps down: no majority",
         result="steps down",
@@ -26,8 +26,8 @@ ROWS: Rows = {
         result="candidate in term {term}",
     ),
     extensions.ASK_PRE_VOTES: ReasonWords(
-        "{me} didn't get a <heartbeat> in time, so it asked the other <servers> if they would <vote> for it. "
-        "If a majority says yes, {me} will start an election[ for <term> {term}].",
+        "{me} didn't get a <heartbeat> in time, <so> it asked the other <servers> if they would <vote> for "
+        "it. If a majority says yes, {me} will start an election[ for <term> {term}].",
         exception="{me} asked the other <servers> if they would <vote> for it. Its election <timer> was "
         "forced to expire early. If a majority says yes, {me} will start an election[ for <term> {term}].",
         retry="{me} didn't win in time, so it asked the other <servers> if they would <vote> for it now. If a "
@@ -38,8 +38,8 @@ ROWS: Rows = {
         result="asks for pre-votes",
     ),
     extensions.GRANT_PRE_VOTE: ReasonWords(
-        "{me} said <that> it would <vote> for {other}[ in <term> {term}]. That's only a pre-vote, so {me} can "
-        "still vote for someone else.",
+        "{me} said it would <vote> for {other}[ in <term> {term}]. That's only a pre-vote, so {me} can still "
+        "vote for someone else.",
         unsent="{me} has to wait for its disk before it can send its pre-<vote> to {other}.",
         result="would vote for {other}",
     ),

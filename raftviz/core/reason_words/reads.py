@@ -31,8 +31,8 @@ ROWS: Rows = {
         result="asks its followers",
     ),
     extensions.QUEUE_READ: ReasonWords(
-        "{me} will answer “{request}” after its next round of <heartbeats>. That round will confirm that {me} "
-        "is still the leader. The current round can't prove it because it started before the request arrived.",
+        "{me} will answer “{request}” after its next round of <heartbeats>. That round checks whether {me} is "
+        "still the leader. The current round doesn't count because it started before the request arrived.",
         plain="{me} received “{request}” as <leader>.",
         result="asks its followers",
     ),
@@ -50,7 +50,7 @@ ROWS: Rows = {
         "committed and recent enough for this read.",
         plain="{me} received read index {index} for “{request}”.",
     ),
-    extensions.NO_READ_INDEX: "{me} ignored a read index request <because> it wasn't the <leader>.",
+    extensions.NO_READ_INDEX: "{me} wasn't the <leader>, <so> it ignored a read index request.",
     extensions.READ_FORGOTTEN: "{me} ignored a read index response <because> no read was waiting for it.",
     faults.END_LEASE: "{me} gave up its lease <because> the lease was based on its old <timer> settings. It "
     "will get a new one with its next heartbeats.",

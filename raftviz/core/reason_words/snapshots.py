@@ -27,7 +27,7 @@ ROWS: Rows = {
     why.CHUNK_MISSING: "{other} has received {received_part} of the snapshot. {me} has already sent the part "
     "{other} needs next. If {other} doesn't acknowledge it by the next heartbeat, {me} will send it again.",
     why.SNAPSHOT_KNOWN: ReasonWords(
-        "{me} didn't install a snapshot <because> it already had all the entries the snapshot covers.",
+        "{me} already had all the entries the snapshot covers, <so> it didn't install the snapshot.",
         result="ignores the snapshot",
     ),
     why.INSTALL: ReasonWords(

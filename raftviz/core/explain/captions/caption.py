@@ -111,7 +111,7 @@ def event_caption(explained: Moment, violations: Sequence[Violation]) -> Caption
 
 
 def wave_caption(wave: Wave, violations: Sequence[Violation]) -> Caption:
-    """Return the sentence about all that a wave has done. It outlines the servers of its headline."""
+    """Return the sentence about a wave. It outlines the servers of its headline."""
     end, told = wave.end, wave_headline(wave)
     is_violating = any(violation.event == end.count - 1 for violation in violations)
     is_harm = is_violating or blamed_event(end) is not None

@@ -82,6 +82,9 @@ _MOST_WORDS = 15
 
 _OWN_START = re.compile(r"\{(?!me\}'s disk)")
 
+_SIDE_EFFECTS = why.STEP_DOWN, why.FOLLOW_LEADER, why.SEND_HEARTBEAT
+"""A title omits these reasons if its event has others."""
+
 _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
 
@@ -120,20 +123,15 @@ class Headline:
 
 
 def outcome(record: Record, naming: Naming) -> Phrase:
-    """Return the title of an event, which joins its reasons, without a full stop at the end.
+    """Return the title of an event, which joins its main reasons, without a full stop at the end.
 
     Some reasons are not about a server or a client, but about the network or a disk. Then the
     description of the event says more, for example which link was cut.
     """
-    told = [reason_title(because).clause for because in own_reasons(record)]
+    own = [it for it in _without_minor(record) if _OWN_START.match(reason_template(it))]
+    main = [because for because in own if because.reason not in _SIDE_EFFECTS] or own
+    told = [reason_title(because).clause for because in main]
     return join_clauses(told) if told else event_sentence(record, naming).clause
-
-
-def own_reasons(record: Record) -> list[Explanation]:
-    """Return the main reasons of an event whose sentences begin with a value, such as the server."""
-    return [
-        because for because in _without_minor(record) if _OWN_START.match(reason_template(because))
-    ]
 
 
 def is_minor(record: Record) -> bool:
@@ -186,7 +184,9 @@ def _sent_requests(record: Record, naming: Naming) -> Headline | None:
     with_entries, empty = set[int](), set[int]()
     for flight in record.flights:
         if isinstance(flight.message, InstallSnapshotRequest):
-            template = "{leader} sent its snapshot to {follower} because it no longer has the entries {follower} needs."
+            template = (
+                "{leader} no longer had the entries {follower} needed, so it sent its snapshot."
+            )
             return Headline(
                 say(template, leader=leader, follower=naming.mention(flight.target)), "§7"
             )

@@ -1,11 +1,10 @@
-"""Tell a wave: first its most important change, then the others in their order.
+"""Tell a wave: first its most important change, then the main change of each other server.
 
-The event of this change is the subject of the step. What its server did earlier follows after “Before that”.
+The event of the first change is the subject of the step. Side effects, such as a new term, are left to the stage.
 Servers share a clause if they have done the same. A reason without a wording keeps its own sentence.
 """
 
 from collections.abc import Iterator
-from itertools import pairwise
 
 import attrs
 from msgspec.structs import replace
@@ -17,7 +16,7 @@ from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.events.outcomes import Headline, headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, join_clauses, shared
+from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
 from raftviz.core.explain.wordings.count_text import COMMITTED_LOSS, split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
@@ -31,7 +30,7 @@ from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.sentences import Phrase, paragraph, say, split_reason
+from raftviz.raft.sentences import Phrase, paragraph, split_reason
 
 _SUMMED_UP_BY = {
     why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION, why.STEP_DOWN),
@@ -44,6 +43,12 @@ _SUMMED_UP_BY = {
 
 _WITH_REMARK = Kind.WIN, Kind.DELETION, Kind.REDIRECT
 
+_ALWAYS_TOLD = {
+    Kind.WIN, Kind.STEP_DOWN, Kind.DELETION, Kind.COMMIT, Kind.VOTE, Kind.REFUSAL, Kind.COMMIT_INDEX,
+    Kind.LOST_MESSAGE, Kind.LOST_VOTE,
+}  # fmt: skip
+"""These changes are never side effects: they are results, votes, losses, or the work of a bug."""
+
 _TOLD_WITH = {
     Kind.TERM: {*NEW_ROLES, Kind.VOTE, Kind.KEPT_VOTE},
     Kind.KNOWN_COMMIT: {Kind.INSTALL},
@@ -53,8 +58,8 @@ _TOLD_WITH = {
 
 
 def wave_headline(wave: Wave) -> Headline:
-    """Tell all that a wave has done. The first sentence and the section belong to its most important change."""
-    voice, clauses = Voice(wave.end.naming), wave_clauses(wave)
+    """Tell what matters in a wave. The first sentence and the section belong to its most important change."""
+    voice, clauses = Voice(wave.end.naming), _main_clauses(wave)
     phrase = voice.tell(finished(paragraph(voice.tell(*clauses[:1]))), *clauses[1:])
     if not clauses:
         return Headline(phrase, "", events=wave.numbers[-1:])
@@ -65,14 +70,16 @@ def wave_headline(wave: Wave) -> Headline:
 
 
 def short_wave_text(wave: Wave) -> Phrase:
-    """Tell what each server of a wave has mainly done, without what goes with it, such as a new term."""
-    return Voice(wave.end.naming).tell(*wave_clauses(wave, Kind.CONFIRMATION))
+    """Tell what each server of a wave has mainly done, without remarks."""
+    clauses = _main_clauses(wave)
+    others = (clause for clause in clauses[1:] if _rank(clause) <= Kind.CONFIRMATION)
+    return Voice(wave.end.naming).tell(*clauses[:1], *others)
 
 
 def text_after_loss(wave: Wave) -> Phrase:
     """Tell a wave without repeating its headline, which says that a committed entry was deleted."""
     voice, clauses = Voice(wave.end.naming), []
-    for clause in wave_clauses(wave):
+    for clause in _main_clauses(wave):
         phrase = voice.phrase(clause)
         deletions = [change for change in clause.changes if change.kind is Kind.DELETION]
         if deletions and len(deletions[0].entries) == 1 and (reason := split_reason(phrase)[1]):
@@ -87,53 +94,37 @@ def headline_events(wave: Wave) -> tuple[int, ...]:
     return wave_headline(wave).events
 
 
-def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[EventClause]:
-    """Return the most important clause about a wave, and then the others that matter at ``least`` this much."""
-    clauses = [
+def wave_clauses(wave: Wave) -> list[EventClause]:
+    """Return the most important clause about a wave, and then all others."""
+    clauses = shared(
         attrs.evolve(clause, events=(number,))
         for number in wave.numbers
         for clause in _of_event(number, wave)
-    ]
-    if not clauses[1:]:
-        return clauses
-    main = min(shared(clauses), key=_rank)
-    key = main.key
-    others = [clause for clause in clauses if _rank(clause) <= least and clause.key != key]
-    earlier = _in_order([clause for clause in others if _precedes(clause, main, wave)])
-    later = _in_order([clause for clause in others if not _precedes(clause, main, wave)])
-    if earlier:
-        done = join_clauses([Voice(wave.end.naming).phrase(clause) for clause in earlier])
-        later.insert(0, finished(say("Before that, {done}.", done=done)))
-    if any(change.kind in _WITH_REMARK for change in main.changes):
-        # A remark refers to the previous sentence, so nothing may come in between.
-        later.sort(key=lambda clause: clause.events != main.events)
-    return [main, *later]
-
-
-def _precedes(clause: EventClause, main: EventClause, wave: Wave) -> bool:
-    """Return whether a server of the main clause did this first. Within an event, the reasons have the order."""
-    number, first = clause.events[0], main.events[0]
-    record = wave.end.branch[number]
-    if not clause.who or isinstance(record.event, Lost):
-        return False
-    if number < first:
-        return record.part == wave.end.branch[first].part
-    return any(
-        record.because.index(change.because) < record.because.index(later.because)
-        for change in clause.changes
-        for later in main.changes
-        if later.number == number and change.because and later.because
     )
+    if not clauses:
+        return []
+    main = min(clauses, key=_rank)
+    # A remark refers to the previous sentence, so no other event may come in between.
+    return sorted(clauses, key=lambda clause: (clause is not main, clause.events != main.events))
 
 
-def _in_order(clauses: list[EventClause]) -> list[EventClause]:
-    """Let servers share their clauses, in an order that is true for each server."""
-    pairs = {(one.key, then.key) for one, then in pairwise(clauses) if one.events == then.events}
-    waiting, ordered = {clause.key: clause for clause in shared(clauses)}, []
-    while waiting:
-        blocked = {then for first, then in pairs if first in waiting and first != then}
-        ordered.append(waiting.pop(min(waiting, key=lambda key: key in blocked)))
-    return ordered
+def _main_clauses(wave: Wave) -> list[EventClause]:
+    """Return ``wave_clauses`` without side effects and routine."""
+    clauses, best = wave_clauses(wave), dict[int, tuple[str, ...]]()
+    for clause in sorted(clauses, key=_rank):
+        for number in clause.events:
+            best.setdefault(wave.end.branch[number].part, clause.key)
+
+    def matters(clause: EventClause) -> bool:
+        is_remark = not (clause.who or clause.changes)
+        return (
+            is_remark
+            or clause.template in (words.UNSAVED_VOTE, words.UNSAVED_ENTRIES)
+            or any(change.kind in _ALWAYS_TOLD for change in clause.changes)
+            or (clause.key in best.values() and _rank(clause) <= Kind.CONFIRMATION)
+        )
+
+    return [*clauses[:1], *filter(matters, clauses[1:])]
 
 
 def _rank(clause: EventClause) -> int:
@@ -167,7 +158,7 @@ def _of_event(number: int, wave: Wave) -> Iterator[EventClause]:
     elif not _is_known(record) or any(change.kind in INTERRUPTIONS for change in changes):
         yield finished(paragraph(milestone_headline(moment, milestone).phrase), *changes)
     elif only_saves(record):
-        yield from _saved(changes[0], moment)
+        yield _saved(changes[0], moment)
     else:
         is_tie = milestone and milestone.kind is MilestoneKind.TIE
         yield from _of_server(changes, moment, wave.end, None if is_tie else milestone)
@@ -200,13 +191,13 @@ def is_summed_up(number: int, wave: Wave) -> bool:
     )
 
 
-def _saved(save: Change, moment: Moment) -> Iterator[EventClause]:
-    """Yield what a write has saved, if an earlier step has told the change."""
-    text = ChangeText(save, moment)
-    yield text.worded(text.wording.past)
+def _saved(save: Change, moment: Moment) -> EventClause:
+    """Return what a write has saved, if an earlier step has told the change."""
+    text, then = ChangeText(save, moment), ""
     if flights := save.record.flights:
         asks = any(isinstance(flight.message, REQUESTS) for flight in flights)
-        yield EventClause(save.servers, "{me} sent {its} requests" if asks else "{me} responded")
+        then = " and sent {its} requests" if asks else " and responded"
+    return text.worded(text.wording.past + then)
 
 
 def _of_server(
@@ -235,8 +226,8 @@ def _of_server(
                 yield text.worded(words.WORDINGS[Kind.APPEND].past)
         if clause and change.kind in _WITH_REMARK:
             yield finished(text.remark)
-        if saving := text.saving:
-            yield saving
+        if unsaved := text.unsaved:
+            yield unsaved
     yield from sent
 
 

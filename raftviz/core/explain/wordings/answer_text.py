@@ -152,9 +152,11 @@ def candidacy_text(*group: Candidacy) -> Text:
     elif candidacy.refusing:
         template += " Its last term is {last}." if candidacy.last_term else " Its log is empty."
         if higher:
-            template += " {higher}, with a higher last term, would vote no."
+            template += " {higher}, whose last term is higher, would vote no."
         if candidacy.longer:
-            template += " {longer}, with the same last term but a longer log, would vote no."
+            template += (
+                " {longer}, whose last term is the same but whose log is longer, would vote no."
+            )
     votes = say(
         template,
         server=server,
@@ -198,7 +200,7 @@ def fate_text(*group: EntryFate) -> Text:
     first, last = group[0], group[-1]
     it, subject = ("it", "It") if first is last else ("them", "They")
     if first.word == "safe":
-        harmless = "" if first.is_imagined else ", so it's safe to apply"
+        harmless = "" if first.is_imagined else f", so it's safe to apply {it}"
         safe = "It can never be lost" if first is last else "None of them can ever be lost"
         return paragraph(f"{safe}{harmless}.", last.lost.reason)
     unapplied = "" if first.is_imagined else f", so no server can have applied {it}"
@@ -256,7 +258,8 @@ def commit_text(fate: EntryFate, moment: Moment | None) -> Text:
         ]
         if not knowing:
             return say("It's <committed>, but right now no server knows that.")
-        return say("It's known to be <committed> on {knowing}.", knowing=_NAMES.mentions(knowing))
+        template = "It's <committed>, and {knowing} " + ("know" if knowing[1:] else "knows")
+        return say(template + " that.", knowing=_NAMES.mentions(knowing))
     disks = moment.history.settings.start.values() if moment else ()
     if moment is None or any(disk.log.term_at(fate.index) == term for disk in disks):
         return say("The logs alone don't show whether a <leader> has already <committed> it.")
@@ -269,7 +272,7 @@ def commit_text(fate: EntryFate, moment: Moment | None) -> Text:
         )
     return say(
         "It isn't <committed> yet because a <leader> only counts copies of entries from its own <term>. A "
-        "later leader has to commit one of its own entries first."
+        "leader from a later term has to commit one of its own entries first."
     )
 
 

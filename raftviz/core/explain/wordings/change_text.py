@@ -92,10 +92,10 @@ class ChangeText:
         known = {"term": change.term, "index": change.value, **(because.values if because else {})}
         if "{other}" in template:
             known["other"] = names(other)
+        if who == (change.value,):
+            template = template.replace("{candidate}", "{itself|themselves|yourself}")
         if "{candidate}" in template:
-            known["candidate"] = (
-                "yourself" if who == (change.value,) == (self._voice.you,) else names(change.value)
-            )
+            known["candidate"] = names(change.value)
         if "{entries}" in template:
             known["entries"] = distinct_entries_words(
                 change.entries, change.term, self._later_entries
@@ -194,16 +194,15 @@ class ChangeText:
         return NOTHING_SAID
 
     @property
-    def saving(self) -> EventClause | None:
-        """Whether a vote or new entries are on the disk at the moment. None if this could reveal a bug."""
+    def unsaved(self) -> EventClause | None:
+        """That a vote or new entries will never reach the disk. None if they will, or if this is secret."""
         change = self.change
         is_vote = change.kind in (Kind.VOTE, Kind.OWN_VOTE)
         if not (is_vote or change.kind in (Kind.APPEND, Kind.COPY)):
             return None
-        if not (verb := count_text.saving_words(change, self._moment, change.record.part)):
+        if count_text.saving_words(change, self._moment, change.record.part) != words.UNSAVED:
             return None
-        entries = "the new entries" if change.entries[1:] else "the new entry"
-        return EventClause(change.servers, verb + ("{its} <vote>{s}" if is_vote else entries))
+        return self.worded(words.UNSAVED_VOTE if is_vote else words.UNSAVED_ENTRIES)
 
     @property
     def _short_reason(self) -> EventClause | None:

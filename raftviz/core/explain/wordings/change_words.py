@@ -31,7 +31,7 @@ WORDINGS = {
     Kind.SHUTDOWN: Wording("{me} was shut down"),
     Kind.RESTART: Wording("{me} restarted", "{me} {restarts|restart}"),
     Kind.PAUSE: Wording("{me} was paused"),
-    Kind.RESUME: Wording("{me} was resumed"),
+    Kind.RESUME: Wording("{me} resumed"),
     Kind.UNKNOWN_STATUS: Wording("{me}'s state is unknown from here on"),
     Kind.LOST_TERM: Wording(
         "{me} went back to <term> {term}", "{me} {forgets|forget} {its} <term>"
@@ -43,7 +43,7 @@ WORDINGS = {
     Kind.LOST_ENTRIES: Wording("{me} lost {entries}", "{me} {loses|lose} {entries}"),
     # Elections
     Kind.PRE_ELECTION: Wording("{me} asked for pre-<votes>", gives_reason=True),
-    Kind.PRE_VOTE: Wording("{me} said <that> {it} would <vote> for {other}"),
+    Kind.PRE_VOTE: Wording("{me} said {it} would <vote> for {other}"),
     Kind.PRE_REFUSAL: Wording("{me} said {it} wouldn't <vote> for {other}", gives_reason=True),
     Kind.STOP_ASKING: Wording("{me} stopped asking for pre-<votes>", gives_reason=True),
     Kind.ELECTION: Wording(
@@ -75,7 +75,7 @@ WORDINGS = {
         section="§5.1",
     ),
     # Logs
-    Kind.REDIRECT: Wording("{me} isn't the <leader>, so it rejected {command}"),
+    Kind.REDIRECT: Wording("{me} wasn't the <leader>, so it rejected {command}"),
     Kind.APPEND: Wording("{me} appended {entries} to its log", section="§5.3"),
     Kind.COPY: Wording(
         "{me} appended {entries}", "{me} {copies|copy} {entries} to {followers}", section="§5.3"
@@ -114,8 +114,12 @@ WORDINGS = {
     Kind.SAVED_TERM: Wording("{me} saved the new <term>"),
     Kind.FINISHED_WRITE: Wording("{me} finished writing to disk"),
     # Responses: {me} has sent them to {other}, so that their senders can share a clause.
-    Kind.CONFIRMATION: Wording("{other} counted the acknowledgment{s} from {me} for {entries}"),
-    Kind.BACK_OFF: Wording("{other} went back to {index:entry} after the rejection{s} from {me}"),
+    Kind.CONFIRMATION: Wording(
+        "{other} counted {an acknowledgment|acknowledgments|an acknowledgment} of {entries} from {me}"
+    ),
+    Kind.BACK_OFF: Wording(
+        "{other} went back to {index:entry} after {a rejection|rejections|a rejection} from {me}"
+    ),
 }
 
 LABELS = {
@@ -200,7 +204,8 @@ CATCH_UP = Wording("{me} appended entries {it} had missed")
 MAJORITY = Wording("{me} appended {entries}[, so a <majority> now has {them}]")
 KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
 UNCOUNTED_COPY = Wording(
-    "{other} received the acknowledgment{s} from {me} for {entries}, but {me} {isn't a voter|aren't voters}"
+    "{other} got {an acknowledgment|acknowledgments|an acknowledgment} of {entries} from {me}, but {me} "
+    "{isn't a voter|aren't voters}"
 )
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
 SKIPPED_REPEATS = Wording("{me} <committed> {entries} but detected {repeats} and skipped {them}")
@@ -209,4 +214,8 @@ DOUBTFUL_COMMIT = Wording(
 )
 LOST_REQUEST = Wording("the request{s} to {me} {was|were} lost")
 LOST_RESPONSE = Wording("the response{s} from {me} {was|were} lost")
-SAVED, SAVING, UNSAVED = "{me} saved ", "{me} {is|are} still saving ", "{me} didn't save "
+UNSAVED_VOTE, UNSAVED_ENTRIES = (
+    "{me} didn't save {its} <vote>{s} to disk",
+    "{me} didn't save {entries} to disk",
+)
+SAVED, SAVING, UNSAVED = "saved", "saving", "unsaved"

@@ -122,15 +122,9 @@ def as_sentence(phrase: Phrase) -> Phrase:
     return replace(as_phrase(capitalized(phrase)), end=".")
 
 
-class JoinedClauses(Phrase, frozen=True):
-    """Words that say the same as these complete ``clauses``."""
-
-    clauses: tuple[Phrase, ...] = ()
-
-
 def join_clauses(texts: Sequence[Text]) -> Phrase:
     """Join “S3 moved to term 2” and “S3 voted” to “S3 moved to term 2 and voted”. Different subjects stay."""
-    first, *others = clauses = tuple(map(as_phrase, texts))
+    first, *others = map(as_phrase, texts)
     if not others:
         return first
     has_one_subject = all(_share_subject(first, other) for other in others)
@@ -145,7 +139,7 @@ def join_clauses(texts: Sequence[Text]) -> Phrase:
         name = subject_name(words) if has_one_subject else None
         parts.append(last_joint if other is others[-1] else ",")
         parts += (words.replaced(name, ""),) if name else (" ", other)
-    return JoinedClauses(tuple(parts), first.kind, clauses=clauses)
+    return Phrase(tuple(parts), first.kind)
 
 
 def subject_name(text: Text) -> Phrase | None:

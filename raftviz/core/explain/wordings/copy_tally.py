@@ -61,8 +61,8 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
             quorum = f"{count.needed_text} {'server' if needed == [1] else 'servers'}"
         if self.is_old(index):
             template = (
-                "{name} {rule} commit {index:entry} by counting copies because it's[ from <term> {old}], not "
-                "{term}. First, {quorum} must acknowledge an entry from <term> {term}"
+                "{name} {rule} commit {index:entry} by counting copies because that entry is[ from <term> "
+                "{old}], not {term}. First, {quorum} must acknowledge an entry from <term> {term}"
             )
             template += (
                 ", and {name} doesn't have one yet." if self.is_old(self.log.last_index) else "."
@@ -70,7 +70,7 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
         elif len(copies) > 1:
             template = (
                 "{name} knows that {count} of the old members and {new} of the new ones have {index:entry}, "
-                "and {needs} {needed}."
+                "and {needs} {needed} new."
             )
         elif copies[0]:
             template = "{name} has counted {copies} of {index:entry}, and {needs} {needed}."
@@ -94,7 +94,7 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
             copies=counted(copies[0], "copy"),
             needs="it needs" if is_exact else "correct Raft needs",
             quorum=quorum,
-            needed=" and ".join(map(str, needed)),
+            needed=" old and ".join(map(str, needed)),
         )
 
 

@@ -20,7 +20,7 @@ from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.split_vote import awaits_votes, split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import ANSWER_READS
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, joined, needing, paragraph, say
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, needing, paragraph, say
 from raftviz.raft.server import Follower, Persistent
 from raftviz.system.plurals import counted
 
@@ -65,14 +65,9 @@ def split_vote_words(change: Change, moment: Moment) -> Phrase:
     votes = split_votes(moment.history, moment.branch, change.number + 1)
     if not is_split_for_good(change, moment):
         return say("{who} competed for <votes>.", who=moment.naming.mentions(votes))
-    counts = joined(
-        ", ",
-        (
-            say(
-                "{who} had {count}", who=moment.naming.mentions([who]), count=counted(count, "vote")
-            )
-            for who, count in votes.items()
-        ),
+    counts = enumerated(
+        say("{who} had {count}", who=moment.naming.mentions([who]), count=counted(count, "vote"))
+        for who, count in votes.items()
     )
     if len({*votes.values()}) == 1:
         count = counted(max(votes.values()), "vote")
@@ -97,7 +92,7 @@ def voters_words(change: Change, moment: Moment) -> Phrase:
     template = "It got {votes}."
     if concludes(moment) and count.is_reached:
         if count.needs_majority:
-            template = "It got {votes}. That's a <majority>."
+            template = "It got {votes}, which is a <majority>."
         elif count.is_plain:
             template = "It got {votes} and needed {needed}."
     if change.server.id not in count.voters:
@@ -146,7 +141,9 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     servers = holders(last, moment, moment.count)
     # The sentence stays below the stage while further copies arrive.
     template = (
-        "At that point, " + ("the last one" if change.entries[1:] else "it") + " was on {servers}"
+        "At that point, "
+        + ("the last entry" if change.entries[1:] else "the entry")
+        + " was on {servers}"
     )
     # A leader can send entries while it still writes them (dissertation §10.2.1).
     is_saving = concludes(moment) and saving_words(change, moment, change.source) == SAVING
@@ -172,7 +169,7 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
 
 
 def saving_words(change: Change, moment: Moment, server: int) -> str:
-    """Return whether the entries, vote or term of a change would survive a server's crash, as the start of a clause.
+    """Return whether the entries, vote or term of a change are ``SAVED``, ``SAVING`` or ``UNSAVED`` on a server.
 
     Return an empty text if this is unknown, or if it could reveal a bug.
     """
@@ -260,7 +257,7 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
     else:
         template = row.cases["joint"] if count.members.outgoing else row.cause
         if change.entries != last:
-            template = template.removesuffix("it") + "{last}"
+            template += " of {last}"
     is_ambiguous = (
         sum(entry.text == last[0].text for entry in {*change.entries, *last}) > 1 if last else True
     )
@@ -283,5 +280,5 @@ def commit_rule(change: Change, moment: Moment) -> Phrase:
     template = words_for(why.LEADER_COMMITS).cases["own_term"]
     template += ", so it's safe." if guarantees_hold(moment) else "."
     if change.entries[0].index < change.value:
-        template += " That commits the entries before it too."
+        template += " Committing it also commits the entries before it."
     return say(template, term=change.term)

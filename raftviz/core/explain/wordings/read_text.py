@@ -9,8 +9,8 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.messages import ClientRequest
 from raftviz.raft.sentences import Text, say
 
-LACKS_WRITE = "If {me} answered by itself, it could miss {entries}."
-MAY_BE_OUTDATED = "If {me} answered by itself, the answer could be stale."
+LACKS_WRITE = "If {me} answered from its own state, it could miss {entries}."
+MAY_BE_OUTDATED = "If {me} answered from its own state, the answer could be stale."
 
 
 def local_read_risk(moment: Moment, number: int) -> Text:

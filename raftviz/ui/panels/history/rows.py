@@ -69,7 +69,7 @@ def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
         if not isinstance(event, ActionPerformed) or event.note:
             continue
         if isinstance(event.act, Whiteboard):
-            text = "The clock stops" if event.act.is_on else "The clock runs"
+            text = "The clock stops" if event.act.is_on else "The clock starts"
             count = 0  # The slider counts the moves since the clock has stopped, too.
         elif history.network_at(branch, number).is_whiteboard:
             title = played_title(history, branch, number, moment.known_count)
