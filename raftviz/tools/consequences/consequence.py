@@ -30,7 +30,7 @@ Kind = Literal["harm", "delay", "none"]
 _MOST_LONG_ACTIONS = 11
 """The most scenes after the decision, if no short way to a harm exists."""
 
-NO_DELAY_FOUND = "Nothing breaks, and raftviz didn't measure any delay in this run."
+NO_DELAY_FOUND = "Nothing breaks, and raftviz found no delay in this run."
 
 
 @attrs.frozen

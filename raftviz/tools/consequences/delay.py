@@ -203,7 +203,7 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
         entry = entries_words([last]) if "commits" in decision.untaught else f"entry {last.index}"
-        yield ClusterGoal("you", f"store {entry}", f"don't get {entry}", stores, last)
+        yield ClusterGoal("you", f"store {entry}", f"don't have {entry}", stores, last)
     if decision.name == COMMIT:
         # The last missing entry would give Raft's answer away, so the goal is the first one.
         server = decided.hosts[me].server

@@ -26,13 +26,13 @@ from raftviz.tools.consequences.future import HARMS
 
 RECOVERS = "After that, the cluster recovers."
 
-WITHOUT_YOU = "The cluster committed this entry without you, so you fall behind."
+WITHOUT_YOU = "The cluster has committed that entry anyway, so you fall behind."
 
 _LEFT_BEHIND = "The other servers continue without you."
 
 NO_HARM_FOUND = "This answer is risky. It doesn't break anything here, but it could in another run."
 
-_AGREEMENT = "No server executes a different entry."
+_AGREEMENT = "No two servers execute different entries at the same index."
 
 
 def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World) -> tuple[str, str]:
@@ -103,7 +103,7 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
     """Return the lines about a wrong execution, a stale read, or entries after a conflicting snapshot."""
     if decision.read:
         return (
-            "The read misses a command that was already committed when it began.",
+            "The read misses a command that was committed before the read began.",
             "No client reads a stale value.",
         )
     if not decision.execution:
@@ -118,21 +118,16 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
             f"On your server, {passenger} has {seats}.",
             f"{passenger} has one seat for each booking.",
         )
-    words, times = (
-        command_words(command),
-        "has no effect" if decision.right else "takes effect twice",
-    )
+    words = command_words(command)
+    times = "has no effect" if decision.right else "takes effect twice"
     return f"On your server, the request {words} {times}.", "The request takes effect exactly once."
 
 
 def of_later_role(me: int, decided: World, end: World) -> str:
     """Return a further sentence if the last picture shows another role than the one that Raft has chosen."""
     chosen, last = (role_name(world.hosts[me].server) for world in (decided, end))
-    return (
-        f" You didn't become a {last} until later."
-        if end.hosts[me].is_up and last != chosen
-        else ""
-    )
+    has_changed = end.hosts[me].is_up and last != chosen
+    return f" You didn't become a {last} until later." if has_changed else ""
 
 
 def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:

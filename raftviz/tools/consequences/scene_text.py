@@ -12,7 +12,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.sentences import Phrase
 
 OPENINGS: dict[type, str] = {
-    acts.Whiteboard: "from here on, only the messages mentioned here arrive",
+    acts.Whiteboard: "from here on, a message only arrives if it's mentioned",
     acts.Heal: "the network heals",
 }
 """The words for actions whose titles would sound like commands to the user."""

@@ -180,7 +180,7 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
             phrases.append(say("{it}'s {noun}{span}", it=items[0][0], noun=noun, span=items[0][1]))
             continue
         texts = (Phrase((" " if detail else "", detail, span)) for detail, span in items)
-        first, *others = [*{str(item): item for item in texts if item}.values()] or [""]
+        first, *others = [*{str(item): item for item in texts if item}.values()] or [NOTHING_SAID]
         rest = (Phrase((" and" if item is others[-1] else ",", item)) for item in others)
         subject = f"{owner} {plural(noun) if items[1:] else noun}{word}"
         phrases.append(Phrase((subject, first, *rest)))
@@ -190,14 +190,17 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
 def cause_words(
     past: RunPast, *actions: int, link: str = "because", has_times: bool = True
 ) -> Phrase:
-    """Return “because of your partition at 70 ms”. One crash gets a clause: ``link`` and “you crashed S1 at 70 ms”."""
-    past = past.present
-    noun, _, server = _noun(past, actions[0]) if len(actions) == 1 else ("", "", "")
-    if noun != _CRASH:
-        return say("because of {it}", it=action_words(past, *actions, has_times=has_times))
-    crash = "you crashed {it}" if past.moment.is_by_user(actions[0]) else "{it} crashed"
-    when = past.when(actions[0]) if has_times else ""
-    return say(f"{link} {crash}{{when}}", it=server, when=when)
+    """Return “because of your partition at 70 ms”. Crashes get a clause: ``link`` and “you crashed S1 at 70 ms”."""
+    past, crashes = past.present, dict[str, Phrase]()
+    are_yours = all(map(past.moment.is_by_user, actions))
+    for action in sorted(actions):
+        noun, _, server = _noun(past, action)
+        if noun != _CRASH:
+            return say("because of {it}", it=action_words(past, *actions, has_times=has_times))
+        when = past.when(action) if has_times else ""
+        crash = Phrase((server, "" if are_yours else " crashed", when))
+        crashes[str(crash)] = crash
+    return Phrase((link, " you crashed " if are_yours else " ", enumerated(crashes.values())))
 
 
 def blamed_by(blames: Iterable[Blame]) -> Blame:

@@ -52,7 +52,7 @@ NO_AND_YES = {
     d.DELETE: ("I don't delete anything", "From {answer:entry}"),
     d.COMMIT: ("Nothing new", "Up to {answer:entry}"),
     d.LEAD: ("No, I stay a <candidate>", "Yes, I'm the leader"),
-    d.STEP_DOWN: ("No, I lead in <term> {term}", "Yes, I become a <follower>"),
+    d.STEP_DOWN: ("No, I keep leading in <term> {term}", "Yes, I become a <follower>"),
     d.SAVE: ("No, I respond right away", "Yes, I write first"),
     d.EXECUTE: ("No, I skip it", "Yes, I execute it"),
     d.READ: ("No, I wait", "Yes, I answer"),
@@ -69,10 +69,8 @@ def question_text(decision: OpenDecision, own_question: str = "") -> Phrase:
         _QUESTIONS[decision.name], sender=mention(decision.flight.source)
     )
     if decision.name == d.STEP_DOWN:
-        return paragraph(
-            question,
-            say("If you don't, you'll be the leader in <term> {term}.", term=decision.term),
-        )
+        template = "If you don't, you'll be the leader in <term> {term}."
+        return paragraph(question, say(template, term=decision.term))
     return question
 
 
@@ -219,9 +217,7 @@ def _entries_text(
         index=index,
         term=request.prev_log_term,
     )
-    commit = say(
-        "The leader's <commit> index is {leader_commit}.", leader_commit=request.leader_commit
-    )
+    commit = say("The leader's <commit> index is {index}.", index=request.leader_commit)
     return paragraph(
         say(
             "{sender}, the <leader> of <term> {term}, sends {what}.",
@@ -248,14 +244,12 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     me, role = decision.server, decision.server.role
     word = role_in_cluster(me, decision.members)
     article = {"leader": "the ", "not a member": ""}.get(word, "a ")
-    facts = [
-        say(
-            "You're {article}{role} in <term> {term}.",
-            article=article,
-            role=word,
-            term=me.current_term,
-        )
-    ]
+    template = (
+        "You're {article}{role} in <term> {term}."
+        if article
+        else "You're {role}, and your <term> is {term}."
+    )
+    facts = [say(template, article=article, role=word, term=me.current_term)]
     if decision.name in (d.VOTE, d.SAVE):
         vote = "yourself" if me.voted_for == me.id else mention(me.voted_for)
         facts.append(

@@ -77,7 +77,7 @@ def newer_log_clause(moment: Moment, own: Log, other: Log, whose: Phrase) -> Phr
     elif own.last_term > other.last_term:
         template = "its log ends in a later <term> than {whose}'s ({term} vs. {other_term})"
     else:
-        template = "both logs end in <term> {term} but its own is longer than {whose}'s ({length} vs. {other_length})"
+        template = "its log is longer than {whose}'s ({length} vs. {other_length}) and ends in the same <term> ({term})"
     return say(
         template,
         whose=whose,

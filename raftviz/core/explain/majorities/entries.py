@@ -37,9 +37,8 @@ def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Major
         logs, key=lambda server: (server not in lacking, server != witness, server not in keepers)
     )
     template = "Every <majority> includes a server that has "
-    template += (
-        "{entry}, so it's safe" if entry == guard else "a later entry, {guard}, so {entry} is safe"
-    )
+    template += "{entry}, so that entry" if entry == guard else "a later entry, {guard}, so {entry}"
+    template += " is safe"
     if lacking:
         template += (
             ". {witness} wouldn't vote for {rival} because {reason}. No log without {guard} ends in a <term> "

@@ -87,13 +87,11 @@ def _hopeless_template(
     """Say why no later term helps a candidate. The ``better`` servers have refused because of its log."""
     if None in rules.count(candidate).missing:
         return "{me} can't win. Under the changed rule, no number of <votes> is enough."
+    behind = "less up-to-date than " + ("the logs on {better}" if better[1:] else "{better}'s")
     if election.prospect is Prospect.LOG_BEHIND:
-        return "{me} can't win because its log is less up-to-date than the log on {better}."
+        return f"{{me}} can't win because its log is {behind}."
     if better:
-        return (
-            "{me} can't win right now. Its log is less up-to-date than the log on {better}, and too few other "
-            "servers can respond."
-        )
+        return f"{{me}} can't win right now. Its log is {behind}, and too few other servers can respond."
     if rules.count(candidate).needs_majority:
         return "{me} can't reach a <majority>{of_voters}, so it can't win right now."
     return "{me} can't get {needed} <votes>, so it can't win right now."

@@ -163,12 +163,8 @@ class _MoveTeller:
             return ""
         if self._moment.staging.hides_moves:
             return f"The network is delaying {counted(count, 'message')}."
-        waits = (
-            "is waiting for you to deliver it"
-            if count == 1
-            else "are waiting for you to deliver them"
-        )
-        return f"{counted(count, 'message')} {waits}."
+        are, them = ("is", "it") if count == 1 else ("are", "them")
+        return f"{counted(count, 'message')} {are} waiting for you to deliver {them}."
 
     # Elections
 
@@ -242,7 +238,7 @@ class _MoveTeller:
                     sentence = say(
                         "{count} of {voters} {noun} have {entry}, but it isn't <committed>. It's from <term> "
                         "{term}, and {me} only counts copies of entries from its own term, {own}"
-                        + ("." if has_own else ". It doesn't have any of those yet."),
+                        + ("." if has_own else ". {me} doesn't have an entry from that term yet."),
                         count=len(count.agreed),
                         voters=len(count.voters),
                         noun="servers" if len(count.voters) == len(self._hosts) else "voters",
@@ -348,12 +344,12 @@ class _MoveTeller:
         lost = [event.flight for event in events if isinstance(event, Lost)]
         sources = sorted({flight.source for flight in lost if flight.target == first.target})
         targets = sorted({flight.target for flight in lost if flight.source == first.source})
-        template = "{source}'s message was lost, so {target} never saw it."
+        template = "{source}'s message was lost before it reached {target}."
         if sources[1:]:
-            template = "The messages from {source} were lost, so {target} never saw them."
+            template = "The messages from {source} were lost before they reached {target}."
             targets = [first.target]
         elif targets[1:]:
-            template = "{source}'s messages were lost, so {target} never saw them."
+            template = "{source}'s messages were lost before they reached {target}."
         names = self._naming.mentions
         return say(template, source=names(sources), target=names(targets))
 

@@ -80,7 +80,7 @@ def missing_at_winner(win: Change, before: Moment) -> Iterator[EventClause]:
     if missing:
         entries = distinct_entries_words([missing[index] for index in sorted(missing)])
         yield EventClause(
-            (win.server.id,), "{me} {is|are} leading without {entries}", {"entries": entries}
+            (win.server.id,), "{me} {starts|start} leading without {entries}", {"entries": entries}
         )
 
 

@@ -63,7 +63,7 @@ _OF_SERVER: dict[type, str] = {
     acts.Restart: words.WORDINGS[Kind.RESTART].present,
     acts.Compact: words.WORDINGS[Kind.SNAPSHOT].present,
     acts.Timeout: "{me} {times|time} out",
-    acts.Damage: "{me} {ends|end} up with a damaged disk",
+    acts.Damage: "{me} {suffers|suffer} disk damage",
     acts.FailApply: "{me} will fail to apply a command once",
 }
 
@@ -294,9 +294,9 @@ class _StoryTeller:
         voters = (win.counted or frozenset()) - {winner}
         if not may_cite(self._after, winner, "add_vote"):  # It can count votes that it did not get.
             voters &= {win.source, *granting_voters(self._after, winner, win.term)}
-        yield self._told(
-            win, company=say("with the help of {them}", them=names(*voters)) if voters else "alone"
-        )
+        noun = "votes" if len(voters) > 1 else "a vote"
+        company = say(f"with {noun} from {{them}}", them=names(*voters)) if voters else "alone"
+        yield self._told(win, company=company)
         if self._voice.you:
             yield from missing_at_winner(win, self._before)
         for vote in () if self._is_summary else self._of_kind(Kind.VOTE):

@@ -61,11 +61,8 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
         move = attrs.evolve(move, client=-client)
         if (passenger := passenger_of(move.command)) and client not in naming.clients:
             server = _receiver(move, before, naming)
-            return say(
-                "A <client> books for {who} with {server}",
-                who=for_display(passenger),
-                server=server,
-            )
+            template = "A <client> books for {who} with {server}"
+            return say(template, who=for_display(passenger), server=server)
     return move_title(move, before, naming, played)
 
 

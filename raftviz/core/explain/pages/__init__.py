@@ -15,7 +15,7 @@ that it describes. As evidence, it adds a roll call, or numbered steps such as t
 >>> question = questions.all_questions(index, session.moment)[1]
 >>> answer = answers.answer_for(index, session.moment, question.subject, None)
 >>> print(question.title, answer.sentences[0].text, answer.sentences[0].events)
-Why is S1 the leader? S2 voted for S1, which gave it the 2 votes it needed, counting its own. (6,)
+Why is S1 the leader? S2 voted for S1, so S1 had the 2 votes it needed, including its own. (6,)
 >>> [(line.server, line.fate.name, line.decides) for line in answer.roll_call.lines]
 [(1, 'COUNTED', False), (2, 'COUNTED', True), (3, 'ON_ITS_WAY', False)]
 

@@ -256,7 +256,7 @@ def _order_answer(
             booking.say("{client}'s {request} became {index:entry}", index=receipt.entry.index)
         )
         events += [event] if event >= 0 else []
-    template = "{first} and {second}, and seats are given out in log order."
+    template = "Seats are given out in log order: {first}, and {second}."
     text = past.say(template, first=places[0], second=places[1])
     overtaken = pairs[1][0]
     failed = [

@@ -71,11 +71,8 @@ def _tell_commit(page: EntryPage, event: int) -> None:
         created = facts.creation(past, entry.index, entry.term)
         page.add(waited, created, me=leader, old=entry.term, term=server.current_term)
         template = "{me} <committed> both{when}"
-    template += " once it knew {holders} had " + (
-        "it." if count.number == entry.index else "{index:entry}."
-    )
-    holders = _holder_words(past, count)
-    page.add(template, event, me=leader, when=past.when(event), holders=holders, index=count.number)
+    counted = _counted_words(past, count, entry.index)
+    page.add(template + " {counted}.", event, me=leader, when=past.when(event), counted=counted)
     page.add_changed_rule(event)
     if len(page.parts) == 1 and count.number != entry.index:
         page.add("That <committed> all the earlier entries too.")
@@ -83,15 +80,17 @@ def _tell_commit(page: EntryPage, event: int) -> None:
         page.add("It didn't have to wait for {others}.", others=past.moment.naming.mentions(others))
 
 
-def _holder_words(past: RunPast, count: QuorumCount) -> Phrase:
-    """Return the servers whose copies were enough for a commit, such as “a majority (S1 and S2)”."""
-    names, template = past.moment.naming.mentions, "a <majority> ({old})"
+def _counted_words(past: RunPast, count: QuorumCount, index: int) -> Phrase:
+    """Say which copies were enough to commit the entry at ``index``: “once it knew a majority (S1 and S2) had it”."""
+    names, template = past.moment.naming.mentions, "once it knew a <majority> ({old}) had {it}"
     if not count.needs_majority or hides_rules(past.moment):
-        template = "{servers}"
+        # A bug can count copies that don't exist.
+        template = "after counting copies of {it} on {servers}"
     elif count.members.outgoing:
-        template = "a <majority> of the old members ({old}) and of the new members ({new})"
-    old, new = count.groups[0].agreed, count.groups[-1].agreed
-    return say(template, old=names(old), new=names(new), servers=names(count.agreed))
+        template = "once it knew a <majority> of both the old members ({old}) and the new ones ({new}) had {it}"
+    old, new = names(count.groups[0].agreed), names(count.groups[-1].agreed)
+    it = "it" if count.number == index else say("{index:entry}", index=count.number)
+    return say(template, old=old, new=new, servers=names(count.agreed), it=it)
 
 
 def _tell_uncommitted(page: EntryPage) -> None:
@@ -102,10 +101,7 @@ def _tell_uncommitted(page: EntryPage) -> None:
         _tell_waiting(page, leadership[0])
         if leaders[0] is not leadership[0] and not facts.has_entry(leaders[0], entry):
             page.what_follows = NOTHING_SAID
-            page.add(
-                "{leader} is the leader of a later <term> and doesn't have the entry.",
-                leader=leaders[0].id,
-            )
+            page.add("{me}, the leader of a later <term>, doesn't have {entry}.", me=leaders[0].id)
         return
     if facts.committed_rival(past.moment, entry):
         page.add(
@@ -114,10 +110,8 @@ def _tell_uncommitted(page: EntryPage) -> None:
     elif not any(facts.has_entry(host, entry) for host in facts.known_hosts(past.moment)):
         page.add("No server has {entry} in its log anymore.", facts.last_deletion(past, entry))
     elif leaders:
-        page.add(
-            "Only a <leader> can commit an entry, and {leader}, the current leader, doesn't have {entry}.",
-            leader=leaders[0].id,
-        )
+        template = "Only a <leader> can commit an entry, and {me}, the current leader, doesn't have {entry}."
+        page.add(template, me=leaders[0].id)
     else:
         page.add("Only a <leader> can commit an entry, and there's no leader right now.")
     tell_failed_copies(page)
@@ -138,11 +132,8 @@ def _tell_waiting(page: EntryPage, host: Host) -> None:
         )
         page.add(template, page.event, me=leader, old=entry.term, term=term)
         if log.last_term != term:
-            page.add(
-                "{me} {do_not} have an entry from that term yet.",
-                me=leader,
-                do_not="didn't" if past.is_over else "doesn't",
-            )
+            does = "did" if past.is_over else "does"
+            page.add("{me} {does}n't have an entry from that term yet.", me=leader, does=does)
             page.what_follows = page.say(
                 "{me} can <commit> it along with the next command it appends.", me=leader
             )
@@ -160,23 +151,25 @@ def _tell_count(page: EntryPage, host: Host, count: QuorumCount) -> None:
     """Say how many copies of an entry a leader has counted, and why the other copies are missing."""
     past, entry, leader, index = page.past, page.entry, host.id, count.number
     got, has = len(count.agreed), "had" if past.is_over else "has"
-    template, copies = "{me} {has} counted {copies}", f"{got} {'copy' if got == 1 else 'copies'}"
+    template = "{me} {has} counted {copies}{of}."
+    copies = f"{got} {'copy' if got == 1 else 'copies'}"
     if count.is_plain and not count.is_reached:
         copies = f"{f'only {got}' if got else 'none'} of the {count.needed_text} required copies"
         if count.needed_text == "1":
-            template = "{me} {has}n't counted any copies yet"
+            template = "{me} {has}n't counted any copies{of} yet."
         elif count.members.outgoing:
-            template = "{me} {has} too few copies on either the old or the new members"
-    template += "." if index == entry.index else " of {index:entry}."
-    page.add(template, page.event, me=leader, has=has, copies=copies, index=index)
+            template = (
+                "{me} {has} counted too few copies{of} among the old members or the new ones."
+            )
+    of = "" if index == entry.index else say(" of {index:entry}", index=index)
+    page.add(template, page.event, me=leader, has=has, copies=copies, of=of)
     if not count.is_reached:
         page.add_summary("{summary}.", past)
     if not host.is_up:
         page.add("{me} {be} paused.", past.stopped_at(leader), me=leader)
     elif count.is_changed and past.moment.named_variants:
-        page.add(
-            "It counts differently because of {bugs}.", bugs=bug_words(past.moment.named_variants)
-        )
+        bugs = bug_words(past.moment.named_variants)
+        page.add("It counts copies differently because of {bugs}.", bugs=bugs)
     elif leader in count.voters and leader not in count.agreed and host.disk.writes:
         page.add("{me} {be} still saving its own copy.", me=leader)
 
@@ -191,11 +184,8 @@ def tell_failed_copies(page: EntryPage) -> None:
     then = past.before(end) if has_ended else past
     page.event = page.event if page.event >= 0 else min(end, past.moment.count - 1)
     if entry.term != host.server.current_term:
-        page.add(
-            "{me} had {entry} but never <committed> an entry from its own <term>.",
-            page.event,
-            me=host.id,
-        )
+        template = "{me} had {entry} but never <committed> an entry from its own <term>."
+        page.add(template, page.event, me=host.id)
         return
     page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index, past)
     if any(line.decides and line.blamed for line in page.lines):
@@ -216,9 +206,8 @@ def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **valu
     """
     record = page.past.record(end)
     has_crashed = isinstance(record.after, Host) and record.after.status is CRASHED
-    template = "{me} crashed{when} " if has_crashed else "{me} stepped down{when} "
-    when = page.past.when(end)
-    page.add(f"{template}before it {rest}.", end, me=record.part, when=when, **values)
+    did, when = "crashed" if has_crashed else "stepped down", page.past.when(end)
+    page.add(f"{{me}} {did}{{when}} before it {rest}.", end, me=record.part, when=when, **values)
     if has_crashed and is_cause and action_of(record):
         page.parts[-1] = attrs.evolve(page.parts[-1], blamed=(end,))
 
@@ -231,7 +220,7 @@ def confirmed_read(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     servers = past.moment.naming.mentions(roll_call.count.agreed)
     cause = say(words_for(ANSWER_READS).cause, servers=servers)
     fact = past.say("{me} answered <because> {cause}.", me=picked.who, cause=cause)
-    fresh = "They were responding to <heartbeats> sent after the read arrived."
+    fresh = "It only counted responses to <heartbeats> it sent after the read arrived."
     sentences = WhySentence(fact, (picked.event,)), WhySentence(say(fresh))
     question = past.say("Why did {me} answer the read?", me=picked.who)
     return WhyAnswer(question, sentences, picked.event, CONFIRM_LEADER.rule, roll_call=roll_call)
@@ -304,7 +293,9 @@ def _tell_news(page: EntryPage, leader: int, since: int, servers: list[int], spa
     is_sent = any(line.exchanges[0].request for line in page.lines)
     is_own = since == page.event
     known = page.say(
-        "{me} <committed> it{when}" if is_own else "{me} knows", me=leader, when=past.when(since)
+        "{me} <committed> it{when}" if is_own else "{me} knows it's <committed>",
+        me=leader,
+        when=past.when(since),
     )
     if end >= 0 and not is_sent:
         rest = "could tell {names} about the <commit>"
@@ -333,16 +324,15 @@ def _tell_forgetting(page: EntryPage, crashes: dict[int, int], *, is_short: bool
     names = past.moment.naming.mentions(crashes)
     actions = tuple(event for event in events if action_of(past.record(event)))
     if any(past.as_of(event).host(server).is_up for server, event in crashes.items()):
-        page.add(
-            "{names} used to know, but the <commit> index moved backward.", *events, names=names
-        )
+        template = "{names} knew about the <commit>, but then the commit index moved backward."
+        page.add(template, *events, names=names)
         page.add_changed_rule(events[0])
     elif is_short or len(actions) < len(events):
         template = "A crash erases the <commit> index, so {names} forgot about the commit."
         page.add(template, *events, names=names)
     else:
-        cause = cause_words(past, *actions, link="when")
-        text = say("{names} used to know but forgot {cause}.", names=names, cause=cause)
+        cause = cause_words(past, *actions)
+        text = say("{names} forgot about the <commit> {cause}.", names=names, cause=cause)
         page.parts.append(WhyFragment(text, actions, actions))
         page.add("Servers don't save their <commit> index to disk.")
 

@@ -74,7 +74,7 @@ def failed_before(past: RunPast, term: int) -> WhyFragment:
         cause = sum_up(past.before(end) if end >= 0 else past, roll_call, 16)
     template = "nobody won <term> {last}"
     if first < term - 1:
-        template = "nobody won <term> {last} or the term before it"
+        template = "after an earlier failed <election>, nobody won <term> {last}"
     failed = tell(past, template, began, last=term - 1)
     return tell(past, "{failed} <because> {cause}", failed=failed, cause=cause) or failed
 

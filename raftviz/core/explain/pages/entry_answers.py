@@ -123,11 +123,8 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     if is_rejection:
         return
     if end < past.moment.count:
-        page.add(
-            "Only a <leader> sends entries, and {leader} isn't the leader anymore.",
-            end,
-            leader=leader.id,
-        )
+        template = "Only a <leader> sends entries, and {leader} isn't the leader anymore."
+        page.add(template, end, leader=leader.id)
     else:
         _tell_next_attempt(page, leader, main.fate)
 
@@ -154,7 +151,7 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
         )
     elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):
         page.add(
-            "{leader} waits until the second <heartbeat> before it resends an unacknowledged entry.",
+            "{leader} waits for its second <heartbeat> before it resends an unacknowledged entry.",
             leader=leader.id,
         )
         is_next = window.overdue == window.in_flight[0]

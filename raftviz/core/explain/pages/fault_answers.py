@@ -245,7 +245,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
             and states_rules(past)
             and host.server.commit_index > host.server.log.snapshot_index
         ):
-            template = "{me} kept its log and forgot which entries are <committed>, but that doesn't undo any commits."
+            template = "{me} kept its log and forgot which entries are <committed>, but they're still committed."
             rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
         yield FaultEffect(rank, text, (fault.number,))
     if fault.stopped_host or not (fault.messages and fault.is_complete):
@@ -279,10 +279,8 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
         yield from _response_effects(past, responses[0])
     votes = fault.of_type(raft.RequestVoteResponse, raft.PreVoteResponse)
     if fault.is_single and votes and raft.agreement_of(votes[0].flight.message) is False:
-        text = past.say(
-            "The <vote> was a no, so it wouldn't have helped {me} anyway.",
-            me=votes[0].flight.target,
-        )
+        template = "The answer was no, so it wouldn't have given {me} a <vote> anyway."
+        text = past.say(template, me=votes[0].flight.target)
         yield FaultEffect(EffectRank.REPLACED, text, (votes[0].event,), why.COUNT_VOTE)
 
 

@@ -123,7 +123,7 @@ def _commit(
         ends = {end for flight in flights for end in (flight.source, flight.target)} - {leader}
         if not (holders := _holders(past, commit)):
             return None
-        template = "{leader} had to wait and <committed> {index:entry} later{when}."
+        template = "{leader} didn't <commit> {index:entry} until later{when}."
         # A delay is certain only if the commit had to wait for a server whose message was stopped.
         last = past.record(commit).event
         if not (isinstance(last, Delivered) and last.flight.source in ends):

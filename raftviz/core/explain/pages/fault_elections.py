@@ -26,7 +26,7 @@ from raftviz.core.sim.units import NEVER, ms_text
 from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, enumerated
 from raftviz.raft.server import Follower, Leader
 from raftviz.system.plurals import counted
 
@@ -74,7 +74,10 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
         is_stopped = fault.stopped_host is not None and not fault.stopped_leader
         has_run = not is_stopped and first.host.timer_us < NEVER
         if has_run and past.when(first.end) and past.when(first.missed):
-            template = "{me} heard from {leader} again{when}, only {gap} ms into its {timeout} ms <election> <timeout>."
+            template = (
+                "{me} heard from {leader} again{when}, after {gap} ms of silence, so its {timeout} ms "
+                "<election> <timeout> didn't expire."
+            )
         end_us = past.record(first.end).time_us
         text = _say_timer(past, first, template, end_us, past.when(first.end))
         events = first.end, first.host.timer_cause
@@ -154,7 +157,7 @@ def _say_timer(past: RunPast, silence: _Silence, template: str, now_us: int, whe
 
 def _running_timer(past: RunPast, silence: _Silence) -> FaultEffect:
     host, what_follows = past.host(silence.host.id), NOTHING_SAID
-    template = "{me} hasn't timed out yet because it's only {gap} ms into its {timeout} ms <election> <timeout>."
+    template = "{me} hasn't timed out yet because only {gap} ms of its {timeout} ms <election> <timeout> have passed."
     text = _say_timer(past, attrs.evolve(silence, host=host), template, past.moment.time_us, "")
     if concludes(past.moment):
         when = past.moment.history.times.when("at", host.timer_us, 0)
@@ -178,10 +181,8 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
     also, others = with_other_actions(fault, [*losses, stop])
     won, down = _next_win(fault, silence), past.first_after(("role", leader), silence.missed)
     winner = past.record(won).part if won >= 0 else 0
-    template, events = (
-        "The <heartbeats> stopped{also}, so {me} timed out{when}",
-        [end, silence.missed],
-    )
+    template = "{me} didn't get a <heartbeat> in time{also}, so it timed out{when}"
+    events = [end, silence.missed]
     because = past.record(down).find(why.STEP_DOWN) if down > end and winner != me else None
     series = attempts(past.as_of(down), me) if because and because.values.get("other") == me else []
     term = past.as_of(down).host(leader).server.current_term
@@ -246,7 +247,10 @@ def _votes(past: RunPast, won: int) -> Text:
     count = event_counts(past.as_of(won).moment, past.record(won)).get(Counted.VOTES)
     if count is None or len(count.agreed) < 2:
         return ""
-    return past.say(" with <votes> from {all}", all=past.moment.naming.mentions(count.agreed))
+    me, mention = past.record(won).part, past.moment.naming.mention
+    voters: list[Text] = [mention(voter) for voter in sorted(count.agreed) if voter != me]
+    own = ["itself"] if me in count.agreed else []
+    return past.say(" with <votes> from {all}", all=enumerated([*voters, *own]))
 
 
 # Missing votes

@@ -113,9 +113,7 @@ def _same_term(past: RunPast, old: int, new: int, term: int) -> WhyAnswer:
     template = "{both} are both leaders in <term> {term}, which Raft doesn't allow"
     cause = UNSAID
     if shared:
-        cause = tell(
-            past, "{voters} counted as a <vote> for both of them", voters=naming.mentions(shared)
-        )
+        cause = tell(past, "both counted a <vote> from {voters}", voters=naming.mentions(shared))
     elif all(votes):
         cause = tell(past, "they won without a single voter in common")
     return page(
@@ -189,11 +187,7 @@ def stepped_down(past: RunPast, event: int) -> WhyAnswer:
         return page(tell(past, template, event, me=me), rule=why.STEP_DOWN)
     flight = record.event.flight
     kind = "<vote> request" if isinstance(flight.message, RequestVoteRequest) else "message"
-    template = (
-        "{other}'s "
-        + kind
-        + " had a higher <term> ({term}), and any <leader> that sees one steps down"
-    )
+    template = f"{{other}}'s {kind} had a higher <term> ({{term}}), and any <leader> that sees one steps down"
     starts = {who: at for at, who in past.index.facts.backwards(("Candidate", term), event)}
     origin = UNSAID
     if starts:

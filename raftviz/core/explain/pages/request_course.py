@@ -131,7 +131,7 @@ class RequestCourse:
         elif attempt.fate is Fate.ON_ITS_WAY:
             verb, state = "is ", "delayed" if attempt.blamed or attempt.waits else "on its way"
         elif attempt.fate is Fate.BEING_SAVED:
-            verb, state = "is ", "waiting for the disk"
+            verb, state = "is ", "waiting for a disk write"
         elif attempt.fate is Fate.UNKNOWN:
             verb, state = "is ", "missing from the recording"
         else:
@@ -193,7 +193,7 @@ class RequestCourse:
         if appended and (deletion := deletion_of(self.past, appended)) >= 0:
             template, events = f"{template}, and it later deleted the entry", (*events, deletion)
         elif attempt.fate is Fate.CRASHED:
-            template += ", and it later crashed"
+            template += ", and {server} later crashed"
         text = self.say(f"{template}.", blame=cause_words(self.past, *blamed), **values)
         short = self.say(label + ", but {stopped}" * bool(stopped), **values)
         events, rule = (attempt.arrived, *events), "answer-committed" if appended else ""

@@ -97,7 +97,7 @@ _WORDS = {
     "on its way": ("{about} {be} still on its way", "{messages} {are} still on {their} way"),
     "doomed": ("{about} is on its way but can't arrive", "{messages} can't arrive"),
     "held": ("{about} {be} delayed", "{messages} {are} delayed"),
-    "saving": ("{about} {be} waiting for the disk", "{messages} {are} waiting for a disk write"),
+    "saving": ("{about} {be} waiting for a disk write", "{messages} {are} waiting for a disk write"),
     "ignored": ("{server} ignored the {request}", "{servers} ignored the {request}{because}"),
     "ignored response": ("{about} was ignored", "{leader} ignored {messages}{because}"),
     "unsent": ("No {request} was sent to {server}", "{leader} didn't send a {request} to {servers}"),
@@ -113,14 +113,14 @@ _WORDS = {
 
 _BLAMING = {
     "doomed": "{blame} will block {messages}",
-    "down": "{messages} never arrived {cause}",
+    "down": "{messages} never arrived {after}",
     "unsent entry": "{blame} kept {leader} from sending {index:entry} to {servers}",
-    "unsent by crash": "{messages} never went out {cause}",
+    "unsent by crash": "{messages} never went out {after}",
     "stopped sender": "the {request}s stopped {after}",
     "on its way": "{messages} {are} on {their} way again after {blame}",
-    "saving": "{messages} {are} waiting for a disk after {blame}",
+    "saving": "{messages} {are} waiting for a disk write after {blame}",
 }
-"""Summary fragments that blame an action, for the situations in which “{blame} stopped {messages}” does not fit."""
+"""Summary fragments that blame an action, for the situations in which “{blame} blocked {messages}” does not fit."""
 
 _SITUATIONS = {
     Fate.ARRIVED: ("arrived", "uncounted"),
@@ -173,7 +173,9 @@ def own_line(
         text = past.say("{server} " + wording.own, server=server, index=wording.index)
         return RollLine(server, Fate.COUNTED, text)
     is_saving = bool(past.host(server).disk.writes)
-    template = "{server} {be} still saving" if is_saving else "{server} hasn't counted itself"
+    template = (
+        "{server} {be} still writing to disk" if is_saving else "{server} hasn't counted itself"
+    )
     text = past.say(template, server=server, be="was" if past.is_over else "is")
     is_needed = not count.is_reached and count.what is Counted.COPIES
     return RollLine(
@@ -257,8 +259,15 @@ def _grouped(past: RunPast, lines: list[ExchangeLine]) -> list[list[ExchangeLine
         is_own_crash = situation == "down" and line.blamed == line.exchanges[0].blamed
         cause = bool(line.blamed) if is_own_crash else (line.blamed, str(line.cause))
         direction = "" if situation in ("refused", "unsent entry") else _direction(line)
-        groups.setdefault((situation, direction, cause), []).append(line)
+        key = "pending" if _is_pending(past, line) else (situation, direction, cause)
+        groups.setdefault(key, []).append(line)
     return sorted(groups.values(), key=lambda group: (not group[0].blamed, bool(group[0].cause)))
+
+
+def _is_pending(past: RunPast, line: ExchangeLine) -> bool:
+    """Return whether a server's vote or acknowledgment just needs more time."""
+    is_coming = _situation(past, line) in ("on its way", "saving")
+    return is_coming and not line.blamed and line.wording is not HEARTBEATS
 
 
 def _fragment(
@@ -267,6 +276,8 @@ def _fragment(
     line = lines[0]
     situation, main = _situation(past, line), line.exchanges[0]
     template = _WORDS[situation][1]
+    if _is_pending(past, line) and len({(each.fate, _direction(each)) for each in lines}) > 1:
+        template = "{leader} {be} still waiting to hear from {servers}"
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
         template = _BLAMING.get(situation if is_alone else "", "{blame} blocked {messages}")
@@ -279,8 +290,7 @@ def _fragment(
         template,
         lines,
         blame="it" if is_named else action_words(past, *blamed, has_times=has_times),
-        cause=cause_words(past, *blamed, has_times=has_times),
-        after=cause_words(past, *blamed, link="when", has_times=has_times),
+        after=cause_words(past, *blamed, link="after", has_times=has_times),
         because=say(" <because> {reason}", reason=reason) if reason else "",
     )
 

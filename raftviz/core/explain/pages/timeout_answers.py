@@ -199,7 +199,7 @@ def no_timeout(past: RunPast, me: int) -> WhyAnswer:
         return page(tell(past, template, me=me), rule=why.START_ELECTION)
     waiting = tell(past, "{me}'s election <timeout> hasn't expired yet", me=me)
     if has_timer(past, me):
-        template = "{me} is only {passed} into its {whole} election <timeout>"
+        template = "{me}'s election <timeout> is {whole}, and it has waited {passed} so far"
         waiting = tell(past, template, reset, me=me, **_timer_words(past, me))
     if not leader:
         return page(waiting, rule=why.START_ELECTION, what_follows=next_timeout(past, me))

@@ -28,13 +28,9 @@ def triggers_of(past: RunPast, number: int) -> Iterator[WhySentence]:
         case Wrote() if cause:
             began = past.record(record.cause)
             if action_of(began):
-                text = say(
-                    "The write was triggered by {action}.", action=action_words(past, *cause)
-                )
+                text = say("The write was triggered by {it}.", it=action_words(past, *cause))
             else:
-                text = say(
-                    "The write started when {fact}.", fact=event_sentence(began, naming).clause
-                )
+                text = say("The write started when {it}.", it=event_sentence(began, naming).clause)
             yield WhySentence(text, cause)
         case TimedOut() | Woke() | Applied():
             yield WhySentence(event_sentence(record, naming), cause)
@@ -55,10 +51,10 @@ def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySente
     sent = decision_of(past.moment, flight)
     sent = sent if sent >= 0 else past.record(number).cause
     message = about_message(message_description(flight.message, flight.unknown), flight.id)
-    text = past.say("{source} had sent {message}.", source=flight.source, message=message)
+    text = past.say("Before that, {me} had sent {message}.", me=flight.source, message=message)
     yield WhySentence(text, (sent,) if sent >= 0 else ())
     changes = past.index.facts.backwards(("changed in flight", flight.id), number)
     actions = sorted(at for at, _ in changes if action_of(past.record(at)))
     if actions and not blamed:
-        text = say("Its delivery was affected by {actions}.", actions=action_words(past, *actions))
+        text = say("The message was affected by {actions}.", actions=action_words(past, *actions))
         yield WhySentence(text, (*actions,))

@@ -27,6 +27,7 @@ from raftviz.core.explain.pages.roll_words import (
     VOTES,
     ExchangeLine,
     WhyFragment,
+    is_denied_by,
     line_of,
     prevents_majority,
     sum_up,
@@ -70,13 +71,10 @@ def won(past: RunPast, event: int) -> WhyAnswer:
     refusers = {it.receiver for it in vote_requests(roll_call) if it.agrees is False} & {*others}
     template = "{voters} <voted> for {me}" if others else "{me} counted only its own <vote>"
     if refusers:
-        others, template = (
-            [*refusers],
-            "{voters} voted no, but {me} counted that as a <vote> in its favor",
-        )
+        others, template = [*refusers], "{voters} <voted> no, but {me} counted that as a yes"
     elif count.is_plain and count.is_reached and others:
-        own = ", counting its own" if me in count.agreed else ""
-        template += f", which gave it the {{needed}} votes it needed{own}"
+        own = ", including its own" if me in count.agreed else ""
+        template += f", so {{me}} had the {{needed}} votes it needed{own}"
     fact = tell(
         past, template, event, me=me, voters=naming.mentions(others), needed=count.needed_text
     )
@@ -112,7 +110,7 @@ def _repeated_votes(past: RunPast, me: int, count: QuorumCount) -> WhyFragment:
     voters = {voter for group in count.groups for voter in group.repeated}
     if not voters or hides_rules(past.moment):
         return UNSAID
-    template = "{me} counted {voters} more than once in the <vote>"
+    template = "{me} counted the <vote> from {voters} more than once"
     return tell(past, template, me=me, voters=past.moment.naming.mentions(voters))
 
 
@@ -122,9 +120,8 @@ def _deposed(past: RunPast, me: int, term: int) -> WhyFragment:
         end = past.leader_until(server)
         because = past.record(end).find(why.STEP_DOWN) if end >= 0 else None
         if because and (because.values.get("other"), because.values.get("term")) == (me, term):
-            return tell(
-                past, "{me}'s higher <term> forced {leader} to step down", end, me=me, leader=server
-            )
+            template = "{me}'s higher <term> forced {leader} to step down"
+            return tell(past, template, end, me=me, leader=server)
     return UNSAID
 
 
@@ -210,9 +207,11 @@ def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> WhyFragment:
             for it in roll_call.lines
         )
         others = sum_up(past, attrs.evolve(roll_call, lines=tuple(lines)), 20)
-        template = "{voters} had already <voted> for another <candidate>"
+        template = "{voters} already <voted> for another <candidate>"
         voted = tell(past, template, *taken.values(), voters=past.moment.naming.mentions(taken))
-        return tell(past, "{others}, while {voted}", others=others, voted=voted) or voted
+        if is_denied_by(roll_call.count, (it for it in roll_call.lines if it.server in taken)):
+            return voted
+        return tell(past, "{voted}, and {others}", others=others, voted=voted) or voted
     summary = sum_up(past, roll_call)
     if me in candidates(past) and any(line.fate is Fate.ON_ITS_WAY for line in roll_call.lines):
         then, previous = _previous(past, me)
@@ -224,9 +223,7 @@ def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> WhyFragment:
 
 def _crashed_count(past: RunPast, roll_call: RollCall) -> WhyFragment:
     is_down = any(line.fate is Fate.CRASHED and line.decides for line in roll_call.lines)
-    return (
-        tell(past, "crashed <servers> still count as members of the cluster") if is_down else UNSAID
-    )
+    return tell(past, "crashed <servers> still count as cluster members") if is_down else UNSAID
 
 
 def not_won(past: RunPast, me: int, term: int) -> WhyAnswer | None:
@@ -268,10 +265,8 @@ def _unaware_leader(past: RunPast, me: int) -> WhyFragment:
     term = past.host(me).server.current_term
     for leader in leaders(past)[-1:]:
         if past.host(leader).server.current_term < term:
-            template = (
-                "{leader} will keep acting as the <leader> until it hears about <term> {term}"
-            )
-            return tell(past, template, leader=leader, term=term)
+            template = "{me} will keep acting as the <leader> until it hears about <term> {term}"
+            return tell(past, template, me=leader, term=term)
     return UNSAID
 
 
@@ -330,11 +325,8 @@ def no_leader(past: RunPast) -> WhyAnswer:
 
     me = max(calls, key=promise)
     tally = _tally(past, me, calls[me], is_over=False)
-    fact = (
-        tell(past, "no <candidate> has won yet, and {tally}", tally=tally)
-        if calls[me].count
-        else tally
-    )
+    template = "no <candidate> has won yet, and {tally}" if calls[me].count else "{tally}"
+    fact = tell(past, template, tally=tally)
     if timing := timing_cause(past):
         return page(fact, timing, _last_leader(past), rule=why.START_ELECTION, roll_call=calls[me])
     wrong = _wrong_refusals(past, calls[me])
@@ -418,7 +410,7 @@ def other_vote(past: RunPast, me: int, leader: int) -> WhyAnswer:
     return page(
         tell(past, template, vote, arrived, me=me, whom=whom, leader=leader, **times),
         tell(past, "a <vote> is saved to disk and lasts for the whole <term>, even after a crash"),
-        tell(past, "{leader} won with the help of {names}", leader=leader, names=names)
+        tell(past, "{me} won with votes from {names}", me=leader, names=names)
         if voters
         else UNSAID,
         rule=why.REFUSE_VOTE_ALREADY_VOTED,

@@ -90,10 +90,8 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
             past.before(asked.arrived).host(asked.receiver).server.leader_id == leader
             and course.attempts[-1].arrived == appended.event
         ):
-            start, other = (
-                "{other} redirected {client} to {leader}, which appended the",
-                asked.receiver,
-            )
+            start = "{other} redirected {client} to {leader}, which appended the"
+            other = asked.receiver
     template = f"{start} {{request}} as {{index:entry}} but {template}."
     text = course.say(template, leader=leader, index=index, other=other)
     events = (appended.event, *(course.outcomes[-2].events if other else ()))
@@ -115,7 +113,7 @@ def _replacement(course: RequestCourse) -> RequestFinding | None:
     winner = past.as_of(win).host(leader).server
     if win < 0 or winner.log.term_at(entry.index) == entry.term:
         return None
-    template = "{leader} won <term> {term} without the {request} and overwrote it with a conflicting entry."
+    template = "{leader} won <term> {term} without the {request}, which was then overwritten by {leader}'s entry."
     text = course.say(template, leader=leader, term=winner.current_term)
     return RequestFinding(text, (deletion, win), rule=why.REPLACE_ENTRIES.rule)
 

@@ -112,11 +112,7 @@ def _earlier_lines(moment: Moment, count: int) -> Iterator[str]:
     yield f"To keep this short, the first {count:,} events are left out."
     if actions:
         kept = actions[-_MOST_EARLIER_ACTIONS:]
-        yield (
-            "They included these actions:"
-            if kept == actions
-            else "These were the last actions among them:"
-        )
+        yield "They included these actions:" if kept == actions else "The last actions were:"
         for number in kept:
             record = branch[number]
             yield f"{time_label(moment, number, record.time_us)}: {event_sentence(record, naming)}"

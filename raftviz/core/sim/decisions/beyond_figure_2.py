@@ -42,7 +42,7 @@ def about_execution(
     else:
         right, case = YES, d.NEW_REQUEST
         done = (
-            f"only executed that client's requests up to {last}"
+            f"only executed that client's requests up to number {last}"
             if last
             else "never executed a request from that client"
         )

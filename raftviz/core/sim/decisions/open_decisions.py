@@ -408,7 +408,7 @@ class _Arrival:
     def _save(self) -> OpenDecision:
         after, durable = self._raft.server, self._host.disk.durable
         if not any(must_wait(after, *sent, durable) for sent in self._raft.messages):
-            clause = say("everything the response promises was already on {your} disk", your=YOUR)
+            clause = say("everything the response promised was already on {your} disk", your=YOUR)
             return self._yes_or_no(d.SAVE, NO, d.ALL_SAVED, clause, is_trivial=True)
         if why.GRANT_VOTE in self._reasons:
             what = say("the <vote> for {sender}", sender=self._sender)
@@ -417,7 +417,7 @@ class _Arrival:
         else:
             what = say("the new <term> ({term})", term=after.current_term)
         clause = say(
-            "the response depends on {what}, which wasn't on {your} disk yet", what=what, your=YOUR
+            "the response depended on {what}, which wasn't on {your} disk yet", what=what, your=YOUR
         )
         decision = self._yes_or_no(d.SAVE, YES, d.UNSAVED, clause)
         if after.voted_for or after.log != durable.log or self._me.persistent != durable:

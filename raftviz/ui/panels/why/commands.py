@@ -108,7 +108,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
-        "Return to the question you were on before you went back on the Why? page.",
+        "Go forward to the next question on the Why? page.",
         lambda c: c.panels[PanelId.WHY].view.turn(1), _can_go(1),
     ),
     WindowCommand(
@@ -118,8 +118,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "copy-for-tutor", "Copy run for a tutor", "Why", (),
-        "Copy the run so far as plain English, so you can ask a person, a forum or an AI assistant about it. "
-        "raftviz doesn't send anything anywhere.",
+        "Copy a plain English description of the run so far. You can use it to ask a person, a forum or an "
+        "AI assistant for help. raftviz doesn't send anything anywhere.",
         _copy_for_tutor, _hides_nothing,
     ),
 )  # fmt: skip

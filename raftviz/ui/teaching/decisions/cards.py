@@ -68,7 +68,7 @@ class DecisionCard(QWidget):
         self.link.setProperty("inline", "true")
         column_layout(
             self,
-            text_label(f"{title}, so you only see what it knows.", tone="accent"),
+            text_label(f"{title}, so you only see what this server knows.", tone="accent"),
             self.facts,
             label or text_label(question, scale=TASK_SCALE, bold=True),
             self.form,

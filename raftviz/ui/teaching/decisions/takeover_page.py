@@ -20,8 +20,8 @@ from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule
 from raftviz.ui.teaching.decisions.takeover import Takeover
 
 WAITING = (
-    "The cluster pauses whenever a message needs a decision from you. If nothing happens, send the leader a "
-    "command or crash it."
+    "The cluster pauses whenever a message needs a decision from you. If nothing happens, send a command to the "
+    "leader or crash the leader."
 )
 
 
