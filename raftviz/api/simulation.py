@@ -88,7 +88,7 @@ class Simulation:
     def do(self, statements: str) -> None:
         """Run lines of the scenario language, such as ``crash leader``.
 
-        If a line cannot be read, no line runs. An action without an effect causes a warning.
+        If any line can't be read, none of them run. You get a warning if an action has no effect.
         """
         text = arguments.text_of(statements, "scenario lines, such as “crash leader”")
         session = self._changeable_session()

@@ -217,9 +217,9 @@ def lines(figures: Figures) -> Iterator[str]:
     ).format_map(figures)
     for times in figures["why"]:
         yield (
-            "“Why?” after {events:,} events: {answer_ms:.1f} ms (median), {old_root_ms:.1f} ms for "
-            "a root {root_age_events:,} events ago, {slowest_answer_ms:.1f} ms at most; reading the events before the "
-            "first answer takes {reading_ms:,.0f} ms"
+            "“Why?” after {events:,} events: {answer_ms:.1f} ms (median), {old_root_ms:.1f} ms for a root "
+            "cause {root_age_events:,} events earlier, {slowest_answer_ms:.1f} ms at most; reading the events "
+            "before the first answer takes {reading_ms:,.0f} ms"
         ).format_map(times)
     for times in figures["pages"]:
         yield (

@@ -142,8 +142,10 @@ def bytes_per_event(events: int) -> float:
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     yield (
-        "history with 100,000 events, {bytes_per_event:,.0f} bytes per event:\n  go to a random event: "
-        "{seek_p99_ms_100k:.3f} ms (99th percentile; {seek_p99_ms_1k:.3f} ms with 1,000 events)\n  create a "
-        "branch: {branch_p99_ms_100k:.3f} ms (99th percentile)\n  step forward: {step_us:.0f} µs, step back: "
-        "{step_back_us:.0f} µs\n  open a saved session: {reopen_ratio:.0%} of simulation speed"
+        "history with 100,000 events, {bytes_per_event:,.0f} bytes per event:\n"
+        "  go to a random event: {seek_p99_ms_100k:.3f} ms (99th percentile; {seek_p99_ms_1k:.3f} ms with "
+        "1,000 events)\n"
+        "  create a branch: {branch_p99_ms_100k:.3f} ms (99th percentile)\n"
+        "  step forward: {step_us:.0f} µs, step back: {step_back_us:.0f} µs\n"
+        "  open a saved session: {reopen_ratio:.0%} of simulation speed"
     ).format_map(figures)

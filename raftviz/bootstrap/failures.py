@@ -8,11 +8,13 @@ from raftviz.system.platforms.terminal import venv_python_name
 # Common causes of a failed installation. Each key is a regular expression for the output of pip or apt-get,
 # and its value says what the user can do. If several expressions match, the first one is right.
 CAUSES = {
-    "CERTIFICATE_VERIFY_FAILED|certificate verify failed|confirming the ssl certificate": "The package "
-    "index's certificate isn't trusted. Many companies use their own certificate. Ask your administrator for "
-    "the file, and set the PIP_CERT environment variable to its path.",
-    "ProxyError|Proxy Authentication Required|Cannot connect to proxy": "The proxy refused the connection or "
-    "didn't respond. Check the HTTPS_PROXY environment variable.",
+    "CERTIFICATE_VERIFY_FAILED|certificate verify failed|confirming the ssl certificate": (
+        "The package index's certificate isn't trusted. Many companies use their own certificate. Ask your "
+        "administrator for the file, and set the PIP_CERT environment variable to its path."
+    ),
+    "ProxyError|Proxy Authentication Required|Cannot connect to proxy": (
+        "The proxy refused the connection or didn't respond. Check the HTTPS_PROXY environment variable."
+    ),
     (
         "NewConnectionError|NameResolutionError|ConnectTimeoutError|ReadTimeoutError|ConnectionResetError"
         "|RemoteDisconnected|Failed to establish a new connection|Temporary failure|Could not resolve"
@@ -20,14 +22,20 @@ CAUSES = {
     ): "The package index can't be reached. Check your network connection.",
     "No space left on device|Disk quota exceeded": "The disk is full. Delete some files.",
     "requires a different Python": "This version of raftviz doesn't work with your Python. Use a newer one.",
-    r"HTTP error 40[13]|40[13] Client Error": "The package index denied access. Check its address and your "
-    f"password with `{venv_python_name()} -m pip config list`.",
-    "No matching distribution found for (?i:PySide6|shiboken6)": "The package index doesn't have PySide6 for "
-    "your Python and operating system. Use a 64-bit Python from python.org that PySide6 supports (the latest "
-    f"one may be too new). Also check the index address with `{venv_python_name()} -m pip config list`.",
+    r"HTTP error 40[13]|40[13] Client Error": (
+        "The package index denied access. Check its address and your password with "
+        f"`{venv_python_name()} -m pip config list`."
+    ),
+    "No matching distribution found for (?i:PySide6|shiboken6)": (
+        "The package index doesn't have PySide6 for your Python and operating system. Use a 64-bit Python "
+        "from python.org that PySide6 supports (the latest one may be too new). Also check the index "
+        f"address with `{venv_python_name()} -m pip config list`."
+    ),
     # pip prints the same line if the index refuses the access, or if the address is wrong.
-    "No matching distribution found": "One of them isn't in the package index. Check the index address with "
-    f"`{venv_python_name()} -m pip config list`, or try a different Python version.",
+    "No matching distribution found": (
+        "One of them isn't in the package index. Check the index address with "
+        f"`{venv_python_name()} -m pip config list`, or try a different Python version."
+    ),
 }
 
 _OLD_MACOS = (

@@ -45,7 +45,8 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     "--replace",
     type=IntRange(1, exams.MOST_QUESTIONS),
     multiple=True,
-    help="With --from, replace this question and keep the rest. You can repeat this option.",
+    help="The number of a question to replace in the exam given by --from. The other questions stay the same. "
+    "You can repeat this option.",
 )
 @click.option("--title", help="The exam's heading, such as the course name and date.")
 @click.option(
@@ -67,8 +68,8 @@ def exam(
     """Create a printable exam and its answer key.
 
     OUT is the file to create, such as exam.pdf. It has one sheet for each group. All groups get the same kinds
-    of questions, with new random numbers for each. With up to three groups, any two differ in at least one of
-    the three answers to each question.
+    of questions, but each group's numbers are chosen at random. If there are three groups or fewer, no two of
+    them have the same three answers to any question.
 
     The answer key goes in a separate file, such as exam-key.pdf, with explanations and points. A third file,
     such as exam.raftviz-exam, stores the whole exam so you can reprint it. To overwrite a different exam, add
@@ -115,8 +116,9 @@ def exam(
         )
     output.print_saved(
         OutputFile(out, None),
-        f"Saved the exam for {counted(drawn.groups, 'group')} to {out} ({paper}).\nSaved the answer key to "
-        f"{key_path(out)}.\nTo reprint both, run: {_reprint_command(out)}",
+        f"Saved the exam for {counted(drawn.groups, 'group')} to {out} ({paper}).\n"
+        f"Saved the answer key to {key_path(out)}.\n"
+        f"To reprint both, run: {_reprint_command(out)}",
     )
 
 

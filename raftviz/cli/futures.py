@@ -97,8 +97,8 @@ def futures_command(
     """Simulate many futures of a run and count the outcomes.
 
     RUN is a scenario, session, shared page, lesson, or class plan. Give its file, or the name of a built-in
-    scenario or lesson. Every future starts from the same past but uses different random numbers. Any actions in
-    the run after --at are left out.
+    scenario or lesson. Every future starts from the same past but uses different random numbers. Actions that
+    come after the --at time are left out.
 
     The exit code is 0 even if some futures violate a property, and 2 for invalid input.
     """

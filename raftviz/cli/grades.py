@@ -75,7 +75,7 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([choice.value for choice in FileChoice]),
     default=FileChoice.ALL.value,
     show_default=True,
-    help="Which file counts when a student hands in more than one. “all” means the best file, plus any work "
+    help="Which file to grade when a student hands in more than one. “all” means the best file, plus any work "
     "that's only in the others.",
 )
 @click.option(

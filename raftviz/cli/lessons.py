@@ -118,9 +118,9 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
 @click.option(
     "--seeds",
     type=IntRange(1, 1000),
-    help="How many test runs to do for each lesson. A lesson with its own seed gets one by default, and extra "
-    f"runs only change when the simulated student acts. Other lessons get {SEEDS} by default, each with a "
-    "different seed.",
+    help="How many test runs to do for each lesson. If the lesson has its own seed, the default is 1, and the "
+    f"runs differ only in the simulated student's timing. Otherwise, the default is {SEEDS}, and each run uses "
+    "a different seed.",
 )
 @click.option(
     "--pictures",
@@ -147,15 +147,15 @@ def check(
 ) -> None:
     """Check lessons for errors and test their solutions.
 
-    FILES are the lessons, class plans, and assignments to check. You can also give a lesson's name or a folder.
-    Without FILES, this checks the built-in lessons and class plans.
+    FILES are the lessons, class plans, and assignments to check. You can also give a lesson's name or a folder
+    of such files. Without FILES, this checks the built-in lessons and class plans.
 
     An assignment is a class plan with points. To create one, choose Home › Teach › Assign homework… in the app.
 
-    The check also tries one extra crash or partition before each question, and prints a note for each
+    The check also tries one extra crash or partition before each question and prints a note for each
     explanation that no longer fits. Without FILES, it only counts these notes.
 
-    It's an error if a lesson points at something that isn't drawn, or states a fact that isn't true. You get a
+    It's an error if a lesson points at something that isn't drawn or states a fact that isn't true. You get a
     warning for each step that needs scrolling in a 1280×720 window.
 
     The exit code is 1 if any file has errors.
@@ -339,8 +339,8 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """Create a printable handout.
 
-    LESSON is a lesson's name, or a lesson, class plan, or assignment file. OUT is the file to create, and must
-    end in .pdf or .html.
+    LESSON is a lesson, class plan, or assignment. Give its file, or just the name if it's a lesson. OUT is the
+    file to create. Its name must end in .pdf or .html.
 
     The handout has the text, tasks, and questions, with space to write answers.
     """

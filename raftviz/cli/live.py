@@ -102,9 +102,10 @@ def live(
     """Run a real cluster on this computer.
 
     Each server is a separate process that stores its data in PATH. If PATH doesn't exist, a new cluster is
-    created there. If it already holds a cluster, that cluster is restarted.
+    created there. If PATH already contains a cluster, that cluster is restarted.
 
-    Press Ctrl+C to stop. The exit code is then 0, or 1 if all the servers stopped on their own.
+    The cluster runs until you press Ctrl+C, and the exit code is then 0. If all the servers stop on their own,
+    the exit code is 1.
     """
     raise_limit()
     # All these signals must stop the servers in the same way as Ctrl+C. If a script runs this command in
@@ -163,9 +164,12 @@ def _print_welcome(folder: Folder, leader: int) -> None:
     where = "--dir", folder.path
     click.echo(
         f"The cluster in {folder.path} is running with {counted(folder.settings.servers, 'server')}, and "
-        f"{name(leader)} is the leader.\nTry these commands in another terminal:\n\n  "
-        f"{terminal_command('put', 'city', 'Berlin', *where)}\n  {terminal_command('get', 'city', *where)}\n  "
-        f"{terminal_command('status', *where)}\n\nPress Ctrl+C to stop the cluster."
+        f"{name(leader)} is the leader.\n"
+        "Try these commands in another terminal:\n\n"
+        f"  {terminal_command('put', 'city', 'Berlin', *where)}\n"
+        f"  {terminal_command('get', 'city', *where)}\n"
+        f"  {terminal_command('status', *where)}\n\n"
+        "Press Ctrl+C to stop the cluster."
     )
 
 
@@ -196,7 +200,7 @@ def put(key: str, value: str, path: Path) -> None:
 
     Start the cluster with the “live” command first. If KEY already has a value, it's replaced.
 
-    If KEY or VALUE starts with two hyphens, put -- before KEY, as in “put --dir PATH -- KEY VALUE”.
+    If KEY or VALUE starts with two hyphens, add -- before KEY, as in “put --dir PATH -- KEY VALUE”.
     """
     with _client(path) as client:
         client.put(key, value)
@@ -208,7 +212,7 @@ def put(key: str, value: str, path: Path) -> None:
 def get(key: str, path: Path) -> None:
     """Print the value of KEY in a real cluster.
 
-    If KEY has no value, the exit code is 1.
+    The exit code is 1 if KEY has no value.
     """
     with _client(path) as client:
         value = client.get(key)
@@ -245,7 +249,7 @@ def _running_cluster(path: Path) -> Iterator[Folder]:
         yield folder
     except (admin.Unreachable, Unavailable) as error:
         exit_with_error(
-            f"{error}. See which servers are running with: {terminal_command('status', '--dir', path)}"
+            f"{error}. To see which servers are running, use: {terminal_command('status', '--dir', path)}"
         )
     except (FolderError, ResultUnknown, ValueError) as error:
         exit_with_error(str(error))
@@ -285,7 +289,7 @@ def members(servers: tuple[str, ...], path: Path) -> None:
 def replace(server: str, path: Path) -> None:
     """Replace a server whose data is missing or damaged.
 
-    The cluster must be running. SERVER is removed from the cluster, then an empty server with the same name
+    The cluster must be running. SERVER is removed from the cluster. Then an empty server with the same name
     joins and gets all the data from the leader.
     """
     with _running_cluster(path) as folder:

@@ -138,5 +138,5 @@ pattern_option = click.option(
     "--pattern",
     type=FILE,
     help="A file of patterns that match the lines in your logs. You don't need one for etcd, hashicorp/raft "
-    "(used by Consul), openraft, NATS, or Kafka.",
+    "(as in Consul), openraft, NATS, or Kafka.",
 )

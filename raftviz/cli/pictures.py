@@ -95,7 +95,7 @@ _detail_option = click.option(
     "--step",
     type=IntRange(1),
     default=1,
-    help="Which lesson step or class plan slide to show.",
+    help="The number of the step (in a lesson) or slide (in a class plan) to show.",
 )
 @click.option("--at", "at_ms", type=_TIME_MS, help="The simulated time to show, in milliseconds.")
 @click.option(
@@ -238,7 +238,7 @@ class _ExportOptions:
 )
 @_detail_option
 @click.option(
-    "--logs-only", is_flag=True, help="Show only the logs in a picture, and leave out the ring."
+    "--logs-only", is_flag=True, help="Show only the logs in a picture, without the ring."
 )
 @click.option(
     "--diagram",
@@ -331,7 +331,9 @@ def _check_page_options(options: _ExportOptions) -> None:
     if not options.is_page and options.title:
         exit_with_error("--title only works for pages (.html)")
     if options.is_page and options.step and options.has_range:
-        exit_with_error("a page always shows the whole step. Use either --step or --from and --to.")
+        exit_with_error(
+            "a page always shows the whole step, so you can't use --step with --from or --to"
+        )
 
 
 def _check_picture_options(options: _ExportOptions) -> None:

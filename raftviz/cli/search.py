@@ -55,7 +55,8 @@ a violation although no bug is enabled.
     "falls",
     type=option_types.typed_name,
     metavar="NAME",
-    help="The property to look for violations of. The default is the one the bug usually violates.",
+    help="Look for violations of this property. The default is the one that the bug from --variant "
+    "usually violates.",
 )
 @click.option(
     "--seed",
@@ -118,8 +119,8 @@ def search_command(
     --within. These bounds don't limit network faults: delayed, lost, and duplicated messages are always
     checked. An exhaustive search uses only one CPU core.
 
-    The exit code is 0 if the result is as expected, and 2 for invalid input. It's 1 if the search finds no
-    violation with a bug turned on, or finds one without a bug.
+    The exit code is 0 if the result is as expected, and 2 for invalid input. It's 1 if a bug is turned on
+    but the search finds no violation, or if it finds a violation in correct Raft.
     """
     with exit_on(ValueError):
         if ":" in variant:

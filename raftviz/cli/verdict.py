@@ -57,11 +57,11 @@ def verdict(
     """Find out if Raft is still safe when you change its rules.
 
     An “unsafe” verdict comes with a short run where something goes wrong, and a “safe” one comes with an
-    argument or a proof. Otherwise, you're told how far the search went. The verdict also says whether the
-    cluster can get stuck.
+    argument or a proof. If it's neither, raftviz tells you how far it searched. The verdict also says whether
+    the cluster can get stuck.
 
-    The first answer assumes that membership is fixed and reads go through the log. Any further answers name the
-    extensions with which the rules are unsafe or not known to be safe.
+    The first answer assumes that membership is fixed and reads go through the log. Any further answers tell
+    you which extensions make the rules unsafe, or leave their safety unknown.
 
     The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and 0 otherwise.
     """

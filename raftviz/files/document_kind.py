@@ -132,7 +132,7 @@ def several_files_fault(names: Sequence[InputName]) -> str:
     has_log = not {DocumentKind.LOG, DocumentKind.RECORDING}.isdisjoint(kinds)
     for name, kind in zip(names, kinds, strict=True):
         if not has_log or is_own_document(_head_of(name)):
-            return f"{name} contains {kind.about}, and only logs can be opened together. Open this file separately"
+            return f"{name} contains {kind.about}, but only logs can be opened together. Open this file separately"
     return ""
 
 

@@ -162,7 +162,7 @@ class _Excerpt(HistoryTail):
         act = record.event.act if isinstance(record.event, ActionPerformed) else None
         if isinstance(act, VariantAction) and act.variant in self._hidden:
             host = self._parts[1]
-            note = UnexplainedChange(1, "The lesson enabled or disabled a bug.")
+            note = UnexplainedChange(1, "The lesson turned a bug on or off.")
             return Record(record.time_us, note, -1, 1, host, host, ())
         if isinstance(record.after, Network):
             record = replace(record, after=self._network(record.after))

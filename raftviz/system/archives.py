@@ -59,7 +59,7 @@ def zip_members(name: str, path: Path) -> Iterator[Member]:
     except ScriptError:
         raise
     except (*_ZIP_ERRORS, NotImplementedError, OSError) as error:
-        raise DamageError(name, "its file list can't be read") from error
+        raise DamageError(name, "can't read its file list") from error
 
 
 class _ZipData(io.FileIO):
@@ -80,7 +80,7 @@ def _zip_chunks(name: str, archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> 
         with archive.open(entry) as file:
             yield from iter(partial(file.read, CHUNK), b"")
     except (*_ZIP_ERRORS, *UNPACKING_ERRORS, NotImplementedError) as error:
-        raise DamageError(name, "its data can't be unpacked") from error
+        raise DamageError(name, "can't unpack its data") from error
 
 
 class _TarEntry(tarfile.TarInfo):
@@ -139,6 +139,6 @@ def tar_members(name: str, chunks: Iterator[bytes]) -> Iterator[Member]:
     except ScriptError:
         raise
     except _TAR_ERRORS as error:
-        raise DamageError(name, "its file list can't be read") from error
+        raise DamageError(name, "can't read its file list") from error
     while data.read1(CHUNK):  # the checksum of compressed data is at its end
         pass

@@ -188,7 +188,7 @@ FUNCTIONS: dict[str, Function] = {
     "refusals": Function(
         _refusals,
         "refusals(S3)",
-        "how many times a server has voted no because of S3's log (in a lesson, during this step)",
+        "how many “no” votes S3 has received because of its log (in a lesson, during this step)",
         needs_cache=True,
     ),
     "voted": Function(
@@ -303,7 +303,7 @@ FUNCTIONS: dict[str, Function] = {
         _durable, "durable(S1)", "whether S1's term, vote, and log are on disk", SWITCH
     ),
     "disk_time": Function(
-        _disk_time, "disk_time(S1)", "the longest a write to S1's disk can take, in ms"
+        _disk_time, "disk_time(S1)", "the maximum time for a write to S1's disk, in ms"
     ),
     "clock_speed": Function(
         _clock_speed,
@@ -333,7 +333,7 @@ FUNCTIONS: dict[str, Function] = {
     "requests_with_entries": Function(
         _requests_with_entries,
         "requests_with_entries(S2)",
-        "how many AppendEntries requests are in flight to S2, not counting heartbeats and duplicates",
+        "how many AppendEntries requests are in flight to S2, not counting heartbeats, retries, or duplicates",
     ),
     "did": Function(
         _was_done,

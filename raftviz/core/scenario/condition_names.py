@@ -155,7 +155,7 @@ NAMES: dict[str, Name] = {
     ),
     "joint_consensus": Name(
         lambda scene: bool(current_members(scene).outgoing),
-        "whether decisions currently need a majority of both the old voters and the new ones",
+        "whether decisions currently need both a majority of the old voters and a majority of the new ones",
         SWITCH,
     ),
     "majority": Name(
@@ -225,8 +225,8 @@ NAMES: dict[str, Name] = {
     ),
     "ticket_is_lost": Name(
         _is_ticket_lost,
-        "whether a ticket is torn, for example because a server deleted its committed booking or a later "
-        "term's leader is missing it",
+        "whether a ticket is torn, for example because a server deleted its committed booking or a leader in "
+        "a later term is missing that booking",
         SWITCH,
     ),
     "connected": Name(

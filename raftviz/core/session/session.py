@@ -358,7 +358,7 @@ class Session(HistoryCursor):
         if Whiteboard not in kinds or self.history.is_live:
             return ""
         if self._lesson_chooses_picture:
-            return "the lesson controls whether you're on the clock or the whiteboard, so leave the lesson first"
+            return "the lesson decides when to use the whiteboard, so leave the lesson first"
         if self.is_on_whiteboard:
             return ""
         return whiteboard_obstacle(self.moment.grown_settings, self.moment.network)

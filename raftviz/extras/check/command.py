@@ -115,8 +115,8 @@ def check(
 ) -> None:
     """Find out which rules your own Raft code breaks.
 
-    FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program, in any language, that
-    uses Maelstrom's JSON protocol. For example: “check -- python3 raft.py”.
+    FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program that uses Maelstrom's
+    JSON protocol, as in “check -- python3 raft.py”. The program can be written in any language.
 
     raftviz runs your program unchanged in many situations, either as one server or as a whole cluster.
     Only use this command on programs you trust.
@@ -199,8 +199,8 @@ def _advice_for(file: Path) -> str:
         return f"To check a lesson, run: {terminal_command('lessons', 'check', file)}"
     if file.suffix == ".py":
         return (
-            f"To check a complete server, run: {terminal_command('check', '--', python_name(), file)}\nTo "
-            f"check the “Write Raft” exercises, run: {terminal_command('lab', 'check', file)}"
+            f"To check a complete server, run: {terminal_command('check', '--', python_name(), file)}\n"
+            f"To check the “Write Raft” exercises, run: {terminal_command('lab', 'check', file)}"
         )
     return f"If it's a program, run: {terminal_command('check', '--', file.absolute())}"
 

@@ -34,7 +34,7 @@ def check_lesson_or_plan(source: LessonSource, names: set[str], runs: int = 0) -
     except UnreadableLessonError as error:
         return [LessonFault(0, error.problem)]
     except OSError as error:
-        return [LessonFault(0, f"can't be read: {error.strerror or error}")]
+        return [LessonFault(0, f"can't read this file: {error.strerror or error}")]
     return check_file(source, names, runs)
 
 

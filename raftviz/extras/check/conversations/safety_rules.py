@@ -120,8 +120,8 @@ class SafetyRules:
         if self._lacks_kept(request):
             raise ViolationError(
                 "up-to-date",
-                f"{voted}, but {_X} had acknowledged {_name(self.kept[-1])} and the candidate's log ended at "
-                f"{_end(request)}.",
+                f"{voted}. But that candidate's log ended at {_end(request)}, and {_X} had already "
+                f"acknowledged {_name(self.kept[-1])}.",
             )
         self._votes[term], self.binding_term = candidate, term
 
@@ -173,7 +173,7 @@ class SafetyRules:
         elif isinstance(request, RequestVoteRequest) and self._lacks_kept(request):
             raise ViolationError(
                 "store-entries" if self._has_run_since_kept else "persist-first",
-                f"{_X} acknowledged {_name(self.kept[-1])}, and no leader replaced that entry. But when {_X} "
+                f"{_X} acknowledged {_name(self.kept[-1])}, and no leader overwrote that entry. But when {_X} "
                 f"started its next election, its log ended at {_end(request)}.",
                 self.kept[min(max(request.last_log_index, 0), len(self.kept) - 1) :],
             )

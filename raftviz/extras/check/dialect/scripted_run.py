@@ -78,8 +78,8 @@ class _Run:
         seen.failure = next(iter(seen.errors), None)
         if seen.heartbeat_type and not sent and not seen.failure:
             sentence = (
-                "The program won its first election but couldn't win one when its term was higher than the "
-                "voters' terms. Without that, raftviz can't learn how its leaders send commands."
+                "The program won its first election but couldn't win another one in a term higher than the "
+                "voters' terms. As a result, raftviz can't learn how its leaders send commands."
             )
             seen.failure = ProgramError(Trouble.NOT_UNDERSTOOD, sentence)
         has_commands = any(map(_commands, sent))

@@ -76,6 +76,6 @@ def refuse_one_message_type(
 
 def _one_type(type_: str, uses: str) -> ProgramError:
     return UnreadableDialectError(
-        f"The program uses the {type_} message for both {uses}. raftviz can only check it if they have "
-        "different message types."
+        f"The program uses the {type_} message for both {uses}. raftviz can only check programs that use a "
+        "different message type for each."
     )

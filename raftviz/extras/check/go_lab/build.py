@@ -79,8 +79,8 @@ def build(
     elif recipe.replaces_everywhere and attempt(attrs.evolve(recipe, replaced=()))[0]:
         trouble = Trouble.BUILD
         sentence = (
-            "The program compiles, but not with the versions of time and sync that raftviz uses for virtual "
-            "time. To check it, avoid the names or types mentioned in these lines."
+            "The program compiles, but not with the versions of the time and sync packages that raftviz uses "
+            "for virtual time. To check it, avoid the names or types mentioned in these lines."
         )
     else:
         trouble, sentence = Trouble.BUILD, failure_reason(layout, lines)

@@ -166,7 +166,7 @@ def _replace_waiting_writes(clients: _Clients) -> None:
     new = clients.leader()
     if new == old:
         raise NotReachedError(
-            "Three copies of your program changed leaders in the middle of the situation."
+            "The leader changed in the middle of the situation, while three copies of your program were running."
         )
     (third,) = others - {new}
     # Only the old leader gets the next entries, so it must win. It cannot learn that they are committed.
@@ -231,7 +231,7 @@ def client_cases(program: Program) -> list[CheckCase]:
             ),
             (
                 "clients-of-old-leader",
-                "Clients are waiting on a leader that has its entries replaced and then becomes leader again",
+                "Clients are waiting on a leader whose entries are overwritten before it's elected again",
                 _replace_waiting_writes,
             ),
         )

@@ -69,12 +69,14 @@ def loss(trial: SituationNetwork, lost: tuple[Entry, ...]) -> MistakeError:
     if restarts:
         rule, when = "persist-first", "after a restart"
     elif rejections:
-        rule, when = "replace-entries", "after a rejected request"
+        rule, when = "replace-entries", "after it rejected a request"
     entry = lost[0]
     name = f"entry {entry.index}" + (f" ({entry.command.text})" if entry.command else "")
     if entry.index <= len(trial.others.committed):
         name = f"committed {name}"
-    mistake = MistakeError(f"{{X}} had stored {name}. But {when}, it was gone from the log.")
+    mistake = MistakeError(
+        f"{{X}} had stored {name}. But {when}, that entry was gone from its log."
+    )
     mistake.rule, mistake.severity = rule, Severity.SAFETY
     mistake.lost, mistake.guilty = lost, max(restarts or rejections, default=None)
     return mistake

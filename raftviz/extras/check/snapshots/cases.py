@@ -136,8 +136,8 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
 _REMARKS = {
     "save-snapshot": "The old data is still complete, but the service won't see the state shrink until the next save.",
     "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
-    "delete-conflicting-entries": "The leader's next entries will replace the conflicting ones. They only "
-    "cause harm if a heartbeat commits them first.",
+    "delete-conflicting-entries": "The leader's next entries will overwrite the conflicting ones. There's "
+    "only harm if a heartbeat commits the conflicting entries first.",
     "snapshot-of-old-leader": "Even an old leader's snapshot contains only committed entries.",
     "term-from-snapshot": "The server ignored the request, and it will learn the term from the next heartbeat.",
     "timer-after-snapshot": "Your leader also sends this follower heartbeats, and those reset the timer.",

@@ -160,7 +160,7 @@ def _decompressed(
         is_whole = abs(int.from_bytes(packed.end, "little") - size % 2**32) < _SAMPLE
         if isinstance(error, EOFError) and not is_whole:
             raise
-        raise DamageError(name, "its data can't be unpacked") from error
+        raise DamageError(name, "can't unpack its data") from error
 
 
 def as_text(name: str, chunks: Iterator[bytes]) -> Iterator[bytes]:

@@ -30,10 +30,11 @@ class UnreadableLessonError(LessonNotFoundError):
 
     def __init__(self, path: Path, reason: object) -> None:
         super().__init__(path, reason)
-        self.path, self.problem = path, f"can't be read: {reason}"
+        self.path, self.reason = path, reason
+        self.problem = f"can't read this file: {reason}"
 
     def __str__(self) -> str:
-        return f"{self.path} {self.problem}"
+        return f"can't read {self.path}: {self.reason}"
 
 
 @attrs.frozen

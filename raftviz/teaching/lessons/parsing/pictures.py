@@ -141,7 +141,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
             raise PictureError("the file is a symbolic link to a file outside the lesson's folder")
         data = read_start(path, MAX_BYTES + 1)
     except OSError as error:
-        raise PictureError(f"the file can't be read ({error.strerror or error})") from error
+        raise PictureError(f"can't read the file ({error.strerror or error})") from error
     _check_total(0, len(data))
     return checked_picture(data)
 
