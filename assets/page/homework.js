@@ -54,7 +54,7 @@
         fault = "you can only correct one of them at a time. If you're a different student, click Cancel and then \u201cChange student\u201d";
       }
       const isTaken = known && (corrected ? known.id !== corrected.id : !isSame(known.name, name));
-      if (isTaken) fault = `${known.name} is already using this ID. If that's you, enter that name`;
+      if (isTaken) fault = `${known.name} already has this ID. If that's you, enter that name`;
       message.textContent = fault && `Check your name and ID: ${fault}.`;
       if (fault) return;
       if (corrected) store.rename(store.student(corrected.id) ?? corrected, name, id);

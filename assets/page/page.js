@@ -810,7 +810,7 @@
   /** Return what the reader must do next: answer, play, or continue to the moment of the next text. */
   function openWork(next) {
     if (next.question && isDueQuestion(next)) return questionCard(next);
-    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Press Play. The text continues after you've watched."));
+    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Press Play. The text will continue afterward."));
     return opened ? "" : element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
   }
 

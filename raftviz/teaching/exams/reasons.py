@@ -24,7 +24,10 @@ _FOLLOW = (
 _COPIES = "A leader commits an entry from its own term once a majority has stored it, and no sooner (§5.3)."
 _SAVE = "A server has to write to disk before responding only if currentTerm, votedFor, or its log changes (Figure 2)."
 _ONCE = "A server executes a command only if its serial number is higher than the last one from that client (§8)."
-_SNAPSHOT = "A server keeps later entries only if its entry at lastIncludedIndex has the term lastIncludedTerm (§7)."
+_SNAPSHOT = (
+    "A server keeps the entries after a snapshot only if its entry at lastIncludedIndex has the term "
+    "lastIncludedTerm (§7)."
+)
 _JOINT_VOTES = "A candidate needs votes from a majority of the old members and a majority of the new ones (§6)."
 _JOINT_COPIES = "To be committed, an entry must be on a majority of the old members and a majority of the new ones (§6)."
 

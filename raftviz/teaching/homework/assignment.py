@@ -63,9 +63,9 @@ PAGE_RULES = (
     "it for you."
 )
 
-ONE_FILE_RULE = "Answer everything on the same device, so all your answers end up in one file."
+ONE_FILE_RULE = "Answer everything on the same device so that all your answers go into one file."
 
-PAGE_FILE_RULE = f"{ONE_FILE_RULE} Answers you give in a browser won't appear in the raftviz app, or the other way around."
+PAGE_FILE_RULE = f"{ONE_FILE_RULE} Your browser and the raftviz app don't share answers."
 
 PAGE_VARIANTS = 6
 """How many variants of a personal test a web page contains. Handed-in files depend on this number."""

@@ -349,8 +349,8 @@ def _grouped_ids(roster: Roster, typed_ids: Sequence[str]) -> str:
     for student in roster.students:
         if student.id not in typed_ids and ungrouped(student.id) in typed_ids:
             return (
-                f"{roster.name} has IDs like {student.id}, but the student typed {ungrouped(student.id)}. If a "
-                "spreadsheet added the separators, export the roster again and use it without editing it"
+                f"{roster.name} has IDs like {student.id}, which the student typed as {ungrouped(student.id)}. "
+                "If a spreadsheet added the separators, export the roster again and use it without editing it"
             )
     return ""
 

@@ -252,8 +252,8 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
 
 def _left_out_text(title: str, count: int) -> str:
     return (
-        f"for “{title}”, the student's computer had wrong answers or viewed solutions ({count}) that aren't in "
-        "this file. They were either reset or saved without a name"
+        f"this file leaves out wrong answers or viewed solutions for “{title}” ({count} in total) that were on "
+        "the student's computer. The student either reset that work or did it without entering a name"
     )
 
 

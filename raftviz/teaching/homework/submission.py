@@ -116,9 +116,7 @@ def read_submission(data: bytes) -> Submission:
     if isinstance(version, int) and version > VERSION:
         raise SubmissionError("the file needs a newer version of raftviz")
     if content.pop("checksum", None) != _checksum(content) or version != VERSION:
-        raise SubmissionError(
-            "the file's checksum is wrong, so it was edited after raftviz saved it"
-        )
+        raise SubmissionError("the file was edited after raftviz saved it (its checksum is wrong)")
     try:
         keys = ("assignment", "title", "fingerprint", "name", "student_id")
         assignment, title, fingerprint, name, id_ = (
@@ -174,7 +172,7 @@ def _content(data: bytes) -> dict[str, object]:
             cause = (
                 "was edited and is no longer valid JSON"
                 if is_whole
-                else "is incomplete because the end is missing"
+                else "is incomplete (its end is missing)"
             )
             raise SubmissionError(f"the file {cause}") from error
         content = None

@@ -32,14 +32,15 @@ PUZZLES = {
     SAFE: PuzzleKind(
         "Which entries are safe?",
         "figure-8",
-        "There's no leader. An entry is safe if it can never disappear from all the logs, no matter what happens next.",
-        "An entry is safe only if a server that's missing it can never win an election (§5.4).",
+        "There's no leader. An entry is safe if at least one log will always have it, no matter what happens next.",
+        "An entry is safe only if no server that's missing it can ever win an election (§5.4).",
     ),
     OCCUR: PuzzleKind(
         "Can these logs occur?",
         "figure-8",
-        "Decide whether servers that follow Raft correctly can have these logs at the same time.",
-        "Each term has at most one leader. That leader needs a majority, and followers copy its log (§5.2 to §5.4).",
+        "Decide whether servers that follow Raft's rules can have these logs at the same time.",
+        "Each term has at most one leader. That leader needs a majority of the votes, and followers copy its "
+        "log (§5.2 to §5.4).",
     ),
     LOSE: PuzzleKind(
         "Lose an entry",

@@ -164,14 +164,14 @@ def _safe_entries(draft: Puzzle, server: int, *, has_trap: bool) -> Puzzle | Non
     reason = f"Every server has entry {safe}."
     if len(holders := _holders(position, log[:safe])) < len(SERVERS):
         reason = (
-            f"Entry {safe} is on {names(holders)}. A server without it can never win because too many voters "
-            "have a higher last term, or the same last term and a longer log."
+            f"Entry {safe} is on {names(holders)}. A server without it can never win an election. Too many "
+            "voters have a higher last term, or the same last term and a longer log."
         )
     if safe < len(log):
         draft = attrs.evolve(draft, entry=entries[safe], loss=losses[safe].reigns)
         *helpers, winner = (reign.leader for reign in draft.loss)
         start = (
-            f"But if {names(sorted({*helpers}))} can first get elected and copy entries,"
+            f"But {names(sorted({*helpers}))} can get elected first and copy entries. After that,"
             if helpers
             else "But"
         )

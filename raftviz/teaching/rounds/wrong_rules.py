@@ -43,7 +43,7 @@ _RULES: dict[str, dict[str, tuple[str, Callable[[SeenFacts], int], str]]] = {
     "one-vote": {
         "many-votes": ("Vote for every candidate whose log is up-to-date.", lambda _: True, "many_votes"),
         "no-repeated-vote": ("Vote no if the same candidate asks again.", lambda seen: seen.term_gap > 0 or not seen.me.voted_for, "repeated_vote_refused"),
-        "vote-outlives-term": ("Carry your vote over into the next term.", lambda seen: not seen.me.voted_for or seen.me.voted_for == seen.sender, "vote_never_reset"),
+        "vote-outlives-term": ("Keep your vote when a new term starts.", lambda seen: not seen.me.voted_for or seen.me.voted_for == seen.sender, "vote_never_reset"),
         "better-candidate": ("Vote again if the second candidate has a longer log.", lambda seen: seen.right or seen.length_gap > 0, "second_vote_for_longer_log"),
         "own-vote-is-free": ("If you voted for yourself, you can still vote for another server.", lambda seen: seen.right or seen.me.voted_for == seen.me.id, "own_vote_not_recorded"),
     },

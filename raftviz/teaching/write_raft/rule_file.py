@@ -38,7 +38,7 @@ _REASONS = {
     r"unmatched '(.)'": r"this “\1” has no opening bracket",
     r"'(.)' does not match opening parenthesis '(.)'": r"the closing “\1” doesn't match the opening “\2”",
     r"^unterminated": "a string is missing its closing quotation mark",
-    r"^expected an indented block": "indent the line after one that ends with “:”",
+    r"^expected an indented block": "after a line that ends with “:”, the next line must be indented",
     r"^unindent does not match": "this line's indentation doesn't match any earlier line",
     r"^unexpected indent": "this line is indented too far",
     r"tabs and spaces": "indent with either spaces or tabs, not both",

@@ -64,9 +64,9 @@ one with an x. The best wrong answers are mistakes your students really make. Ea
 student sees the answers in a different order.
 
 ```{{predict}} Why does each server choose a random election timeout?
-- [x] So one server usually starts an election before the others
-- [ ] So the fastest server becomes the leader
-- [ ] So the servers send fewer heartbeats
+- [x] So that one server usually starts an election before the others
+- [ ] So that the fastest server becomes the leader
+- [ ] So that the servers send fewer heartbeats
 because: If all the servers timed out together, they'd often split the vote.
 ```
 

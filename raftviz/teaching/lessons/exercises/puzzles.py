@@ -18,12 +18,12 @@ from raftviz.teaching.puzzles.puzzle import Puzzle
 
 _INTRODUCTIONS = {
     WINNERS: "There's no leader when the puzzle starts. Only servers that are running can vote.",
-    SAFE: "There's no leader when the puzzle starts. An entry is safe if it can never disappear from all the "
-    "logs, no matter what happens next.",
+    SAFE: "There's no leader when the puzzle starts. An entry is safe if at least one log will always have "
+    "it, no matter what happens next.",
     OCCUR: "Only the entries' terms matter here. Any server may have crashed along the way, and any message "
     "may have been lost.",
-    LOSE: "An election counts as one move, including all its votes. So does a write, and so does copying "
-    "entries to any number of followers.",
+    LOSE: "An election, with all its votes, counts as one move. So does a write, and so does copying entries "
+    "to any number of followers.",
 }
 
 _CLICK = "{window: Click | else: Choose}"
@@ -74,8 +74,8 @@ def puzzle_step(
     if puzzle.topic == OCCUR:
         # No moves lead to impossible logs, so the text has them.
         text = (
-            "The cluster is still empty. Suppose that later its logs look like this. The table shows each "
-            f"entry's term.\n\n{_table(puzzle)}"
+            "The cluster is still empty. Suppose the servers later have the logs in this table, which shows "
+            f"each entry's term.\n\n{_table(puzzle)}"
         )
         moves = ["whiteboard on"]
     else:
@@ -121,7 +121,10 @@ def _question(puzzle: Puzzle, settings: Sequence[str] = ()) -> str:
     if puzzle.topic == OCCUR:
         yes, no = ("[x]", "[ ]") if puzzle.can_occur else ("[ ]", "[x]")
         answers = [f"- {yes} Yes", f"- {no} No"]
-        text = "Can correct servers have these logs at the same time?"
+        text = (
+            "Can servers that follow Raft's rules have these logs at the same time?\nwas: Can correct servers "
+            "have these logs at the same time?"
+        )
         return directive_text("predict", [*answers, "shuffle: no", *ending], text)
     if puzzle.topic == SAFE:
         server, length = name(puzzle.server), len(puzzle.position.logs[puzzle.server])

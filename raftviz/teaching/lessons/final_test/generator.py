@@ -227,7 +227,8 @@ def deleted_entries(build: ScenarioBuilder) -> GeneratedQuestion:
     return GeneratedQuestion(
         lesson="repairing-a-follower",
         text=f"{name(leader)} is the leader. {me} crashed earlier and is about to restart.",
-        question=f"Which entries does {me} delete when the leader repairs its log?",
+        question=f"The leader repairs {me}'s log. Which entries does {me} delete?\nwas: Which entries does "
+        f"{me} delete when the leader repairs its log?",
         choices=_endings(own, f"has({me}, ", kept),
         expected=len(own) - kept,
         after=[f"restart {me}"],
@@ -378,8 +379,8 @@ def remaining_crashes(build: ScenarioBuilder) -> GeneratedQuestion:
         is_shuffled=False,
         after=after,
         within="1 ms",
-        because=f"To commit, {name(leader)} needs three of the five servers. Including {name(leader)}, "
-        f"{_NUMBERS[len(victims) + 1]} are still connected, so {_NUMBERS[left]} of them can crash.",
+        because=f"To commit, {name(leader)} needs three of the five servers. Counting {name(leader)} itself, "
+        f"{_NUMBERS[len(victims) + 1]} are still connected, so {_NUMBERS[left]} of the others can crash.",
         panel="cluster",
     )
 
@@ -412,15 +413,16 @@ def restarted_server(build: ScenarioBuilder) -> GeneratedQuestion:
     if isinstance(state.role, Leader):
         lost["It is the leader"] = f'{me}.role == "leader"'
     asks_for_lost = build.random.happens(50)
-    count = 3 if asks_for_lost else 1
+    count, still = (3, "no longer") if asks_for_lost else (1, "still")
     shown = dict([*build.some(durable.items(), count), *build.some(lost.items(), 4 - count)])
     if asks_for_lost:
         shown = {text: f"not {condition}" for text, condition in shown.items()}
     return GeneratedQuestion(
         lesson="what-must-be-on-disk",
         text=f"{name(leader)} is the leader. {me} is about to crash and restart right away.",
-        question=f"All these statements about {me} are true now. Which one is "
-        f"{'no longer' if asks_for_lost else 'still'} true directly after the restart?",
+        question=f"All of these statements about {me} are true now. Which one is {still} true right after the "
+        f"restart?\nwas: All these statements about {me} are true now. Which one is {still} true directly "
+        "after the restart?",
         choices=shown,
         expected=3 if asks_for_lost else 0,
         after=[f"crash {me}", f"restart {me}"],
@@ -454,9 +456,7 @@ def repeated_request(build: ScenarioBuilder) -> GeneratedQuestion:
     if survives:
         copies = f"{me} already had the command in its log, so the retry adds a second copy."
     else:
-        copies = (
-            f"The first request never made it into {me}'s log, so {me} executes only the retry."
-        )
+        copies = f"The first request never reached {me}'s log, so {me} executes only the retry."
     if survives and has_sessions:
         copies += f" But {me} detects the duplicate and doesn't execute it again."
     return GeneratedQuestion(

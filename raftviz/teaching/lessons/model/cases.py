@@ -37,7 +37,7 @@ _BRIEF_RULES: Mapping[str, str] = {
     "persist-first": "Save to disk before you respond",
     "restart": "Restart with the saved term, vote and log",
     "answer-committed": "Return a result only after committing",
-    "execute-once": "Don't execute a duplicate request again",
+    "execute-once": "Execute each request only once",
     "confirm-leader": "Confirm you're the leader before a read",
     "read-index": "Commit in your term before serving reads",
     "install": "Keep the entries that follow a snapshot",

@@ -28,7 +28,7 @@ from raftviz.teaching.lessons.parsing.bug_evidence import wrong_accusation
 
 _CORRECT: Mapping[str, str] = {
     "timer_after_vote_request": "Restart the timer after a “yes”. Let it keep running after a “no”.",
-    "vote_request_recipients": "Ask for every vote before the first response, and for none after it.",
+    "vote_request_recipients": "Ask for every vote. After a response, don't ask for any more.",
     "vote_in_term": "Clear the vote when the term changes.",
     "last_log": "If the log has 3 entries, send index 3.",
     "must_persist": "Don't write to disk if only the role or the commit index changed.",
@@ -65,7 +65,7 @@ _MISTAKES: Mapping[str, str] = {
     "commit_min_log_len": "If the request ends at entry 3, the log ends at 4, and the leader has committed 5, "
     "commit up to entry 4.",
     "match_is_current_len": "The follower has every entry up to the end of the leader's log.",
-    "no_sessions": "“apply” never skips the command because it doesn't know which client sent it.",
+    "no_sessions": "“apply” doesn't know which client sent the command, so it never skips it.",
     "ack_before_commit": "Respond as soon as the entry is in the leader's log.",
     "apply_error_skips": "If a command fails, continue with the next command.",
     "stale_term_accepted": "In term 5, accept requests from any term.",
@@ -226,7 +226,7 @@ def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001
 
 @_described(
     "In term 5, accept requests from term 6 or higher.",
-    "A follower would reject the leader in its current term.",
+    "A follower would reject the leader of its current term.",
 )
 def accepts_leader(current_term: int, leader_term: int) -> bool:
     """Reject the leader of the current term, too."""

@@ -409,7 +409,7 @@ def suggested_questions(moment: Moment) -> Iterator[Question]:
             wins = condition(f"leader == {me} and {me}.term == {term}")
             ends = condition(f"leader.term >= {term} or {me}.term > {term}")
             yield yes_or_no(
-                f"Will {moment.naming.name(host.id)} win the term {term} election?", wins, ends
+                f"Will {moment.naming.name(host.id)} win the election in term {term}?", wins, ends
             )
     leader = leader_of(hosts)
     elected = condition(f"leader.term > {leader.server.current_term if leader else 0}")

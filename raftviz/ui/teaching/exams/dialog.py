@@ -58,7 +58,7 @@ class ExamDialog(Dialog):
             1,
             MOST_GROUPS,
             exams.GROUPS,
-            "With up to three groups, any two differ in at least one answer to each question.",
+            "With three groups or fewer, no two groups have all the same answers to a question.",
         )
         self.others = push_button(
             "New questions",

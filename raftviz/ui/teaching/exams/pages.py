@@ -34,7 +34,7 @@ _BLOCKS_PER_PAGE = 2
 _TASK = "Each part is a separate situation that shows {shown}. Give your answer and explain it in a sentence or two."
 _POINTS = (
     f"Each part is worth {PART_POINTS} points: 1 for your answer, 1 for the Raft rule behind it, and 1 for "
-    "pointing out which of the given values decide it."
+    "naming the given values that your answer depends on."
 )
 _TILES = (
     "Each tile is one log entry, labeled with its term: t3 means term 3. Log indexes start at 1."

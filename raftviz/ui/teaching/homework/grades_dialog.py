@@ -267,7 +267,9 @@ def _summary(book: Gradebook) -> str:
     words = f"Graded {counted(len(rows), 'student')}."
     if book.roster:
         unknown, listed = sum(row.is_unknown for row in rows), len(book.roster.students)
-        words = f"Graded {len(rows) - unknown} of the {counted(listed, 'student')} in {book.roster.name}."
+        words = (
+            f"Graded {len(rows) - unknown} of {counted(listed, 'student')} in {book.roster.name}."
+        )
         words += f" Also graded {counted(unknown, 'student')} not on the roster." if unknown else ""
     if any(row.final_total is None for row in rows):
         return words
@@ -302,7 +304,7 @@ def _warnings(book: Gradebook) -> list[str]:
         )
     if any(shared.is_open for shared in book.shared_ids):
         sentences.append(
-            "The same ID appears with different names. Go to “To check” and say whose files these are."
+            "The same ID appears with different names. Open the “To check” tab and say whose files these are."
         )
     if waiting := sum(bool(row.file) and None in row.points for row in book.rows):
         cause = (

@@ -18,7 +18,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 _FORFEITS = {
     Forfeit.SHOW_ME: "You used “Show me”.",
     Forfeit.SKIPPED: "You skipped a step.",
-    Forfeit.VOTE: "A question was answered by a class vote.",
+    Forfeit.VOTE: "A question was answered in a class poll.",
     Forfeit.SEEN: "You saw a solution before you finished.",
 }
 

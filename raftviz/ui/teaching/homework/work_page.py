@@ -238,7 +238,7 @@ class WorkPage(QWidget):
         facts += (split.sentence for split in book.split_work if split.student_id == row.key)
         if row.is_undecided:
             facts.append(
-                f"{empty_total_reason(row)}. Go to “To check” and say whose files these are"
+                f"{empty_total_reason(row)}. Open the “To check” tab and say whose files these are"
             )
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))
