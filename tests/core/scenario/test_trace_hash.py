@@ -46,6 +46,8 @@ RUNS = {
     ),
     "parallel_write": ("3 parallel_write=on", "request x=1; run 200ms", "2a8890c7c9fb8eaa"),
     "no_campaign": ("3", "option campaign off for S2; crash S1; run 600ms", "27c494e8552ca20b"),
+    "whiteboard": ("3", "whiteboard on; whiteboard off; run 200ms", "ad40192a084f3027"),
+    "ended_lease": ("3 reads=lease", "run 100ms; heartbeat 40ms; run 200ms", "fc35d29a6574775f"),
 }
 """The cluster, the actions after the election of S1, and the first digits of the checksum."""
 

@@ -34,6 +34,13 @@ from raftviz.raft.state_machine import command_words, named_command, passenger_o
 from raftviz.system.class_fields import fields_of
 from raftviz.system.text_rules import for_display
 
+_NOTE_WORDS = {
+    "": "the recording shows a new state",
+    "its timer began again": "its timer restarted",
+    "its timers have changed.": "its timers changed",
+}
+"""How captions word the text of a note. The text itself can't change, because it's part of ``trace_hash``."""
+
 
 def lost_words(flight: Flight, why: str, naming: Naming) -> Phrase:
     """Return what happened to a lost message, as the end of a sentence: “was dropped”."""
@@ -181,7 +188,7 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
         case Woke(address=client):
             return about(client, _client_timer_template(record.before))
         case UnexplainedChange(address=address, text=text):
-            return about(address, "{me}: {text}.", text=text or "the recording shows a new state")
+            return about(address, "{me}: {text}.", text=_NOTE_WORDS.get(text, text))
         case ActionPerformed():
             return act_sentence(event, record.part, naming=naming)
         case _:

@@ -87,7 +87,7 @@ class Whiteboard(Action):
         world.record(ActionPerformed(self), -1, NETWORK, network, because)
         world.find_move()
         # On the whiteboard, ``record`` removes the timers that are set here.
-        text = "its timer stopped" if self.is_on else "its timer restarted"
+        text = "its timer stopped" if self.is_on else "its timer began again"
         for host in [host for host in world.hosts.values() if host.status is not CRASHED]:
             world.record(
                 UnexplainedChange(host.id, text), cause, host.id, _with_timer(world, host), ()

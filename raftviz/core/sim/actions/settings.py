@@ -119,7 +119,9 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
     timer_us = min(host.timer_us, world.time_us + world.timeouts.heartbeat_us[host.id])
     after = replace(host, server=without_lease(host.server), timer_us=timer_us)
     because = (Explanation(faults.END_LEASE, {"me": host.id}),)
-    world.record(UnexplainedChange(host.id, "its timers changed"), cause, host.id, after, because)
+    world.record(
+        UnexplainedChange(host.id, "its timers have changed."), cause, host.id, after, because
+    )
 
 
 @attrs.frozen
